@@ -94,6 +94,7 @@ struct Temporal {
 struct Feedback {
     PredicatePtr when; ///< none: in any case
     std::string say;
+    bool isProgress = false; ///< True if `say` reports that the student is on the right way, and only has to wait.
 };
 
 struct Check {

@@ -104,6 +104,7 @@ steps:
             say: The pods are still on different nodes. Press “Try this step again”, and only drain and uncordon worker-a.
           - when: {event: {kind: machine.uncordoned, match: {machine: worker-a}}}
             say: Wait until both pods are ready.
+            progress: true
           - when: {event: {kind: machine.drained, match: {machine: worker-a}}}
             say: Now right-click worker-a and choose “Uncordon”.
           - say: Drain worker-a first.
@@ -149,6 +150,7 @@ steps:
         fail:
           - when: {event: {kind: machine.uncordoned, match: {machine: worker-b}}}
             say: Wait until both pods are ready.
+            progress: true
           - say: When worker-b is empty, right-click it and choose “Uncordon”.
 
   - id: apart
@@ -320,6 +322,7 @@ steps:
             say: Both pods were down. Check how many ready pods the budget demands. When both are ready, upgrade again.
           - when: {any: [{newest: {kind: machine.cordoned, not_followed_by: machine.uncordoned}}, {not: {newest: *whole}}]}
             say: Wait until both nodes are upgraded and both pods are ready.
+            progress: true
           - say: Press “Upgrade both nodes” to test your budget.
       - id: lasting
         title: A copy of your cluster survives failures

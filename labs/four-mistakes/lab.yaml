@@ -435,6 +435,7 @@ steps:
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094", in_use: true}}]}
             say: The new flag is in use. Wait until both Alertmanagers are ready.
+            progress: true
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}}]}
             say: The flag is right. Restart this Alertmanager, and wait until it is ready.
           - say: Each Alertmanager still sees only 1 member.

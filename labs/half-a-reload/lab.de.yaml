@@ -21,8 +21,8 @@ texts:
     de: alertmanager-1 hat die neue Datei abgelehnt und behält seine bisherige Konfiguration.
   - en: Change only one of the two
     de: Nur einen der zwei ändern
-  - en: The two configurations differ
-    de: Die zwei Konfigurationen sind verschieden
+  - en: Only alertmanager-2 groups by job, too
+    de: Nur alertmanager-2 gruppiert auch nach job
   - en: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
     de: prometheus-1 sieht zwei Werte von alertmanager_config_hash. Keiner der beiden Alertmanager bemerkt den Unterschied.
   - en: alertmanager-2 refused the file and keeps its old configuration. Its log names the line with the mistake.

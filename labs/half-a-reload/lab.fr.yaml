@@ -21,8 +21,8 @@ texts:
     fr: alertmanager-1 a refusé le nouveau fichier et garde la configuration qu'il avait.
   - en: Change only one of the two
     fr: Ne changer que l'un des deux
-  - en: The two configurations differ
-    fr: Les deux configurations diffèrent
+  - en: Only alertmanager-2 groups by job, too
+    fr: Seul alertmanager-2 regroupe aussi par job
   - en: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
     fr: prometheus-1 voit deux valeurs d'alertmanager_config_hash. Aucun des deux Alertmanagers ne remarque la différence.
   - en: alertmanager-2 refused the file and keeps its old configuration. Its log names the line with the mistake.

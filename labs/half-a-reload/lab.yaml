@@ -105,7 +105,7 @@ steps:
       - run_until: {check: c1}
     checks:
       - id: c1
-        title: The two configurations differ
+        title: Only alertmanager-2 groups by job, too
         points: 10
         all:
           - prom.query: {at: prometheus-1, expr: 'count(count_values("hash", alertmanager_config_hash))', op: "==", value: 2}

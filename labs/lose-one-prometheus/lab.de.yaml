@@ -54,11 +54,11 @@ texts:
   - en: Stop one Prometheus
     de: Einen Prometheus stoppen
   - en: |-
-      Click **{{victim}}** in the picture, then **Stop**.
+      Click one Prometheus in the picture, for example **{{victim}}**, then **Stop**.
 
       The other Prometheus notices it and alerts both Alertmanagers. Watch how many notifications the webhook receives.
     de: |-
-      Klick im Bild auf **{{victim}}** und dann auf **Stoppen**.
+      Klick im Bild auf einen Prometheus, zum Beispiel **{{victim}}**, und dann auf **Stoppen**.
 
       Der andere Prometheus bemerkt es und alarmiert beide Alertmanager. Beobachte, wie viele Benachrichtigungen der Webhook bekommt.
   - en: The other Prometheus notices
@@ -101,8 +101,8 @@ texts:
     de: Der Webhook bekam {{count}} Benachrichtigungen über {{stopped}}. Es sollte genau eine sein.
   - en: '{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?'
     de: '{{from}} benachrichtigt gerade den Webhook. Der andere Alertmanager hat denselben Alarm. Schickt er auch eine Benachrichtigung?'
-  - en: Click a Prometheus in the picture. **Stop** appears beside its card.
-    de: Klick im Bild auf einen Prometheus. Neben seiner Karte erscheint **Stoppen**.
+  - en: Click a Prometheus in the picture. **Stop** appears in its card.
+    de: Klicke im Bild auf einen Prometheus. **Stoppen** erscheint in seiner Karte.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'
     de: 'Zähl die Zeiten zusammen: bis zu {{scrape}}, bis ein Scrape fehlschlägt, bis zu {{evaluation}} bis zur Auswertung der Regeln, {{hold}} pending und {{group_wait}} im Alertmanager.'
   - en: The other Alertmanager

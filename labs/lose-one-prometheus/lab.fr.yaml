@@ -54,11 +54,11 @@ texts:
   - en: Stop one Prometheus
     fr: Arrêter un Prometheus
   - en: |-
-      Click **{{victim}}** in the picture, then **Stop**.
+      Click one Prometheus in the picture, for example **{{victim}}**, then **Stop**.
 
       The other Prometheus notices it and alerts both Alertmanagers. Watch how many notifications the webhook receives.
     fr: |-
-      Cliquez sur **{{victim}}** dans l'image, puis sur **Arrêter**.
+      Cliquez sur un Prometheus dans l'image, par exemple **{{victim}}**, puis sur **Arrêter**.
 
       L'autre Prometheus le remarque et alerte les deux Alertmanagers. Observez combien de notifications le webhook reçoit.
   - en: The other Prometheus notices
@@ -101,8 +101,8 @@ texts:
     fr: Le webhook a reçu {{count}} notifications sur {{stopped}}. Il en faudrait exactement une.
   - en: '{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?'
     fr: '{{from}} est en train de notifier le webhook. L''autre Alertmanager a la même alerte. Enverra-t-il aussi une notification ?'
-  - en: Click a Prometheus in the picture. **Stop** appears beside its card.
-    fr: Cliquez sur un Prometheus dans l'image. **Arrêter** apparaît à côté de sa carte.
+  - en: Click a Prometheus in the picture. **Stop** appears in its card.
+    fr: Cliquez sur un Prometheus dans l'image. **Arrêter** apparaît dans sa carte.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'
     fr: 'Additionnez les délais : jusqu''à {{scrape}} avant qu''une collecte échoue, jusqu''à {{evaluation}} avant l''évaluation des règles, {{hold}} en pending et {{group_wait}} dans Alertmanager.'
   - en: The other Alertmanager

@@ -130,7 +130,7 @@ steps:
   - id: stop
     title: Stop one Prometheus
     text: |-
-      Click **{{victim}}** in the picture, then **Stop**.
+      Click one Prometheus in the picture, for example **{{victim}}**, then **Stop**.
 
       The other Prometheus notices it and alerts both Alertmanagers. Watch how many notifications the webhook receives.
     takeaway: Both Alertmanagers had the alert. Only one sent it.
@@ -200,7 +200,7 @@ steps:
         when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
         say: "{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?"
     hints:
-      - {after: 60s, say: "Click a Prometheus in the picture. **Stop** appears beside its card."}
+      - {after: 60s, say: "Click a Prometheus in the picture. **Stop** appears in its card."}
       - {after: 90s, say: "Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager."}
 
   - id: one

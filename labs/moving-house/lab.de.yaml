@@ -103,8 +103,8 @@ texts:
     de: Ein Prometheus hat seine Datei abgelehnt und behält die alte Konfiguration. Sein Log nennt die Zeile mit dem Fehler.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     de: Port 9094 ist für Gossip zwischen Alertmanagern. Alarme gehen dort verloren. Nimm Port 9093.
-  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two.
-    de: Prüfe die neue Adresse. alertmanager-3 empfängt Alarme auf Port 9093, wie die anderen beiden.
+  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. The address on its card is only for your browser.
+    de: Prüfe die neue Adresse. alertmanager-3 empfängt Alarme auf Port 9093, wie die anderen beiden. Die Adresse auf seiner Karte ist nur für deinen Browser.
   - en: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
     de: Beide Dateien sind richtig. Drücke bei beiden „Neu laden“ und warte, bis beide ihre Alarme wieder gesendet haben.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -179,8 +179,8 @@ texts:
     de: Die alte Adresse fällt zuletzt weg, wenn der alte Alertmanager gestoppt ist.
   - en: Both have only the two current addresses
     de: Beide haben nur die zwei aktuellen Adressen
-  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
-    de: Beide Prometheus-Server senden Alarme an alertmanager-1 und alertmanager-3. Seit Prometheus 3.10 sendet so ein Neuladen zuerst die wartenden Alarme an die alte Adresse. Antwortet diese Maschine nicht, warten auch neue Alarme.
+  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Keep the old machine on until then. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
+    de: Beide Prometheus-Server senden Alarme an alertmanager-1 und alertmanager-3. Lass die alte Maschine bis dahin eingeschaltet. Seit Prometheus 3.10 sendet so ein Neuladen zuerst die wartenden Alarme an die alte Adresse. Antwortet diese Maschine nicht, warten auch neue Alarme.
   - en: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
     de: Ein Prometheus hat noch die Adresse von alertmanager-2. Jeder Alarm, den es dorthin sendet, schlägt fehl.
   - en: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, press “Reload” on both.
@@ -217,8 +217,8 @@ texts:
     de: alertmanager-3 sendet „resolved“
   - en: alertmanager-3 sent “resolved” without the help of a peer.
     de: alertmanager-3 hat „resolved“ ohne die Hilfe eines Peers gesendet.
-  - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
-    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app startest.
+  - en: alertmanager-1 is running, so alertmanager-3 was not alone. Try this step again, and stop alertmanager-1 before you start app.
+    de: alertmanager-1 läuft, also war alertmanager-3 nicht allein. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app startest.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
     de: alertmanager-1 lief noch und hat „resolved“ gesendet. Drücke „Schritt wiederholen“ und stoppe alertmanager-1, bevor du app startest.
   - en: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
@@ -233,8 +233,8 @@ texts:
     de: Eine Benachrichtigung von alertmanager-3
   - en: It came {{elapsed}} after the stop. The move is complete.
     de: Sie kam {{elapsed}} nach dem Stopp. Der Umzug ist fertig.
-  - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-    de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
+  - en: alertmanager-1 is running, so alertmanager-3 was not alone. Try this step again, and stop alertmanager-1 before you stop app.
+    de: alertmanager-1 läuft, also war alertmanager-3 nicht allein. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right.
     de: Der Webhook hat {{count}} Benachrichtigungen von alertmanager-3 erhalten. Richtig ist genau 1.
   - en: 'Three places must know the new address: - the cluster: the new Alertmanager joins it when it starts - every Prometheus: it needs both addresses until the old Alertmanager has stopped, or the old one sends a false “resolved” - the flag `--cluster.peer` of the other Alertmanagers A DNS name in that flag is looked up again every 15 seconds, so it can move with the machine.'

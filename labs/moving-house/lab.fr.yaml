@@ -103,8 +103,8 @@ texts:
     fr: Un Prometheus a refusé son fichier et garde l'ancienne configuration. Son journal indique la ligne de l'erreur.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     fr: Le port 9094 sert au gossip entre Alertmanagers. Les alertes envoyées là sont perdues. Utilisez le port 9093.
-  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two.
-    fr: Vérifiez la nouvelle adresse. alertmanager-3 reçoit les alertes sur le port 9093, comme les deux autres.
+  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. The address on its card is only for your browser.
+    fr: Vérifiez la nouvelle adresse. alertmanager-3 reçoit les alertes sur le port 9093, comme les deux autres. L'adresse de sa carte ne sert qu'à votre navigateur.
   - en: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
     fr: Les deux fichiers sont bons. Appuyez sur « Recharger » pour les deux et attendez que les deux aient renvoyé leurs alertes.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -179,8 +179,8 @@ texts:
     fr: L'ancienne adresse part en dernier, après l'arrêt de l'ancien Alertmanager.
   - en: Both have only the two current addresses
     fr: Les deux n'ont que les deux adresses actuelles
-  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
-    fr: Les deux serveurs Prometheus envoient les alertes à alertmanager-1 et alertmanager-3. Depuis Prometheus 3.10, un tel rechargement envoie d'abord les alertes en attente à l'ancienne adresse. Si cette machine ne répond pas, les nouvelles alertes attendent aussi.
+  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Keep the old machine on until then. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
+    fr: Les deux serveurs Prometheus envoient les alertes à alertmanager-1 et alertmanager-3. Laissez l'ancienne machine allumée jusque-là. Depuis Prometheus 3.10, un tel rechargement envoie d'abord les alertes en attente à l'ancienne adresse. Si cette machine ne répond pas, les nouvelles alertes attendent aussi.
   - en: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
     fr: Un Prometheus a encore l'adresse d'alertmanager-2. Chaque alerte qu'il y envoie échoue.
   - en: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, press “Reload” on both.
@@ -217,8 +217,8 @@ texts:
     fr: alertmanager-3 envoie « resolved »
   - en: alertmanager-3 sent “resolved” without the help of a peer.
     fr: alertmanager-3 a envoyé « resolved » sans l'aide d'un pair.
-  - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
-    fr: alertmanager-1 tourne et peut donc notifier le premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant de démarrer app.
+  - en: alertmanager-1 is running, so alertmanager-3 was not alone. Try this step again, and stop alertmanager-1 before you start app.
+    fr: alertmanager-1 tourne, alertmanager-3 n'était donc pas seul. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant de démarrer app.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
     fr: alertmanager-1 tournait encore et a envoyé « resolved ». Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant de démarrer app.
   - en: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
@@ -233,8 +233,8 @@ texts:
     fr: Une notification d'alertmanager-3
   - en: It came {{elapsed}} after the stop. The move is complete.
     fr: Elle est arrivée {{elapsed}} après l'arrêt. Le déménagement est terminé.
-  - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-    fr: alertmanager-1 tourne, il peut donc notifier en premier. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
+  - en: alertmanager-1 is running, so alertmanager-3 was not alone. Try this step again, and stop alertmanager-1 before you stop app.
+    fr: alertmanager-1 tourne, alertmanager-3 n'était donc pas seul. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right.
     fr: Le webhook a reçu {{count}} notifications d'alertmanager-3. Il en faut exactement 1.
   - en: 'Three places must know the new address: - the cluster: the new Alertmanager joins it when it starts - every Prometheus: it needs both addresses until the old Alertmanager has stopped, or the old one sends a false “resolved” - the flag `--cluster.peer` of the other Alertmanagers A DNS name in that flag is looked up again every 15 seconds, so it can move with the machine.'

@@ -218,7 +218,7 @@ steps:
                 - all:
                     - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-3}
                     - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
-            say: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two.
+            say: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. The address on its card is only for your browser.
           - when:
               any:
                 - all:
@@ -230,6 +230,7 @@ steps:
             say: A Prometheus no longer sends alerts to alertmanager-2, which is still running. alertmanager-2 will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}}
             say: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
+            progress: true
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
             say: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
           - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}]}
@@ -383,7 +384,7 @@ steps:
           - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}
           - metric: {at: [prometheus-1, prometheus-2], name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}
         eventually: {within: 15m}
-        pass: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
+        pass: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Keep the old machine on until then. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
         fail:
           - when: {any: [{metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}, {metric: {at: prometheus-2, name: prometheus_config_last_reload_successful, op: "==", value: 0}}]}
             say: A Prometheus refused its file and keeps the old configuration. Its log names the line with the mistake.
@@ -452,7 +453,7 @@ steps:
         pass: alertmanager-3 sent “resolved” without the help of a peer.
         fail:
           - when: {node: {name: [alertmanager-1, app], state: running}}
-            say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
+            say: alertmanager-1 is running, so alertmanager-3 was not alone. Try this step again, and stop alertmanager-1 before you start app.
           - when: {notification: {receiver: webhook, status: resolved, from: alertmanager-1}}
             say: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
           - say: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
@@ -476,7 +477,7 @@ steps:
         pass: It came {{elapsed}} after the stop. The move is complete.
         fail:
           - when: {node: {name: alertmanager-1, state: running}}
-            say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
+            say: alertmanager-1 is running, so alertmanager-3 was not alone. Try this step again, and stop alertmanager-1 before you stop app.
           - say: "The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right."
 
 finish:

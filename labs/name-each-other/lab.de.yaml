@@ -129,8 +129,8 @@ texts:
     de: Noch kennt keiner die Adresse des anderen.
   - en: They are one cluster
     de: Sie sind ein Cluster
-  - en: Both see 2 members, although neither remembered the other.
-    de: Beide sehen 2 Mitglieder, obwohl sich keiner an den anderen erinnerte.
+  - en: Both see 2 members. They need alertmanager-1 no longer.
+    de: Beide sehen 2 Mitglieder. Sie brauchen alertmanager-1 nicht mehr.
   - en: alertmanager-1 is running, but its machine should be gone. Stop it.
     de: alertmanager-1 läuft, aber seine Maschine soll es nicht mehr geben. Stoppe ihn.
   - en: They have not found each other. Check their flags, kill both, and start them again.

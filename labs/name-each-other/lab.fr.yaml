@@ -129,8 +129,8 @@ texts:
     fr: Aucun ne connaît encore l'adresse de l'autre.
   - en: They are one cluster
     fr: Ils forment un cluster
-  - en: Both see 2 members, although neither remembered the other.
-    fr: Les deux voient 2 membres, bien qu'aucun ne se soit souvenu de l'autre.
+  - en: Both see 2 members. They need alertmanager-1 no longer.
+    fr: Les deux voient 2 membres. Ils n'ont plus besoin d'alertmanager-1.
   - en: alertmanager-1 is running, but its machine should be gone. Stop it.
     fr: alertmanager-1 tourne, mais sa machine ne devrait plus exister. Arrêtez-le.
   - en: They have not found each other. Check their flags, kill both, and start them again.

@@ -171,6 +171,7 @@ steps:
         fail:
           - when: {any: [{node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-3, state: stopped}}]}
             say: One Alertmanager is still running. Kill it as well.
+            progress: true
           - say: Both are still running.
 
   - id: light
@@ -259,6 +260,7 @@ steps:
             say: The flags may be right now. To prove it, both must be down at the same time. Kill both.
           - when: {any: [{node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-3, state: stopped}}]}
             say: One Alertmanager is still running. Kill it as well.
+            progress: true
           - say: Both are still running.
 
   - id: repair
@@ -314,7 +316,7 @@ steps:
         points: 12
         am.cluster: {at: [alertmanager-2, alertmanager-3], members: 2, status: ready}
         eventually: {within: 15m}
-        pass: Both see 2 members, although neither remembered the other.
+        pass: Both see 2 members. They need alertmanager-1 no longer.
         fail:
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, but its machine should be gone. Stop it.

@@ -165,6 +165,7 @@ steps:
         fail:
           - when: {node: {name: app, state: stopped}}
             say: The app is still stopped. Start it, or wait until the outage is over.
+            progress: true
           - say: No “resolved” has arrived yet.
 
   - id: cause
@@ -366,6 +367,7 @@ steps:
         fail:
           - when: {all: [{event: {kind: node.stopped, at: shop}}, {not: {event: {kind: node.started, at: shop}}}]}
             say: "Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived."
+            progress: true
           - say: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake. Wait for “resolved”, then play the outage again."
       - id: c6
         title: The shop is running again

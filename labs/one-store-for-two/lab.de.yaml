@@ -66,11 +66,11 @@ texts:
   - en: |-
       Your goal: the store keeps a separate series for each server, and rejects no samples.
 
-      Use an external label named `replica`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
+      Use a label named `replica` in `global.external_labels`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     de: |-
       Dein Ziel: Der Speicher führt für jeden Server eine eigene Zeitreihe und lehnt keine Messwerte ab.
 
-      Nimm dafür ein externes Label namens `replica`. Ändere *Konfiguration* von **prometheus-1** und **prometheus-2** und drücke bei beiden *Neu laden*.
+      Nimm dafür ein Label namens `replica` in `global.external_labels`. Ändere *Konfiguration* von **prometheus-1** und **prometheus-2** und drücke bei beiden *Neu laden*.
   - en: Two complete series
     de: Zwei vollständige Zeitreihen
   - en: The store has one series for each server, and no longer refuses samples.

@@ -66,11 +66,11 @@ texts:
   - en: |-
       Your goal: the store keeps a separate series for each server, and rejects no samples.
 
-      Use an external label named `replica`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
+      Use a label named `replica` in `global.external_labels`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     fr: |-
       Votre objectif : le stockage garde une série distincte pour chaque serveur et ne rejette aucun échantillon.
 
-      Utilisez un label externe nommé `replica`. Modifiez *Configuration* de **prometheus-1** et de **prometheus-2**, et appuyez sur *Recharger* pour chacun.
+      Utilisez un label nommé `replica` dans `global.external_labels`. Modifiez *Configuration* de **prometheus-1** et de **prometheus-2**, et appuyez sur *Recharger* pour chacun.
   - en: Two complete series
     fr: Deux séries complètes
   - en: The store has one series for each server, and no longer refuses samples.

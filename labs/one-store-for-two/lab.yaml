@@ -117,7 +117,7 @@ steps:
     text: |-
       Your goal: the store keeps a separate series for each server, and rejects no samples.
 
-      Use an external label named `replica`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
+      Use a label named `replica` in `global.external_labels`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     takeaway: A different replica label on each server keeps their series apart.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
@@ -156,6 +156,7 @@ steps:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: $HOSTNAME, in_use: true}
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, has: "${HOSTNAME}", in_use: true}
             say: Both servers now have their own label. The store needs a few seconds of samples from each.
+            progress: true
           - when:
               all:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}

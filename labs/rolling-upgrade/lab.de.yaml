@@ -111,8 +111,8 @@ texts:
     de: alertmanager-2 ist ohne --dispatch.start-delay gestartet. Füge das Flag hinzu und starte ihn noch einmal neu.
   - en: alertmanager-2 does not have the flag --dispatch.start-delay yet.
     de: alertmanager-2 hat das Flag --dispatch.start-delay noch nicht.
-  - en: No notification arrives
-    de: Es kommt keine Benachrichtigung
+  - en: The start delay prevents a false notification
+    de: Die Startverzögerung verhindert eine falsche Benachrichtigung
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
     de: Ohne eine ausreichend lange Wartezeit zählt das nicht. Setze zuerst das Flag, dann starte alertmanager-2 neu.
   - en: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
@@ -131,8 +131,8 @@ texts:
     de: alertmanager-1 ist ohne --dispatch.start-delay gestartet. Füge das Flag hinzu und starte ihn noch einmal neu.
   - en: alertmanager-1 does not have the flag --dispatch.start-delay yet.
     de: alertmanager-1 hat das Flag --dispatch.start-delay noch nicht.
-  - en: You restarted both Alertmanagers while two apps were down, and nobody received a false notification.
-    de: Du hast beide Alertmanager neu gestartet, während zwei Apps ausgefallen waren. Niemand bekam eine falsche Benachrichtigung.
+  - en: With the start delay, this restart sent no false notification, although two apps were down.
+    de: Mit der Startverzögerung löste dieser Neustart keine falsche Benachrichtigung aus, obwohl zwei Apps ausgefallen waren.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-1.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“ und starte nur alertmanager-1 neu.
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.

@@ -111,8 +111,8 @@ texts:
     fr: alertmanager-2 a démarré sans --dispatch.start-delay. Ajoutez l'option et redémarrez-le encore une fois.
   - en: alertmanager-2 does not have the flag --dispatch.start-delay yet.
     fr: alertmanager-2 n'a pas encore l'option --dispatch.start-delay.
-  - en: No notification arrives
-    fr: Aucune notification n'arrive
+  - en: The start delay prevents a false notification
+    fr: Le délai de démarrage évite une fausse notification
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
     fr: Sans une attente assez longue, cela ne compte pas. Mettez d'abord l'option, puis redémarrez alertmanager-2.
   - en: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
@@ -131,8 +131,8 @@ texts:
     fr: alertmanager-1 a démarré sans --dispatch.start-delay. Ajoutez l'option et redémarrez-le encore une fois.
   - en: alertmanager-1 does not have the flag --dispatch.start-delay yet.
     fr: alertmanager-1 n'a pas encore l'option --dispatch.start-delay.
-  - en: You restarted both Alertmanagers while two apps were down, and nobody received a false notification.
-    fr: Vous avez redémarré les deux Alertmanagers avec deux apps en panne, et personne n'a reçu de fausse notification.
+  - en: With the start delay, this restart sent no false notification, although two apps were down.
+    fr: Avec le délai de démarrage, ce redémarrage n'a envoyé aucune fausse notification, bien que deux apps soient en panne.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-1.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape » et redémarrez seulement alertmanager-1.
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.

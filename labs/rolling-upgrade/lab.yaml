@@ -287,7 +287,7 @@ steps:
             say: alertmanager-2 started without --dispatch.start-delay. Add the flag, then restart it once more.
           - say: alertmanager-2 does not have the flag --dispatch.start-delay yet.
       - id: c7
-        title: No notification arrives
+        title: The start delay prevents a false notification
         points: 5
         any:
           - notification: {receiver: webhook}
@@ -351,7 +351,7 @@ steps:
             say: alertmanager-1 started without --dispatch.start-delay. Add the flag, then restart it once more.
           - say: alertmanager-1 does not have the flag --dispatch.start-delay yet.
       - id: c9
-        title: No notification arrives
+        title: The start delay prevents a false notification
         points: 5
         any:
           - notification: {receiver: webhook}
@@ -364,7 +364,7 @@ steps:
                   - node: {name: alertmanager-2, state: away}
         never: {until: {workshop: 150s, classroom: 20s}}
         guard: true
-        pass: You restarted both Alertmanagers while two apps were down, and nobody received a false notification.
+        pass: With the start delay, this restart sent no false notification, although two apps were down.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-1.

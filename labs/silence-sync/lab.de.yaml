@@ -37,8 +37,8 @@ texts:
       1. Klick im Bild auf **alertmanager-2**.
       2. Öffne *Silences* und klick auf *Neue Silence…*
       3. Klick auf *Anlegen* und beobachte dann **alertmanager-1**.
-  - en: alertmanager-2 has the silence
-    de: alertmanager-2 hat die Silence
+  - en: You created the silence on alertmanager-2
+    de: Du hast die Silence auf alertmanager-2 angelegt
   - en: You created the silence on this Alertmanager.
     de: Du hast die Silence auf diesem Alertmanager angelegt.
   - en: You created this silence on alertmanager-1. Expire it there, then create it on alertmanager-2.
@@ -49,8 +49,8 @@ texts:
     de: 'alertmanager-2 hat eine Silence, aber nicht für alertname="InstanceDown". Prüfe ihren Matcher.'
   - en: 'alertmanager-2 has no active silence for alertname="InstanceDown".'
     de: 'alertmanager-2 hat keine aktive Silence für alertname="InstanceDown".'
-  - en: alertmanager-1 has it, too
-    de: alertmanager-1 hat sie auch
+  - en: Your silence reaches alertmanager-1
+    de: Deine Silence erreicht alertmanager-1
   - en: alertmanager-1 received the silence. Both copies have the same ID.
     de: alertmanager-1 hat die Silence bekommen. Beide Kopien haben dieselbe ID.
   - en: alertmanager-1 has not received the silence. Press “Try this step again”.
@@ -101,8 +101,8 @@ texts:
     de: Du hast sie auf alertmanager-2 beendet. Klick auf „Schritt wiederholen“ und beende sie auf alertmanager-1.
   - en: 'You expired another silence. Expire the one for alertname="InstanceDown" that you created on alertmanager-2.'
     de: 'Du hast eine andere Silence beendet. Beende die für alertname="InstanceDown", die du auf alertmanager-2 angelegt hast.'
-  - en: It has expired on both
-    de: Sie ist auf beiden beendet
+  - en: No silence is left for InstanceDown
+    de: Keine Silence für InstanceDown bleibt übrig
   - en: Both Alertmanagers had ended the silence after {{elapsed}}. It stays in the list for five days.
     de: Nach {{elapsed}} war die Silence auf beiden Alertmanagern beendet. Sie bleibt noch fünf Tage in der Liste.
   - en: The silence that you created on alertmanager-2 is still active.

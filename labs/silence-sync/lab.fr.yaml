@@ -37,8 +37,8 @@ texts:
       1. Cliquez sur **alertmanager-2** dans l'image.
       2. Ouvrez *Silences* et cliquez sur *Nouveau silence…*
       3. Cliquez sur *Créer*, puis observez **alertmanager-1**.
-  - en: alertmanager-2 has the silence
-    fr: alertmanager-2 a le silence
+  - en: You created the silence on alertmanager-2
+    fr: Vous avez créé le silence sur alertmanager-2
   - en: You created the silence on this Alertmanager.
     fr: Vous avez créé le silence sur cet Alertmanager.
   - en: You created this silence on alertmanager-1. Expire it there, then create it on alertmanager-2.
@@ -49,8 +49,8 @@ texts:
     fr: 'alertmanager-2 a un silence, mais pas pour alertname="InstanceDown". Vérifiez son critère.'
   - en: 'alertmanager-2 has no active silence for alertname="InstanceDown".'
     fr: 'alertmanager-2 n''a aucun silence actif pour alertname="InstanceDown".'
-  - en: alertmanager-1 has it, too
-    fr: alertmanager-1 l'a aussi
+  - en: Your silence reaches alertmanager-1
+    fr: Votre silence atteint alertmanager-1
   - en: alertmanager-1 received the silence. Both copies have the same ID.
     fr: alertmanager-1 a reçu le silence. Les deux copies ont le même ID.
   - en: alertmanager-1 has not received the silence. Press “Try this step again”.
@@ -101,8 +101,8 @@ texts:
     fr: Vous l'avez terminé sur alertmanager-2. Cliquez sur « Recommencer cette étape » et terminez-le sur alertmanager-1.
   - en: 'You expired another silence. Expire the one for alertname="InstanceDown" that you created on alertmanager-2.'
     fr: 'Vous avez terminé un autre silence. Terminez celui pour alertname="InstanceDown" que vous avez créé sur alertmanager-2.'
-  - en: It has expired on both
-    fr: Il est terminé sur les deux
+  - en: No silence is left for InstanceDown
+    fr: Il ne reste aucun silence pour InstanceDown
   - en: Both Alertmanagers had ended the silence after {{elapsed}}. It stays in the list for five days.
     fr: Le silence était terminé sur les deux Alertmanagers après {{elapsed}}. Il reste cinq jours dans la liste.
   - en: The silence that you created on alertmanager-2 is still active.

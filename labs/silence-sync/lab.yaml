@@ -88,7 +88,7 @@ steps:
       - silence.create: {at: alertmanager-2, match: {alertname: InstanceDown}, for: 2h, comment: planned work}
     checks:
       - id: c1
-        title: alertmanager-2 has the silence
+        title: You created the silence on alertmanager-2
         points: 20
         am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: active, origin: alertmanager-2}
         eventually: {within: 2s}
@@ -102,7 +102,7 @@ steps:
             say: alertmanager-2 has a silence, but not for alertname="InstanceDown". Check its matcher.
           - say: alertmanager-2 has no active silence for alertname="InstanceDown".
       - id: c2
-        title: alertmanager-1 has it, too
+        title: Your silence reaches alertmanager-1
         points: 25
         am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active, origin: alertmanager-2, equal_on: [alertmanager-1, alertmanager-2]}
         eventually: {within: 5s}
@@ -188,7 +188,7 @@ steps:
           - when: {event: {kind: silence.expired, by: api}}
             say: You expired another silence. Expire the one for alertname="InstanceDown" that you created on alertmanager-2.
       - id: c6
-        title: It has expired on both
+        title: No silence is left for InstanceDown
         points: 15
         all:
           - am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: expired}

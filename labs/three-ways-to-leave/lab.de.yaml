@@ -175,8 +175,8 @@ texts:
     de: Für seinen Peer sieht ein eingefrorener Alertmanager aus wie ein abgestürzter.
   - en: alertmanager-2 notifies
     de: alertmanager-2 benachrichtigt
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
-    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Anhalten, so spät wie nach einem Absturz.
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, about as late as after a crash.
+    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Anhalten, etwa so spät wie nach einem Absturz.
   - en: alertmanager-1 notified the webhook itself. Press “Try this step again”, and leave it paused until alertmanager-2 has notified.
     de: alertmanager-1 hat den Webhook selbst benachrichtigt. Klick auf „Schritt wiederholen“ und lass ihn angehalten, bis alertmanager-2 benachrichtigt hat.
   - en: You paused alertmanager-2. Press “Try this step again” and pause alertmanager-1.

@@ -175,8 +175,8 @@ texts:
     fr: Pour son pair, un Alertmanager figé ressemble à un Alertmanager planté.
   - en: alertmanager-2 notifies
     fr: alertmanager-2 notifie
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
-    fr: alertmanager-2 a notifié le webhook {{elapsed}} après la suspension, aussi tard qu'après un plantage.
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the pause, about as late as after a crash.
+    fr: alertmanager-2 a notifié le webhook {{elapsed}} après la suspension, à peu près aussi tard qu'après un plantage.
   - en: alertmanager-1 notified the webhook itself. Press “Try this step again”, and leave it paused until alertmanager-2 has notified.
     fr: alertmanager-1 a notifié le webhook lui-même. Cliquez sur « Recommencer cette étape » et laissez-le suspendu jusqu'à la notification d'alertmanager-2.
   - en: You paused alertmanager-2. Press “Try this step again” and pause alertmanager-1.

@@ -322,7 +322,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-2}
         eventually: {within: {workshop: 45s, classroom: 11s}}
         tolerance: 2s
-        pass: alertmanager-2 notified the webhook {{elapsed}} after the pause, as late as after a crash.
+        pass: alertmanager-2 notified the webhook {{elapsed}} after the pause, about as late as after a crash.
         fail:
           - when: {node: {name: alertmanager-2, state: paused}}
             say: You paused alertmanager-2. Press “Try this step again” and pause alertmanager-1.

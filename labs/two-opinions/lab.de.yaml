@@ -65,8 +65,8 @@ texts:
     de: Eine Verbindung wiederherstellen
   - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
     de: Klicke mit rechts auf die Verbindung zwischen **prometheus-1** und **app** und wähle *Verbinden*. Lass die andere getrennt, damit prometheus-2 die App weiter als ausgefallen meldet. Beobachte das Telefon.
-  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
-    de: „Resolved“ kam nach {{elapsed}}, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1.
+  - en: “Resolved” came {{elapsed}} after the alert ended on prometheus-1, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
+    de: „Resolved“ kam {{elapsed}} nach dem Ende des Alarms auf prometheus-1, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
     de: Du hast die Verbindung von prometheus-2 wiederhergestellt. Drücke „Schritt wiederholen“ und stelle nur die Verbindung von prometheus-1 wieder her.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.

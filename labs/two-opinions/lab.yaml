@@ -201,7 +201,7 @@ steps:
           - prom.alert: {at: prometheus-2, match: {alertname: AppDown}, state: firing}
         eventually: {within: {workshop: 80s, classroom: 10s}}
         tolerance: 3s
-        pass: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
+        pass: “Resolved” came {{elapsed}} after the alert ended on prometheus-1, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
         fail:
           - when: {all: [{prom.target: {at: prometheus-2, instance: "app:8080", health: up}}, {prom.target: {at: prometheus-1, instance: "app:8080", health: down}}]}
             say: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.

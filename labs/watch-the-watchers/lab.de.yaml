@@ -93,8 +93,8 @@ texts:
     de: '`up` ist 0, wenn ein Programm auf einen Scrape nicht antwortet.'
   - en: Repair it
     de: Den Fehler beheben
-  - en: Start **alertmanager-2**, and wait until no alert is firing.
-    de: Starte **alertmanager-2** und warte, bis kein Alarm mehr feuert.
+  - en: Start the Alertmanager that you stopped, and wait until no alert is firing.
+    de: Starte den Alertmanager, den du gestoppt hast, und warte, bis kein Alarm mehr feuert.
   - en: All four programs are running, and no rule fires.
     de: Alle vier Programme laufen, und keine Regel feuert.
   - en: An alert is still firing, or the Alertmanagers do not see each other.
@@ -234,7 +234,7 @@ texts:
       2. Replace each `vector(0) == 1` with an expression that matches the rule's summary.
       3. Press *Reload*. The lab then tests your rules by simulating faults.
 
-      To find metrics, type `up`, `alertmanager_` or `prometheus_` on the page *Expression*.
+      To find metrics, type `up`, `alertmanager_cluster`, `alertmanager_config` or `prometheus_notifications` on the page *Expression*.
 
       **app** is stopped on purpose. Your rules must not fire for it.
     de: |-
@@ -244,7 +244,7 @@ texts:
       2. Ersetze jedes `vector(0) == 1` durch einen Ausdruck, der zur Zusammenfassung der Regel passt.
       3. Drücke *Neu laden*. Das Labor testet deine Regeln dann mit simulierten Störungen.
 
-      Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_` oder `prometheus_`.
+      Metriken findest du auf der Seite *Ausdruck*: Tipp dort `up`, `alertmanager_cluster`, `alertmanager_config` oder `prometheus_notifications`.
 
       **app** ist absichtlich gestoppt. Für sie dürfen deine Regeln nicht feuern.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.

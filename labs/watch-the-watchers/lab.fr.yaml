@@ -93,8 +93,8 @@ texts:
     fr: '`up` vaut 0 quand un programme ne répond pas à une collecte.'
   - en: Repair it
     fr: Réparer
-  - en: Start **alertmanager-2**, and wait until no alert is firing.
-    fr: Démarrez **alertmanager-2** et attendez qu'aucune alerte ne soit « firing ».
+  - en: Start the Alertmanager that you stopped, and wait until no alert is firing.
+    fr: Démarrez l'Alertmanager que vous avez arrêté et attendez qu'aucune alerte ne soit « firing ».
   - en: All four programs are running, and no rule fires.
     fr: Les quatre programmes fonctionnent, et aucune règle ne se déclenche.
   - en: An alert is still firing, or the Alertmanagers do not see each other.
@@ -234,7 +234,7 @@ texts:
       2. Replace each `vector(0) == 1` with an expression that matches the rule's summary.
       3. Press *Reload*. The lab then tests your rules by simulating faults.
 
-      To find metrics, type `up`, `alertmanager_` or `prometheus_` on the page *Expression*.
+      To find metrics, type `up`, `alertmanager_cluster`, `alertmanager_config` or `prometheus_notifications` on the page *Expression*.
 
       **app** is stopped on purpose. Your rules must not fire for it.
     fr: |-
@@ -244,7 +244,7 @@ texts:
       2. Remplacez chaque `vector(0) == 1` par une expression qui correspond au résumé de la règle.
       3. Appuyez sur *Recharger*. Le labo teste alors vos règles en simulant des pannes.
 
-      Pour trouver des métriques, tapez `up`, `alertmanager_` ou `prometheus_` sur la page *Expression*.
+      Pour trouver des métriques, tapez `up`, `alertmanager_cluster`, `alertmanager_config` ou `prometheus_notifications` sur la page *Expression*.
 
       **app** est arrêtée exprès. Vos règles ne doivent pas se déclencher pour elle.
   - en: A rule has fired although nothing is broken. If the page “Alerts” still shows it, correct it and reload.

@@ -83,7 +83,7 @@ steps:
       2. Replace each `vector(0) == 1` with an expression that matches the rule's summary.
       3. Press *Reload*. The lab then tests your rules by simulating faults.
 
-      To find metrics, type `up`, `alertmanager_` or `prometheus_` on the page *Expression*.
+      To find metrics, type `up`, `alertmanager_cluster`, `alertmanager_config` or `prometheus_notifications` on the page *Expression*.
 
       **app** is stopped on purpose. Your rules must not fire for it.
     takeaway: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
@@ -311,7 +311,7 @@ steps:
 
   - id: back
     title: Repair it
-    text: "Start **alertmanager-2**, and wait until no alert is firing."
+    text: "Start the Alertmanager that you stopped, and wait until no alert is firing."
     takeaway: Once you repair the cause, the alerts resolve by themselves.
     kind: do
     # Not the start: a restart in the step before would earn the points of this one.

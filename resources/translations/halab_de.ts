@@ -138,16 +138,20 @@
         <translation>nicht gesendet</translation>
     </message>
     <message>
-        <source>waits for its group</source>
-        <translation>wartet auf die Gruppe</translation>
-    </message>
-    <message>
         <source>sends nothing more</source>
         <translation>sendet nichts mehr</translation>
     </message>
     <message>
         <source>start delay, %1 left</source>
         <translation>Startverzögerung, noch %1</translation>
+    </message>
+    <message>
+        <source>checks its log</source>
+        <translation>prüft sein Protokoll</translation>
+    </message>
+    <message>
+        <source>waits for the flush</source>
+        <translation>wartet auf den Flush</translation>
     </message>
 </context>
 <context>
@@ -6829,10 +6833,6 @@
         <translation>Du hast %1.</translation>
     </message>
     <message>
-        <source>What you had to find out: the lab had %1.</source>
-        <translation>Was du herausfinden solltest: Das Lab hatte %1.</translation>
-    </message>
-    <message>
         <source>Without any failure: %1</source>
         <translation>Ohne jeden Ausfall: %1</translation>
     </message>
@@ -9504,6 +9504,19 @@
         <comment>an alert</comment>
         <translation>erhält %1</translation>
     </message>
+    <message>
+        <source>%1 firing, %2 resolved</source>
+        <comment>alerts</comment>
+        <translation>%1 firing, %2 resolved</translation>
+    </message>
+    <message>
+        <source>no targets known</source>
+        <translation>keine Ziele bekannt</translation>
+    </message>
+    <message>
+        <source>Before you began, the lab had %1.</source>
+        <translation>Bevor du anfingst, hatte das Lab %1.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -9608,10 +9621,6 @@
         <translation>Seine Regeln und das Ergebnis der letzten Auswertung</translation>
     </message>
     <message>
-        <source>%1 has no alerts. Alertmanagers do not share alerts: each Prometheus sends them to every Alertmanager.</source>
-        <translation>%1 hat keine Alarme. Alertmanager teilen Alarme nicht: Jeder Prometheus sendet sie an jeden Alertmanager.</translation>
-    </message>
-    <message>
         <source>Its silences, and when they end</source>
         <translation>Seine Silences und ihr Ende</translation>
     </message>
@@ -9662,6 +9671,10 @@
     <message>
         <source>No notifications have arrived since this node started.</source>
         <translation>Seit dem Start dieses Knotens ist keine Benachrichtigung angekommen.</translation>
+    </message>
+    <message>
+        <source>%1 has no alerts. Alertmanagers do not share alerts: it only has those that a Prometheus sends to it.</source>
+        <translation>%1 hat keine Alarme. Alertmanager teilen Alarme nicht: Er hat nur die, die ihm ein Prometheus sendet.</translation>
     </message>
 </context>
 <context>
@@ -11507,10 +11520,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>log entry</source>
         <translation>Protokolleintrag</translation>
-    </message>
-    <message>
-        <source>since step %1</source>
-        <translation>seit Schritt %1</translation>
     </message>
     <message>
         <source>so far</source>
@@ -18183,6 +18192,10 @@ Zum Ansehen klicken</translation>
         <source>not updated until you answer the question</source>
         <translation>angehalten, bis du die Frage beantwortest</translation>
     </message>
+    <message>
+        <source>until %1</source>
+        <translation>bis %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepStoryView</name>
@@ -18955,6 +18968,10 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Watch: %1</source>
         <translation>Ansehen: %1</translation>
+    </message>
+    <message>
+        <source>Tried on a copy of your cluster:</source>
+        <translation>An einer Kopie deines Clusters versucht:</translation>
     </message>
 </context>
 <context>

@@ -138,16 +138,20 @@
         <translation>non envoyée</translation>
     </message>
     <message>
-        <source>waits for its group</source>
-        <translation>attend son groupe</translation>
-    </message>
-    <message>
         <source>sends nothing more</source>
         <translation>n&apos;envoie plus rien</translation>
     </message>
     <message>
         <source>start delay, %1 left</source>
         <translation>délai de démarrage, reste %1</translation>
+    </message>
+    <message>
+        <source>checks its log</source>
+        <translation>consulte son journal</translation>
+    </message>
+    <message>
+        <source>waits for the flush</source>
+        <translation>attend le flush</translation>
     </message>
 </context>
 <context>
@@ -6829,10 +6833,6 @@
         <translation>Vous avez %1.</translation>
     </message>
     <message>
-        <source>What you had to find out: the lab had %1.</source>
-        <translation>Ce que vous aviez à découvrir : le lab avait %1.</translation>
-    </message>
-    <message>
         <source>Without any failure: %1</source>
         <translation>Sans aucune panne : %1</translation>
     </message>
@@ -9466,15 +9466,15 @@
     <message numerus="yes">
         <source>You changed too many lines. This challenge allows only %n line.|You changed too many lines. This challenge allows only %n lines.</source>
         <translation>
-            <numerusform>Vous avez modifié trop de lignes. Ce défi n'autorise que %n ligne.</numerusform>
-            <numerusform>Vous avez modifié trop de lignes. Ce défi n'autorise que %n lignes.</numerusform>
+            <numerusform>Vous avez modifié trop de lignes. Ce défi n&apos;autorise que %n ligne.</numerusform>
+            <numerusform>Vous avez modifié trop de lignes. Ce défi n&apos;autorise que %n lignes.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>You took too many actions. This challenge allows only %n action.|You took too many actions. This challenge allows only %n actions.</source>
         <translation>
-            <numerusform>Vous avez effectué trop d'actions. Ce défi n'autorise que %n action.</numerusform>
-            <numerusform>Vous avez effectué trop d'actions. Ce défi n'autorise que %n actions.</numerusform>
+            <numerusform>Vous avez effectué trop d&apos;actions. Ce défi n&apos;autorise que %n action.</numerusform>
+            <numerusform>Vous avez effectué trop d&apos;actions. Ce défi n&apos;autorise que %n actions.</numerusform>
         </translation>
     </message>
     <message>
@@ -9503,6 +9503,19 @@
         <source>gets %1</source>
         <comment>an alert</comment>
         <translation>reçoit %1</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 resolved</source>
+        <comment>alerts</comment>
+        <translation>%1 firing, %2 resolved</translation>
+    </message>
+    <message>
+        <source>no targets known</source>
+        <translation>aucune cible connue</translation>
+    </message>
+    <message>
+        <source>Before you began, the lab had %1.</source>
+        <translation>Avant que vous commenciez, le lab avait %1.</translation>
     </message>
 </context>
 <context>
@@ -9608,10 +9621,6 @@
         <translation>Ses règles, et le résultat de la dernière évaluation</translation>
     </message>
     <message>
-        <source>%1 has no alerts. Alertmanagers do not share alerts: each Prometheus sends them to every Alertmanager.</source>
-        <translation>%1 n&apos;a aucune alerte. Les Alertmanagers ne partagent pas les alertes : chaque Prometheus les envoie à chaque Alertmanager.</translation>
-    </message>
-    <message>
         <source>Its silences, and when they end</source>
         <translation>Ses silences, et leur fin</translation>
     </message>
@@ -9662,6 +9671,10 @@
     <message>
         <source>No notifications have arrived since this node started.</source>
         <translation>Aucune notification n&apos;est arrivée depuis le démarrage de ce nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has no alerts. Alertmanagers do not share alerts: it only has those that a Prometheus sends to it.</source>
+        <translation>%1 n&apos;a aucune alerte. Les Alertmanagers ne partagent pas les alertes&#xa0;: il n&apos;a que celles qu&apos;un Prometheus lui envoie.</translation>
     </message>
 </context>
 <context>
@@ -11507,10 +11520,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>log entry</source>
         <translation>entrée du journal</translation>
-    </message>
-    <message>
-        <source>since step %1</source>
-        <translation>depuis l&apos;étape %1</translation>
     </message>
     <message>
         <source>so far</source>
@@ -18183,6 +18192,10 @@ Cliquez pour revoir</translation>
         <source>not updated until you answer the question</source>
         <translation>figé jusqu&apos;à votre réponse</translation>
     </message>
+    <message>
+        <source>until %1</source>
+        <translation>jusqu&apos;à %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepStoryView</name>
@@ -18955,6 +18968,10 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Watch: %1</source>
         <translation>Voir : %1</translation>
+    </message>
+    <message>
+        <source>Tried on a copy of your cluster:</source>
+        <translation>Essayé sur une copie de votre cluster&#xa0;:</translation>
     </message>
 </context>
 <context>

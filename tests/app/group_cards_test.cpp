@@ -179,7 +179,9 @@ private Q_SLOTS:
     void aDecisionStaysUntilTheNextOneFalls()
     {
         explain::DeliveryTracker told;
-        const auto flush = [&] { told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields())); };
+        const auto flush = [&](const std::string& alerts = "a") {
+            told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields({{"fingerprints", alerts}})));
+        };
         const auto decide = [&](const char* why) {
             told.onEvent(sampleEvent("am-1", kind::decision,
                 groupFields({{"integration", std::string("webhook[0]")}, {"outcome", std::string("sent")}}), why));
@@ -193,7 +195,10 @@ private Q_SLOTS:
         flush();
         decide(reason::firstNotification);
         const auto key = groupCards(told, "am-1", firstMoment(), firstMoment()).front().key;
-        flush();
+        flush(); // the same alerts again
+        QCOMPARE(lastRows(), QStringList({QStringLiteral("Sent: first notification")}));
+        decide(reason::firstNotification);
+        flush("a,b");
         QCOMPARE(lastRows(), QStringList({QStringLiteral("Sent: first notification"), QStringLiteral("Send")}));
         told.onEvent(sampleEvent("am-1", kind::notifyWait,
             groupFields({{"integration", std::string("webhook[0]")}, {"position", std::int64_t{1}}, {"wait", 15.0}})));

@@ -157,7 +157,78 @@ private Q_SLOTS:
         fixture.lab.open("silence-sync");
         QVERIFY2(fixture.student.reaches("create"), fixture.student.story());
         fixture.student.clickNode("alertmanager-1");
-        QCOMPARE(fixture.page().inspector()->tabs()->current(), "groups");
+        QCOMPARE(fixture.page().inspector()->tabs()->current(), "silences"); // the page of the first step
+    }
+
+    void pictureReturnsOnlyAfterSuccessfulReload()
+    {
+        Fixture fixture({1366, 768}, "half-a-reload", "half");
+        fixture.student.rest();
+        const auto picture = rectInWindow(fixture.canvas());
+        fixture.student.clickNode("alertmanager-2"); // the step is about its configuration
+        auto* page = fixture.page().inspector()->configurationPage();
+        QVERIFY(fixture.student.waitFor([&] { return page->isVisible() && !page->editor()->text().isEmpty(); }));
+        const auto original = page->editor()->text();
+        const auto reload = [&](const QString& text) {
+            page->editor()->setFocus();
+            page->editor()->selectAll();
+            page->editor()->insertPlainText(text);
+            fixture.student.key(Qt::Key_Return, Qt::ControlModifier);
+        };
+        reload(original + "unknown: 1\n");
+        QVERIFY(fixture.student.waitFor([&] { return page->statusText().startsWith("Reload failed"); }));
+        QVERIFY(page->isVisible() && rectInWindow(fixture.canvas()) != picture);
+        reload(original + "# a comment\n");
+        QVERIFY(fixture.student.waitFor([&] { return !page->isVisible(); }));
+        fixture.student.rest();
+        QCOMPARE(rectInWindow(fixture.canvas()), picture);
+    }
+
+    void captionMovesNothing()
+    {
+        Fixture fixture({1280, 600});
+        fixture.answerPredictions();
+        fixture.student.click(fixture.student.find("nextStep"));
+        fixture.student.rest();
+        const auto picture = rectInWindow(fixture.canvas());
+        fixture.lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("sentence") != nullptr; }));
+        QVERIFY(!rectInWindow(fixture.student.find("captionStrip")).intersects(picture));
+        QCOMPARE(rectInWindow(fixture.canvas()), picture);
+    }
+
+    void skipsLongWaitAndSlowsDownAgain()
+    {
+        Fixture fixture({1366, 768}, "rolling-upgrade", "cause");
+        auto& controller = fixture.lab.window().controller();
+        QVERIFY(!fixture.student.find("skipWait"));
+        controller.perform({.fault = "stop", .node = "app-1", .otherNode = {}});
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("skipWait") != nullptr; }));
+        double fastest = 0;
+        const QObject context;
+        connect(&controller, &LabController::rawSnapshotReceived, &context,
+            [&](const lab::SnapshotPtr& snapshot) { fastest = std::max(fastest, snapshot->speed); });
+        fixture.student.click(fixture.student.find("skipWait"));
+        QVERIFY2(fixture.student.reaches("predict"), fixture.student.story());
+        QCOMPARE(fastest, 10);
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.snapshot()->speed == 1; }));
+    }
+
+    void phoneCountsLikeThePredictionAfterAMistake()
+    {
+        Fixture fixture;
+        fixture.answerPredictions();
+        fixture.student.click(fixture.student.find("nextStep"));
+        auto& controller = fixture.lab.window().controller();
+        const auto phone = [&] { return *fixture.page().topology()->state().findCard("webhook")->phone; };
+        controller.perform({.fault = "stop", .node = "alertmanager-2", .otherNode = {}});
+        QVERIFY(fixture.student.hurryUntil([&] { return phone().firingCount == 1; }));
+        controller.perform({.fault = "start", .node = "alertmanager-2", .otherNode = {}});
+        QVERIFY(fixture.student.hurryUntil([&] { return phone().resolvedCount > 0; }));
+        const int before = phone().receivedCount;
+        controller.perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
+        QVERIFY(fixture.student.hurryUntil([&] { return phone().receivedCount > before; }));
+        QCOMPARE(phone().stepCount(), phone().receivedCount - before);
     }
 
     void closingMaximizedPaneRestoresPicture()
@@ -179,11 +250,10 @@ private Q_SLOTS:
             const auto name = QString::fromStdString(node.name);
             fixture.student.key(Qt::Key_Escape);
             fixture.student.clickNode(name);
-            const auto* popover = fixture.student.find("nodeActions");
-            QVERIFY2(popover, qPrintable(name));
+            const auto* actions = fixture.student.find("nodeActions");
+            QVERIFY2(actions, qPrintable(name));
             const auto card = topology->cardRect(name).toRect().translated(rectInWindow(topology).topLeft());
-            QVERIFY2(rectInWindow(popover).intersects(card.adjusted(-10, -10, 10, 10)), qPrintable(name));
-            QVERIFY2(!rectInWindow(popover).intersects(card.adjusted(10, 10, -10, -10)), qPrintable(name));
+            QVERIFY2(card.contains(rectInWindow(actions)), qPrintable(name));
         }
         fixture.student.click(fixture.student.find("verb:Kill"));
         QVERIFY(fixture.student.find("laneChart"));

@@ -10,6 +10,7 @@
 #include "support/real_time.h"
 
 #include <QClipboard>
+#include <QDesktopServices>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -20,6 +21,11 @@ using test::Student;
 
 class LoopbackTest : public QObject {
     Q_OBJECT
+
+    QList<QUrl> m_openedUrls;
+
+public Q_SLOTS:
+    void recordOpenedUrl(const QUrl& url) { m_openedUrls << url; }
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
@@ -42,6 +48,30 @@ private Q_SLOTS:
         student.click(student.find(QStringLiteral("production")));
         const auto command = copyFrom("production");
         QVERIFY2(command.startsWith(u"amtool --alertmanager.url=http://alertmanager-2:9093 "), qPrintable(command));
+    }
+
+    void cardOpensItsAddressInBrowser()
+    {
+        LabWindow lab;
+        lab.useLoopback();
+        Student student(lab.window());
+        lab.open(QStringLiteral("silence-sync"));
+        QDesktopServices::setUrlHandler("http", this, "recordOpenedUrl");
+        auto* topology = lab.page().topology();
+        const auto clickAddress = [&] {
+            const auto footer = topology->footerRect("alertmanager-1");
+            QTest::mouseClick(
+                topology, Qt::LeftButton, {}, (footer.center() - QPointF(footer.width() / 3, 0)).toPoint());
+        };
+        student.rest();
+        clickAddress();
+        const QUrl url("http://" + QString::fromStdString(student.snapshot()->nodes.front().address) + '/');
+        QCOMPARE(m_openedUrls, QList<QUrl>{url});
+        lab.window().controller().perform({.fault = "kill", .node = "alertmanager-1", .otherNode = {}});
+        QVERIFY(student.waitFor([&] { return student.snapshot()->nodes.front().state == lab::NodeState::Killed; }));
+        clickAddress();
+        QCOMPARE(m_openedUrls.size(), 1);
+        QDesktopServices::unsetUrlHandler("http");
     }
 
     void openingLabClosesPreviousOne()

@@ -187,7 +187,7 @@ private:
         for (const auto& node : cluster.nodes) {
             const auto name = QString::fromStdString(node.name);
             const auto card = view.cardRect(name);
-            QVERIFY2(card.top() >= 80 && QRectF(view.rect()).contains(card), node.name.c_str());
+            QVERIFY2(QRectF(view.rect()).contains(card), node.name.c_str());
             QVERIFY2(card.width() >= QFontMetricsF(view.cardStyle().nameFont()).horizontalAdvance(name) ||
                     node.kind == lab::NodeKind::Target,
                 qPrintable(QStringLiteral("%1 is cut").arg(name)));

@@ -1,7 +1,7 @@
 #pragma once
 
 // Executes script commands in the real window, by mouse and keyboard. After each command it reports the new text that a
-// student can read in the guide and in the banner above the topology view.
+// student can read in the guide and in the caption strip above the topology view.
 //
 //     open split-brain          opens this exercise in a new window
 //     wait 8                    waits this many lab seconds, or until the lab pauses
@@ -389,7 +389,7 @@ private:
         m_student->waitFor([&] { return !page->isRunning(); });
     }
 
-    /// Returns the texts of the guide and the banners, from top to bottom.
+    /// Returns the texts of the guide, the caption and the message bar, from top to bottom.
     QStringList visibleTexts() const
     {
         QList<std::pair<int, QString>> lines;

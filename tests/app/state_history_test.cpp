@@ -310,7 +310,8 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("expectedTexts");
         const auto row = [](const char* name, const QStringList& shown) { QTest::newRow(name) << name << shown; };
         row("lose-one-prometheus",
-            {"by prometheus-2", "its scrapes of prometheus-2", "its scrapes of itself", "from alertmanager-"});
+            {"its scrapes of prometheus-2", "its scrapes of prometheus-1", "from alertmanager-"});
+        row("two-histories", {"by prometheus-2"});
         row("silence-sync", {"written here", "from alertmanager-2", "expired: InstanceDown"});
         row("split-brain", {"duplicate", "log entry lost"});
         row("silence-in-a-split", {"Silences: none active", "packet lost", "from alertmanager-2"});

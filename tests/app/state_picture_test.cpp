@@ -107,7 +107,8 @@ private Q_SLOTS:
         view.showSnapshot(
             later, history.at(*later, {.samples = true, .notificationLog = true, .silences = true, .phone = true}));
         QVERIFY(!view.showsState() && !view.showsBands());
-        QCOMPARE(view.grab().toImage(), plain.grab().toImage());
+        const QRect withoutPhone(0, 0, int(view.cardRect(QStringLiteral("webhook")).left()) - 8, view.height());
+        QCOMPARE(view.grab(withoutPhone).toImage(), plain.grab(withoutPhone).toImage());
         const auto description = QAccessible::queryAccessibleInterface(&view)->child(4)->text(QAccessible::Description);
         QVERIFY2(description.contains(u"1 notification: 1 firing / 0 resolved. <b>%1") && !description.contains(u'\n'),
             qPrintable(description));

@@ -93,8 +93,7 @@ private Q_SLOTS:
         const auto isNarrationShown = [&] { return banner->sentence().startsWith(u"alertmanager-1 has the silence"); };
         createSilence(controller);
         QVERIFY2(student.waitFor(isNarrationShown), student.story());
-        // Wait until the banner has recorded the cluster's state, which it does after a settling time. Only a later
-        // change clears the narration.
+        // A change at the same moment would count as part of the narrated one.
         const auto settled = student.snapshot()->now + std::chrono::seconds{2};
         QVERIFY(student.waitFor([&] { return student.snapshot()->now > settled; }));
         QVERIFY(isNarrationShown());

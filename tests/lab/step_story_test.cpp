@@ -465,7 +465,7 @@ private Q_SLOTS:
         };
         row("three-ways-to-leave", "wake", "firing from alertmanager-2|duplicate from alertmanager-1");
         row("when-will-it-ring", "reminder", "flush|flush|flush|flush|reminder from");
-        row("tell-every-one", "crash", "group waited|killed by the lab: it loses|sends the alert again|firing from");
+        row("tell-every-one", "crash", "group waited|killed by the lab: it loses|resends AppDown|firing from");
         row("ill-pager", "back", "not confirmed by webhook, tries again|started by|firing from");
         row("watchdog", "one", "heartbeat from|heartbeat from");
         row("false-all-clear", "restart", "false “resolved” from|firing from");

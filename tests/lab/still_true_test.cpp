@@ -108,6 +108,28 @@ private Q_SLOTS:
             lt::describe(*session).constData());
     }
 
+    static void playedOutageIsNoMistake()
+    {
+        const auto session = openCourseLab("name-the-cause");
+        QVERIFY(session && lt::advanceToStep(*session, "observe") && session->play());
+        session->world().runUntil([] { return false; }, 5s);
+        const auto resolved = session->snapshot().guide.steps.front().checks.back();
+        QVERIFY2(resolved.text.starts_with("The app is still stopped."), resolved.text.c_str());
+        QVERIFY(!resolved.reportsMistake);
+    }
+
+    /// The first step stops alertmanager-1 for good. Stopping it again after a wrong start repairs that mistake.
+    static void repeatedStopOfEarlierStepIsNoObstacle()
+    {
+        const auto session = openCourseLab("name-each-other");
+        QVERIFY(session && lt::advanceToStep(*session, "light"));
+        performAndRun(*session, "start", "alertmanager-1", 5s);
+        performAndRun(*session, "stop", "alertmanager-1", 5s);
+        QVERIFY(session->snapshot().guide.obstacles.empty());
+        performAndRun(*session, "stop", "prometheus-1", 5s);
+        QCOMPARE(session->snapshot().guide.obstacles.size(), std::size_t(1));
+    }
+
     static void guideReportsSentTestAlert()
     {
         const auto session = openCourseLab("ghost");
@@ -143,15 +165,32 @@ private Q_SLOTS:
             qPrintable(QString::number(halab::seconds(longestGap))));
     }
 
-    static void clearsNarrationWhenItsEventIsUndone()
+    static void withdrawsCaption_data()
     {
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<QString>("node");
+        QTest::addColumn<int>("seconds");
+        QTest::newRow("its event is undone") << "resume"
+                                             << "spare" << 0;
+        QTest::newRow("another node changes") << "restart"
+                                              << "hook" << 1;
+        QTest::newRow("it is old") << ""
+                                   << "" << 40;
+    }
+
+    static void withdrawsCaption()
+    {
+        QFETCH(QString, fault);
+        QFETCH(QString, node);
+        QFETCH(int, seconds);
         const lt::LabFolder folder(
             lt::with(lt::smallLab(), "steps:\n", "narration: [{on: {kind: node.paused}, say: It sleeps.}]\nsteps:\n"));
         const auto session = openAndWaitUntilReady(folder);
         performAndRun(*session, "pause", "spare", 1s);
-        performAndRun(*session, "restart", "hook", 1s);
         QCOMPARE(session->snapshot().guide.narration, std::string("It sleeps."));
-        performAndRun(*session, "resume", "spare", 0s);
+        if (!fault.isEmpty())
+            performAndRun(*session, qPrintable(fault), qPrintable(node), 0s);
+        session->world().runUntil([] { return false; }, std::chrono::seconds{seconds});
         QCOMPARE(session->snapshot().guide.narration, std::string());
     }
 

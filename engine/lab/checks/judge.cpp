@@ -410,6 +410,7 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
 {
     m_facts["elapsed"] = formatHumanDuration(m_elapsed);
     m_text.clear();
+    m_reportsProgress = false;
     if (m_verdict == ExerciseVerdict::Pass) {
         m_text = fillText(m_check->pass, m_facts, evidence);
         return;
@@ -442,6 +443,7 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
         if (applies) {
             m_wasExplained = entry.when && isLasting() && m_verdict == ExerciseVerdict::Fail;
             m_text = fillText(entry.say, m_facts, evidence);
+            m_reportsProgress = entry.isProgress;
             return;
         }
     }

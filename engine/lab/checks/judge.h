@@ -45,6 +45,8 @@ public:
     void reopenIfFalse(Evidence& evidence);
     /// Returns true if text() comes from the program instead of the lab.
     bool hasGenericText() const { return !m_text.empty() && m_text == m_ownWords; }
+    /// Returns true if the lab has marked text() as a report of progress, not of a mistake.
+    bool reportsProgress() const { return m_reportsProgress; }
     /// It fails whatever has happened, and says only this: a challenge is lost.
     void refuse(const std::string& why);
     /// It has passed at another time: nothing changes that now.
@@ -131,6 +133,7 @@ private:
     Duration m_elapsed{};
     std::map<std::string, std::string> m_facts;
     bool m_wasExplained = false; ///< what failed it had an explanation of its own, which may have been put right since
+    bool m_reportsProgress = false;
     std::string m_ownWords; ///< instead of the exercise's, which do not know about it
     std::string m_lastAnswer;
     Time m_lastAnswerAt = zeroTime;

@@ -432,8 +432,8 @@ NodeView SessionView::nodeView(const Fleet::NodeSlot& slot)
 void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& out)
 {
     const auto& name = slot.spec->name;
-    for (const auto& spec : m_exercise.nodes)
-        out.membersExpected += spec.kind == NodeKind::Alertmanager;
+    for (const auto& other : m_fleet.slots()) // a node that has never run is not missing
+        out.membersExpected += other.spec->kind == NodeKind::Alertmanager && other.startedEvent != 0;
     if (const auto* status = latestResponse(name, "/api/v2/status")) {
         const auto& cluster = status->json["cluster"];
         std::set<std::string> members; // By address: a restarted peer has two names until the old one is declared dead.
@@ -598,8 +598,10 @@ void SessionView::fillPrometheusView(const Fleet::NodeSlot& slot, NodeView& out)
         }
         out.targetsUp = up.count;
     }
-    out.stateText = formatText(
-        I18n::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal), {std::to_string(out.targetsUp)});
+    out.stateText = out.targetsTotal == 0
+        ? I18n::tr("no targets known")
+        : formatText(I18n::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal),
+              {std::to_string(out.targetsUp)});
     latestResponse(name, "/api/v1/rules"); // polled only so that snapshots store the response
     const auto* alerts = latestResponse(name, "/api/v1/alerts");
     if (!alerts)

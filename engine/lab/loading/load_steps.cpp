@@ -95,6 +95,7 @@ void feedback(const yaml::Node& list, std::vector<Feedback>& out, Reading& readi
             reading.complain(item, "an entry of “fail” without “when” must be the last one");
         fields.required("say");
         fields.text("say", entry.say);
+        fields.boolean("progress", entry.isProgress);
         fields.finish();
     }
 }

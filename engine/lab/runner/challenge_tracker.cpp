@@ -179,12 +179,12 @@ void ChallengeTracker::evaluate(EventId since, Evidence& evidence)
     }
     if (m_rules->most > 0 && moveCount() > m_rules->most)
         lose(describeExceededLimit(*m_rules));
-    for (const auto& [when, message] : m_rules->lost) {
+    for (const auto& loss : m_rules->lost) {
         if (since == 0 || !m_lossReason.empty())
             return;
-        if (const auto found = when->evaluate({.since = since, .notBefore = zeroTime}, evidence);
+        if (const auto found = loss.when->evaluate({.since = since, .notBefore = zeroTime}, evidence);
             found.truth == Truth::True)
-            lose(fillText(message, found.templateValues, evidence));
+            lose(fillText(loss.say, found.templateValues, evidence));
     }
 }
 

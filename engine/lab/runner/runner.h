@@ -115,6 +115,7 @@ private:
     std::vector<Obstacle> obstacles() const;
     std::vector<Obstacle> missedNodes() const;
     bool isWanted(const Event& command) const;
+    bool restoresEarlierStop(const Event& command) const;
     std::optional<std::string> holder() const;
     std::string whoStarts() const; ///< of a cluster; empty = all have
     void updateReady();

@@ -60,6 +60,22 @@ bool Runner::isWanted(const Event& command) const
         if (isAcceptedByStep(*m_steps[i].step, command, m_evidence))
             return true;
     }
+    return restoresEarlierStop(command);
+}
+
+/// Returns true if `command` stops a node that an earlier step has stopped, and that no step has started since.
+bool Runner::restoresEarlierStop(const Event& command) const
+{
+    if (command.kind != kind::nodeStopped && command.kind != kind::nodeKilled)
+        return false;
+    auto start = command;
+    start.kind = kind::nodeStarted;
+    for (auto i = static_cast<std::size_t>(m_current) + 1; i-- > 0;) {
+        if (isAcceptedByStep(*m_steps[i].step, start, m_evidence))
+            return false;
+        if (isAcceptedByStep(*m_steps[i].step, command, m_evidence))
+            return true;
+    }
     return false;
 }
 

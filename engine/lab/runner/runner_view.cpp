@@ -202,8 +202,8 @@ StepView Runner::stepView(std::size_t index) const
             out.checks.back().text.clear(); // it would explain what nobody has tried
         if (judge.verdict() == ExerciseVerdict::Unknown && !judge.isSettled() && isRestarting)
             out.checks.back().text.clear(); // it would ask for the restart that is under way
-        out.checks.back().reportsMistake =
-            judge.verdict() != ExerciseVerdict::Pass && !out.checks.back().text.empty() && !judge.hasGenericText();
+        out.checks.back().reportsMistake = judge.verdict() != ExerciseVerdict::Pass &&
+            !out.checks.back().text.empty() && !judge.hasGenericText() && !judge.reportsProgress();
     }
     out.rounds = progress.rounds.view(out.checks, progress.attempt.judges(), m_evidence);
     if (progress.state == StepState::Current && progress.attempt.phase() == StepAttempt::Phase::Failed && !out.rounds.empty())

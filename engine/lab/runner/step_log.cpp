@@ -70,7 +70,7 @@ std::string StepLog::secretsText() const
         out = out.empty()                          ? command
             : &command == &m_secretCommands.back() ? formatText(I18n::tr("%1 and %2"), {out, command})
                                                    : out + ", " + command;
-    return out.empty() ? out : formatText(I18n::tr("What you had to find out: the lab had %1."), {out});
+    return out.empty() ? out : formatText(I18n::tr("Before you began, the lab had %1."), {out});
 }
 
 void StepLog::onFeedback(

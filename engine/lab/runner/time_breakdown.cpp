@@ -105,12 +105,12 @@ void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, 
             event.fieldText("fingerprint") == stateChange->fieldText("fingerprint");
     });
     if (pending) { // a rule without "for" fires at once
-        out.push_back({stateChange, I18n::trNoop("pending"), "alert"});
+        out.push_back({stateChange, I18n::trNoop("pending"), "pending"});
         evaluation = pending;
     }
     if (evaluation->id < since)
         return;
-    out.push_back({evaluation, I18n::trNoop("evaluation"), "pending"});
+    out.push_back({evaluation, I18n::trNoop("evaluation"), "gossip"});
     const auto* targetEvent = events.last(resolved ? kind::targetUp : kind::targetDown, [&](const Event& event) {
         return event.id < evaluation->id && event.node == stateChange->node &&
             event.fieldText("instance") == stateChange->fieldText("instance");

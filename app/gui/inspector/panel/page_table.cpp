@@ -103,8 +103,8 @@ std::vector<InspectorPageEntry> buildPageTable()
             .subjects = {Alertmanager},
             .eventPrefixes = {"alert."},
             .factory = apiPageFactory("/api/v2/alerts", alertCards,
-                PageText::tr("%1 has no alerts. Alertmanagers do not share alerts: each Prometheus sends them to every "
-                             "Alertmanager.")),
+                PageText::tr("%1 has no alerts. Alertmanagers do not share alerts: it only has those that a "
+                             "Prometheus sends to it.")),
             .badgeCount = [](const lab::NodeView& node) { return node.alertsFiring; }},
         {.id = QStringLiteral("silences"),
             .title = PageText::tr("Silences"),

@@ -112,6 +112,18 @@ void QueryPage::keepFields()
     kept.range = {.range = m_range->text(), .end = m_end->text(), .step = m_step->text()};
 }
 
+void QueryPage::open(const InspectionTarget& target)
+{
+    setNode(target.node);
+    keepFields();
+    const auto kept = m_states.value(m_node);
+    const auto& answer = kept.answers[Table];
+    if (kept.view != Table || !answer || !answer->errorType.isEmpty() || isRunning() || m_controller.isPaused())
+        return;
+    if (auto question = answer->question; kept.range.end.isEmpty() && setTimes(question, kept.range))
+        send(question);
+}
+
 void QueryPage::setNode(const QString& node)
 {
     if (node == m_node)

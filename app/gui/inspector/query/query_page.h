@@ -43,6 +43,8 @@ class QueryPage : public InspectorPage {
 public:
     explicit QueryPage(LabAccess& controller, QWidget* parent = nullptr);
 
+    /// Evaluates a table of "now" again, because the kept answer is no longer the present one.
+    void open(const InspectionTarget& target) override;
     void show(const InspectionTarget& what) override { setNode(what.node); }
     QString node() const { return m_node; }
     /// Another lab: answers and running questions are gone, expressions stay.

@@ -122,6 +122,8 @@ void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int c
         html.replace(QStringLiteral("<p style=\""), QStringLiteral("<p style=\"line-height:%1%; ").arg(lineHeight));
     const auto wrappedHtml = replaceMatches(html, code,
         [codeCharsPerLine](const QString& snippet) { return addCodeBreakHints(snippet, codeCharsPerLine); });
+    if (html.contains(u'_') && label->contentsMargins().isNull())
+        label->setContentsMargins(0, 0, 0, 2); // the underscore of the code font lies below the last line
     label->setTextFormat(Qt::RichText);
     label->setText(wrapCodeBlocksInBoxes(wrappedHtml));
 }

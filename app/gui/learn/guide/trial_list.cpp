@@ -1,6 +1,7 @@
 #include "gui/learn/guide/trial_list.h"
 
 #include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 
 #include <QGridLayout>
@@ -28,6 +29,10 @@ void TrialList::showTrials(const lab::StepView& step)
     hide(); // children added to a visible widget would only appear later
     qDeleteAll(findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
     auto* grid = static_cast<QGridLayout*>(layout());
+    auto* heading = new WrapLabel(this);
+    heading->setProperty("role", "muted");
+    heading->setText(tr("Tried on a copy of your cluster:"));
+    grid->addWidget(heading, 0, 0, 1, 2);
     for (int i = 0; i < int(m_trials.size()); ++i) {
         const auto& trial = m_trials[std::size_t(i)];
         lab::CheckView check;
@@ -36,7 +41,7 @@ void TrialList::showTrials(const lab::StepView& step)
         check.verdict = trial.finding.empty() ? lab::ExerciseVerdict::Pass : lab::ExerciseVerdict::Fail;
         auto* row = new CheckRow(this);
         row->show(check);
-        grid->addWidget(row, i, 0);
+        grid->addWidget(row, i + 1, 0);
         if (!m_canWatch)
             continue;
         auto* button = new QToolButton(this);
@@ -46,7 +51,7 @@ void TrialList::showTrials(const lab::StepView& step)
         button->setText(tr("Watch"));
         button->setAccessibleName(tr("Watch: %1").arg(sanitizeLine(trial.title)));
         connect(button, &QToolButton::clicked, this, [this, i] { Q_EMIT watchRequested(i); });
-        grid->addWidget(button, i, 1, Qt::AlignTop);
+        grid->addWidget(button, i + 1, 1, Qt::AlignTop);
     }
     setVisible(!m_trials.empty());
 }

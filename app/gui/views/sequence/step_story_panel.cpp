@@ -202,7 +202,8 @@ void StepStoryPanel::refreshHeader()
         m_note->setText(note);
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();
     const bool isPaused = m_snapshot && m_snapshot->speed <= 0;
-    const auto text = !m_snapshot ? QString() : isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
+    const auto presentText = isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
+    const auto text = !m_snapshot ? QString() : isFrozen() ? tr("until %1").arg(timeOf(m_frozenAt)) : presentText;
     if (text == m_clock->text())
         return;
     // Use a fixed size, or the entire window would be laid out ten times per second.

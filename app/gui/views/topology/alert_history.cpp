@@ -154,7 +154,9 @@ CardToken AlertHistory::describe(const State& state, Time moment)
             .isResolved = state.isResolved,
             .isFiring = !state.isResolved && state.phase != Phase::Pending};
     };
-    const auto idle = [&] { return token(tr("waits for its group"), "alert"); };
+    const auto idle = [&] {
+        return token(state.phase == Phase::PeerWait ? tr("checks its log") : tr("waits for the flush"), "alert");
+    };
     const double waited = isZero(state.waitStart) ? 0 : seconds(moment - state.waitStart);
     const double secondsLeft = std::ceil((state.waitSeconds - waited) * 10) / 10;
     const auto countdown = [&](const QString& status) {

@@ -64,7 +64,7 @@ std::vector<PlacedLinkNote> placeLinkNotes(const TopologyView& topology, std::ve
                 box.adjust(0, 0, 2.5 * em, 0.5 * em);
             box.moveCenter(middle);
             if (note.kind == LinkNote::Kind::Name)
-                box.moveLeft(middle.x() + 0.6 * em);
+                box.moveLeft(middle.x() + 1.3 * em);
             const auto covers = [&](const QRectF& other) { return other.intersects(box); };
             if (!bounds.contains(box) || std::ranges::any_of(occupied, covers))
                 continue;

@@ -80,12 +80,10 @@ TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::Gu
     auto out = at(snapshot, shown->topologyOptions,
         experimentStart(guide, snapshot.now, step == guide.currentStep - 1 ? step : -1));
     out.charts = shown->charts;
-    for (std::size_t i = 0; i < guide.steps.size(); ++i)
-        if (const auto start = m_stepStarts.find(guide.steps[i].id);
-            start != m_stepStarts.end() && start->second == out.stepStart) {
-            out.firstCountedStep = int(i) + 1;
-            countLikePrediction(guide.steps[i].countsFrom, snapshot.now, out);
-        }
+    for (const auto& counted : guide.steps)
+        if (const auto start = m_stepStarts.find(counted.id);
+            start != m_stepStarts.end() && start->second == out.stepStart)
+            countLikePrediction(counted.countsFrom, snapshot.now, out);
     if (const auto first = m_stepStarts.find(guide.steps.front().id); first != m_stepStarts.end())
         out.actions = m_actions.summaries(std::max(out.stepStart, first->second), snapshot.now);
     return out;

@@ -200,8 +200,10 @@ void StatePainter::paintTokens(const QRectF& box, const std::vector<CardToken>& 
     const auto count = std::min(tokens.size(), std::size_t(m_style.tokenSlots));
     QRectF row(
         box.left() - m_metrics.spacing, box.top(), box.width() + 2 * m_metrics.spacing, m_style.tokenHeight() - 2);
+    // A card with one slot must not look all clear while the node holds an active alert.
+    const std::size_t first = count == 1 && tokens.size() > 1 && tokens[0].isResolved && !tokens[1].isResolved ? 1 : 0;
     for (std::size_t i = 0; i < count; ++i, row.translate(0, m_style.tokenHeight()))
-        paintToken(row, tokens[i], std::ranges::count(tokens, nameOf(tokens[i]), nameOf) > 1,
+        paintToken(row, tokens[first + i], std::ranges::count(tokens, nameOf(tokens[first + i]), nameOf) > 1,
             i + 1 == count ? int(tokens.size() - count) : 0);
 }
 
@@ -231,7 +233,7 @@ void StatePainter::paintToken(const QRectF& box, const CardToken& token, bool ha
     }
     if (hiddenCount > 0) {
         const auto others = QStringLiteral(" +%1").arg(hiddenCount);
-        drawTextLine(status, others, m.boldFont, textColor, Qt::AlignRight);
+        drawTextLine(status, others, m.boldFont, theme.readable(theme.colors().muted, background), Qt::AlignRight);
         status.adjust(0, 0, -QFontMetricsF(m.boldFont).horizontalAdvance(others), 0);
     }
     const auto fitted = fittedText(token.title, m.boldFont, title.width());
@@ -339,12 +341,14 @@ void StatePainter::paintRecords(const QRectF& box, const StoredRecords& records,
     drawTextLine(box, isLog ? StateText::logHeading() : StateText::silencesHeading(), m.boldFont, colors.muted);
     const QRectF row = withTopInset(box, m.lineHeight + 2);
     if (!records.newest) {
-        m_painter.setPen(QPen(colors.hairline, 1, Qt::DashLine));
-        m_painter.setBrush(Qt::NoBrush);
+        const bool isEmpty = records.otherCount == 0; // after a restart, only the number of records is known
+        const auto fill = isEmpty ? colors.panel : theme.soft(colors.gossip);
+        m_painter.setPen(QPen(colors.hairline, 1, isEmpty ? Qt::DashLine : Qt::SolidLine));
+        m_painter.setBrush(isEmpty ? QBrush() : QBrush(fill));
         m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
         return drawTextLine(withTopInset(row, (row.height() - m.lineHeight) / 2),
-            isLog ? StateText::noEntry(records) : StateText::noSilence(records), m.plainFont, colors.muted,
-            Qt::AlignHCenter);
+            isLog ? StateText::noEntry(records) : StateText::noSilence(records), m.plainFont,
+            isEmpty ? colors.muted : theme.readable(colors.gossip, fill), Qt::AlignHCenter);
     }
     if (records.otherCount > 0)
         drawTextLine(box, QStringLiteral("+%1").arg(records.otherCount), m.boldFont, colors.muted, Qt::AlignRight);

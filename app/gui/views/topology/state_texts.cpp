@@ -164,9 +164,9 @@ QString StateText::countsByStatus(const PhoneState& phone)
 
 QString StateText::countedPeriod(const PhoneState& phone, const TopologyState& state)
 {
-    if (!isZero(state.countStart))
-        return since(state.countStart, state.labStartTime);
-    return phone.receivedCount > phone.stepCount() ? tr("since step %1").arg(state.firstCountedStep) : tr("so far");
+    if (phone.receivedCount == phone.stepCount())
+        return tr("so far");
+    return since(std::max(state.countStart, state.stepStart), state.labStartTime);
 }
 
 QString StateText::earlierSteps() { return tr("earlier", "notifications"); }

@@ -1,6 +1,7 @@
 #include "gui/views/topology/topology_state.h"
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "explain/group_history.h"
 
 #include <algorithm>
@@ -53,7 +54,12 @@ std::string alertTitle(const Event& event)
         if (instance.ends_with(defaultPort))
             instance.resize(instance.size() - defaultPort.size());
     const auto alerts = event.fieldInteger("firing") + event.fieldInteger("resolved");
-    if (!name.empty() && alerts > 1)
+    const bool isMixed = event.fieldInteger("firing") > 0 && event.fieldInteger("resolved") > 0;
+    if (!name.empty() && isMixed)
+        name += " · " +
+            formatText(I18n::tr("%1 firing, %2 resolved", "alerts"),
+                {std::to_string(event.fieldInteger("firing")), std::to_string(event.fieldInteger("resolved"))});
+    else if (!name.empty() && alerts > 1)
         name += " · " + I18n::tr("%n alert|%n alerts", nullptr, int(alerts));
     else if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
         name += " · " + instance;

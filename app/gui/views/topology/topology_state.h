@@ -172,7 +172,6 @@ struct TopologyState {
     std::map<std::string, std::vector<CardToken>> tokens = {};
     std::map<std::string, QString> actions = {}; ///< What was done to each node in this step, such as "restarted".
     Time stepStart = zeroTime; ///< State up to this time belongs to earlier steps.
-    int firstCountedStep = 1; ///< The one-based number of the step that began at `stepStart`.
     /// When the phones began to count, if they leave out notifications of the same step. Otherwise zeroTime.
     Time countStart = zeroTime;
     std::vector<lab::StepChart> charts = {}; ///< The charts that the step offers.

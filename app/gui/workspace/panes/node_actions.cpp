@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <utility>
+#include <vector>
 
 namespace halab::app {
 
@@ -95,14 +96,17 @@ void NodeActions::placeBesideCard()
 
     const QRect card = cardOf(m_node);
     const QPoint centered = card.center() - QPoint(size.width() / 2, size.height() / 2);
-    std::array positions{QPoint(centered.x(), card.top() - distance - size.height()),
+    std::array sides{QPoint(centered.x(), card.top() - distance - size.height()),
         QPoint(centered.x(), card.bottom() + distance), QPoint(card.right() + distance, centered.y()),
         QPoint(card.left() - distance - size.width(), centered.y())};
     if (card.center().y() > bounds.center().y())
-        std::swap(positions[0], positions[1]);
-    for (auto& position : positions)
-        position = {std::max(bounds.left(), std::min(position.x(), bounds.right() - size.width())),
-            std::max(bounds.top(), std::min(position.y(), bounds.bottom() - size.height()))};
+        std::swap(sides[0], sides[1]);
+    std::vector<QPoint> positions;
+    // In a low view, the actions may have to reach into the strips above and below it.
+    for (const QRect& area : {bounds, parentWidget()->rect().adjusted(distance, 0, -distance, 0)})
+        for (const QPoint& side : sides)
+            positions.emplace_back(std::max(area.left(), std::min(side.x(), area.right() - size.width())),
+                std::max(area.top(), std::min(side.y(), area.bottom() - size.height())));
     const auto coveredArea = [&](const QPoint& position) {
         int area = 0;
         for (const QRect& part : occupied.intersected(QRect(position, size).adjusted(0, padding, 0, -padding)))
