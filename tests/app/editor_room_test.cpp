@@ -274,9 +274,11 @@ private Q_SLOTS:
         QVERIFY2(m_student->waitFor(guideRequestsRestart), m_student->story());
         QVERIFY(waitForStatus("Restart alertmanager-1 to apply the changed flags"));
         m_student->click(find("configurationRestart"));
+        reopenConfigAfterPictureReturns();
         QVERIFY(waitForStatus("In use since"));
         QVERIFY(m_student->waitFor([&] { return !guideRequestsRestart(); }));
         m_student->click(find("configurationGiven"));
+        reopenConfigAfterPictureReturns();
         QVERIFY(hasFlag("--log.level=info") && waitForStatus("In use since"));
     }
 
@@ -304,6 +306,7 @@ private Q_SLOTS:
         name->selectAll();
         m_student->type(QStringLiteral("--cluster.peer-timeout=12s"));
         m_student->key(Qt::Key_Return);
+        reopenConfigAfterPictureReturns();
         QVERIFY(waitForStatus("In use since"));
         QVERIFY(hasFlag("--cluster.peer-timeout=12s") && hasFlag("--storage.path=/data-2"));
     }
@@ -412,6 +415,11 @@ private:
         m_student->rest();
     }
     void openConfigOf(const QString& node) { showPage(node, QStringLiteral("config")); }
+    void reopenConfigAfterPictureReturns()
+    {
+        QVERIFY(m_student->waitFor([&] { return !page().isVisible(); }));
+        openConfigOf(QStringLiteral("alertmanager-1"));
+    }
     void showSilences() { showPage(QStringLiteral("alertmanager-2"), QStringLiteral("silences")); }
 
     bool waitForStatus(const char* text) const

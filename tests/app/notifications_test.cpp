@@ -46,7 +46,7 @@ steps:
     title: Look at what it sends
     text: Alerts arrive. Look at the decisions.
     kind: observe
-    solve: [{ui.open: alertmanager/sent}]
+    solve: [{ui.open: alertmanager/groups}]
     checks:
       - id: c1
         title: You looked

@@ -290,7 +290,7 @@ QList<Card> buildCardsForGroup(const FlushContext& context)
             cards << buildFlushCard(
                 {context.member, group, delivery, context.now, context.start, context.isDown}, name);
     }
-    if (group.deliveries.empty())
+    if (group.deliveries.empty() && (cards.isEmpty() || !repeatsPreviousFlush(group)))
         cards << buildFlushCard(context, {});
     std::set<QString> keys;
     for (auto& card : cards)
