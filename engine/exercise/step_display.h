@@ -40,6 +40,8 @@ struct StepStage {
     std::string page = {}; ///< The ID of the inspector page that a click on a node opens. Empty for the first page.
     std::set<NodeKind> nodeKinds = {}; ///< The nodes to which `page` applies. If empty, it applies to all but targets.
     PaneHeight paneHeight = PaneHeight::Normal;
+    std::set<std::string> faults =
+        {}; ///< The faults of the solution. Their buttons keep their labels on a narrow card.
 
     bool appliesTo(NodeKind kind) const
     {

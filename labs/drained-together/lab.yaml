@@ -107,6 +107,7 @@ steps:
             progress: true
           - when: {event: {kind: machine.drained, match: {machine: worker-a}}}
             say: Now right-click worker-a and choose “Uncordon”.
+            progress: true
           - say: Drain worker-a first.
 
   - id: second

@@ -103,8 +103,8 @@ texts:
     de: Starte **{{stopped}}** wieder. Kehrt der Speicher zu ihm zurück?
   - en: The restarted server sends samples again
     de: Der neu gestartete Server sendet wieder Messwerte
-  - en: The store drops them. The other server stays elected as long as it sends.
-    de: Der Speicher verwirft sie. Der andere Server bleibt gewählt, solange er sendet.
+  - en: The store drops the samples of the server that came back. The other one stays elected as long as it sends.
+    de: Der Speicher verwirft die Messwerte des zurückgekehrten Servers. Der andere bleibt gewählt, solange er sendet.
   - en: "{{survivor}} is down, too. Both servers have to run."
     de: "{{survivor}} ist auch ausgefallen. Beide Server müssen laufen."
   - en: The store has elected {{stopped}}, because the other server was silent. Press “Try this step again”.

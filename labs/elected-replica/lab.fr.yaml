@@ -103,8 +103,8 @@ texts:
     fr: Démarrez de nouveau **{{stopped}}**. Le stockage revient-il à lui ?
   - en: The restarted server sends samples again
     fr: Le serveur redémarré envoie de nouveau des échantillons
-  - en: The store drops them. The other server stays elected as long as it sends.
-    fr: Le stockage les jette. L'autre serveur reste élu tant qu'il envoie.
+  - en: The store drops the samples of the server that came back. The other one stays elected as long as it sends.
+    fr: Le stockage jette les échantillons du serveur revenu. L'autre reste élu tant qu'il envoie.
   - en: "{{survivor}} is down, too. Both servers have to run."
     fr: "{{survivor}} est à l'arrêt lui aussi. Les deux serveurs doivent être en marche."
   - en: The store has elected {{stopped}}, because the other server was silent. Press “Try this step again”.

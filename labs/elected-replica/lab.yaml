@@ -195,7 +195,7 @@ steps:
           - event: {kind: remote_write.skipped, from: stopped}
           - node: {name: [prometheus-1, prometheus-2], state: running}
         eventually: {within: 30m}
-        pass: The store drops them. The other server stays elected as long as it sends.
+        pass: The store drops the samples of the server that came back. The other one stays elected as long as it sends.
         fail:
           - when: {node: {name: survivor, state: away}}
             say: "{{survivor}} is down, too. Both servers have to run."
@@ -240,6 +240,7 @@ steps:
             say: Neither server can scrape the app. One of them has to, so restore a link.
           - when: {prom.query: {at: elected, expr: up, op: "==", value: 0}}
             say: The elected server cannot scrape the app. Wait, and see whether a failover comes.
+            progress: true
           - when: {not: {prom.query: {at: [prometheus-1, prometheus-2], expr: up, op: "==", value: 1}}}
             say: The store drops the samples of that server anyway. Restore the link, and cut another one.
           - when: {newest: {kind: link.changed, match: {to: store}, is: {state: cut}}}

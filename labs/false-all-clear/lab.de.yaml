@@ -21,8 +21,8 @@ texts:
     de: Der Webhook bekommt „resolved“, aber die App ist noch weg.
   - en: Stop the app
     de: Die App stoppen
-  - en: Only **prometheus-1** is running for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
-    de: Im Moment läuft nur **prometheus-1**. Stoppe **app** und warte auf die Benachrichtigung. Der Alarm feuert, nachdem die App {{hold}} lang weg war.
+  - en: **prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
+    de: **prometheus-2** ist im Moment ausgeschaltet. Stoppe **app** und warte auf die Benachrichtigung. Der Alarm feuert, nachdem die App {{hold}} lang weg war.
   - en: The webhook receives “firing”
     de: Der Webhook bekommt „firing“
   - en: The notification came {{elapsed}} after the app stopped.
@@ -93,8 +93,8 @@ texts:
     de: Der erste Scrape kam nach wenigen Sekunden. In welchem Zustand war der Alarm danach?
   - en: Alertmanagers do not exchange alerts. Each gets them from Prometheus.
     de: Alertmanager tauschen keine Alarme aus. Jeder bekommt sie von Prometheus.
-  - en: Right. Prometheus does not send pending alerts. If a firing alert is not sent again within four resend delays, Alertmanager treats it as resolved.
-    de: Richtig. Prometheus sendet keine Alarme, die pending sind. Kommt ein feuernder Alarm vier Resend-Delays lang nicht erneut, gilt er für den Alertmanager als beendet.
+  - en: Right. Prometheus does not send pending alerts. If a firing alert is not sent again in time (4 minutes by default), Alertmanager treats it as resolved.
+    de: Richtig. Prometheus sendet keine Alarme, die pending sind. Kommt ein feuernder Alarm nicht rechtzeitig erneut (standardmäßig in 4 Minuten), gilt er für den Alertmanager als beendet.
   - en: 'Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}.'
     de: 'Prometheus sendet einen feuernden Alarm alle {{resend}} erneut. Der Alertmanager wartet viermal so lange, also {{life}}. Vergleiche das mit dem `for` der Regel: {{hold}}.'
   - en: Start the second server

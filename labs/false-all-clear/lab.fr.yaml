@@ -21,8 +21,8 @@ texts:
     fr: Le webhook reçoit « resolved », mais l'app est toujours arrêtée.
   - en: Stop the app
     fr: Arrêter l'app
-  - en: Only **prometheus-1** is running for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
-    fr: Pour l'instant, seul **prometheus-1** fonctionne. Arrêtez **app** et attendez la notification. L'alerte se déclenche quand l'app est arrêtée depuis {{hold}}.
+  - en: **prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
+    fr: Pour l'instant, **prometheus-2** est éteint. Arrêtez **app** et attendez la notification. L'alerte se déclenche quand l'app est arrêtée depuis {{hold}}.
   - en: The webhook receives “firing”
     fr: Le webhook reçoit « firing »
   - en: The notification came {{elapsed}} after the app stopped.
@@ -93,8 +93,8 @@ texts:
     fr: La première collecte est venue en quelques secondes. Dans quel état était l'alerte ensuite ?
   - en: Alertmanagers do not exchange alerts. Each gets them from Prometheus.
     fr: Les Alertmanagers n'échangent pas d'alertes. Chacun les reçoit de Prometheus.
-  - en: Right. Prometheus does not send pending alerts. If a firing alert is not sent again within four resend delays, Alertmanager treats it as resolved.
-    fr: Exact. Prometheus n'envoie pas les alertes « pending ». Si une alerte « firing » n'est pas renvoyée pendant quatre délais de renvoi, Alertmanager la considère comme résolue.
+  - en: Right. Prometheus does not send pending alerts. If a firing alert is not sent again in time (4 minutes by default), Alertmanager treats it as resolved.
+    fr: Exact. Prometheus n'envoie pas les alertes « pending ». Si une alerte « firing » n'est pas renvoyée à temps (4 minutes par défaut), Alertmanager la considère comme résolue.
   - en: 'Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}.'
     fr: 'Prometheus renvoie une alerte « firing » toutes les {{resend}}. Alertmanager attend quatre fois plus, soit {{life}}. Comparez avec le `for` de la règle : {{hold}}.'
   - en: Start the second server

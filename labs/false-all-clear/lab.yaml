@@ -87,7 +87,7 @@ steps:
   - id: break
     title: Stop the app
     text: >-
-      Only **prometheus-1** is running for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
+      **prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
     takeaway: An alert fires only after the “for” of its rule has passed.
     kind: do
     anchor: {kind: node.stopped, at: app}
@@ -199,7 +199,7 @@ steps:
             the rule's for was longer than four resend delays: hold
             the scrape interval was longer than the group's wait: scrape
             the restart took longer than the gossip: gossip
-        pass: Right. Prometheus does not send pending alerts. If a firing alert is not sent again within four resend delays, Alertmanager treats it as resolved.
+        pass: Right. Prometheus does not send pending alerts. If a firing alert is not sent again in time (4 minutes by default), Alertmanager treats it as resolved.
     hints:
       - {after: 60s, say: "Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}."}
 

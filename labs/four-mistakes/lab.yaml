@@ -438,6 +438,7 @@ steps:
             progress: true
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}}]}
             say: The flag is right. Restart this Alertmanager, and wait until it is ready.
+            progress: true
           - say: Each Alertmanager still sees only 1 member.
       - id: survives
         title: A copy of your cluster survives failures

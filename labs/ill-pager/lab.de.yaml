@@ -53,8 +53,8 @@ texts:
     de: Kann der erste Alertmanager nicht zustellen, versucht es auch sein Peer.
   - en: Both Alertmanagers have tried
     de: Beide Alertmanager haben es versucht
-  - en: Both Alertmanagers have failed, and both will try again.
-    de: Bei beiden Alertmanagern ist es fehlgeschlagen, und beide versuchen es wieder.
+  - en: Neither Alertmanager could deliver, and both will try again.
+    de: Keiner der Alertmanager konnte zustellen, und beide versuchen es wieder.
   - en: webhook is running, so the notification can arrive. Stop webhook now.
     de: Der Webhook läuft, also kann die Benachrichtigung ankommen. Stopp jetzt den Webhook.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.

@@ -53,8 +53,8 @@ texts:
     fr: Si le premier Alertmanager ne peut pas livrer une notification, son pair essaie aussi.
   - en: Both Alertmanagers have tried
     fr: Les deux Alertmanagers ont essayé
-  - en: Both Alertmanagers have failed, and both will try again.
-    fr: Les deux Alertmanagers ont échoué, et les deux vont réessayer.
+  - en: Neither Alertmanager could deliver, and both will try again.
+    fr: Aucun Alertmanager n'a pu livrer, et les deux vont réessayer.
   - en: webhook is running, so the notification can arrive. Stop webhook now.
     fr: Le webhook tourne, la notification peut donc arriver. Arrêtez le webhook maintenant.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.

@@ -111,7 +111,7 @@ steps:
           - event: {kind: notification.failed, at: alertmanager-2}
         eventually: {within: {workshop: 80s, classroom: 7s}}
         tolerance: 3s
-        pass: Both Alertmanagers have failed, and both will try again.
+        pass: Neither Alertmanager could deliver, and both will try again.
         fail:
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}}
             say: webhook was running and received the notification. Press “Try this step again” and stop webhook first.

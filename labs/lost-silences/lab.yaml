@@ -286,6 +286,7 @@ steps:
             say: An Alertmanager has the silence, so this run does not show what a crash of both does. Press “Try this step again”.
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away, exactly: 1}}
             say: Now start the other Alertmanager, too.
+            progress: true
           - say: Start both Alertmanagers.
       - id: c6
         title: What the webhook receives

@@ -233,6 +233,7 @@ steps:
             progress: true
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
             say: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
+            progress: true
           - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}]}
             say: Only one Prometheus has the new address. Add it to the other one, too.
           - say: No Prometheus has the address of alertmanager-3 yet.

@@ -125,6 +125,7 @@ steps:
             say: alertmanager-2 is stopped as well, so alertmanager-3 is alone. Try this step again, and restart only alertmanager-3.
           - when: {all: [{event: {kind: node.started, at: alertmanager-2}}, {not: {event: {kind: node.started, at: alertmanager-3}}}]}
             say: You restarted alertmanager-2. Now restart alertmanager-3, too.
+            progress: true
           - say: The two have not found each other.
 
   - id: predict

@@ -167,6 +167,7 @@ steps:
             say: Both files have a label, but a server has not read its file yet. Press “Reload” on both.
           - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: global.external_labels}}
             say: Only one file has external_labels below global. The other one needs them, too.
+            progress: true
           - say: The store has not received two complete series. Press “Try this step again”.
       - id: survives
         title: A copy of your cluster survives failures

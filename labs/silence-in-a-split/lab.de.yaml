@@ -126,11 +126,11 @@ texts:
   - en: |-
       A silence that is created during a split exists on one side only, so the other side still notifies. When the link is restored, both sides have the silence.
 
-      A silence also holds back “resolved”. If it ends more than 15 minutes after the alert, “resolved” never arrives. Close such an incident yourself.
+      A silence also holds back “resolved”. If it ends more than 15 minutes after the alert has ended, “resolved” never arrives. Close such an incident yourself.
     de: |-
       Eine Silence, die während einer Trennung angelegt wird, gibt es nur auf einer Seite. Die andere Seite benachrichtigt also weiter. Ist die Verbindung wieder da, haben beide Seiten die Silence.
 
-      Eine Silence hält auch „resolved“ zurück. Endet sie mehr als 15 Minuten nach dem Alarm, kommt „resolved“ nie an. Schließe so einen Vorfall selbst.
+      Eine Silence hält auch „resolved“ zurück. Endet sie mehr als 15 Minuten nach dem Ende des Alarms, kommt „resolved“ nie an. Schließe so einen Vorfall selbst.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.

@@ -126,11 +126,11 @@ texts:
   - en: |-
       A silence that is created during a split exists on one side only, so the other side still notifies. When the link is restored, both sides have the silence.
 
-      A silence also holds back “resolved”. If it ends more than 15 minutes after the alert, “resolved” never arrives. Close such an incident yourself.
+      A silence also holds back “resolved”. If it ends more than 15 minutes after the alert has ended, “resolved” never arrives. Close such an incident yourself.
     fr: |-
       Un silence créé pendant une coupure n'existe que d'un côté, l'autre côté notifie donc toujours. Quand le lien est rétabli, les deux côtés ont le silence.
 
-      Un silence retient aussi « resolved ». S'il finit plus de 15 minutes après l'alerte, « resolved » n'arrive jamais. Fermez vous-même un tel incident.
+      Un silence retient aussi « resolved ». S'il finit plus de 15 minutes après la fin de l'alerte, « resolved » n'arrive jamais. Fermez vous-même un tel incident.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.

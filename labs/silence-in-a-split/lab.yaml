@@ -333,5 +333,5 @@ finish:
   text: |-
     A silence that is created during a split exists on one side only, so the other side still notifies. When the link is restored, both sides have the silence.
 
-    A silence also holds back “resolved”. If it ends more than 15 minutes after the alert, “resolved” never arrives. Close such an incident yourself.
+    A silence also holds back “resolved”. If it ends more than 15 minutes after the alert has ended, “resolved” never arrives. Close such an incident yourself.
 grading: {pass: 70}

@@ -114,6 +114,7 @@ steps:
       - run_until: {check: c1}
     pauses:
       - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
+        when: {node: {name: app-1, state: running}}
         say: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
     checks:
       - id: c1

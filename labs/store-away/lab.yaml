@@ -77,6 +77,7 @@ steps:
         pass: Saved. Now try it.
 
   - id: stop
+    page: log # a click on the store would open the tall Expression page
     title: Stop the store
     text: Stop **store**, and leave it stopped. Watch the strips. Do the servers keep scraping?
     takeaway: An outage of the store does not stop Prometheus from scraping.
@@ -130,6 +131,7 @@ steps:
       - {after: 45s, say: "Two lines grow. Which one has an upper limit?"}
 
   - id: back
+    page: log
     title: Start the store
     text: Start **store**, and wait until both servers reach it again.
     takeaway: Remote write resumes by itself when the store is back.
@@ -179,6 +181,7 @@ steps:
         pass: A server that keeps running repeats its request until the store answers. Then it sends what has waited, with the original times.
 
   - id: lose
+    page: log
     title: Lose samples
     text: |-
       Your goal: the store permanently lacks at least 5 samples, although **prometheus-1** has them on its disk.

@@ -100,11 +100,11 @@ texts:
   - en: Kill an Alertmanager
     de: Einen Alertmanager abschießen
   - en: |-
-      Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
+      Click **{{holder}}**, then **Kill**, before it notifies the webhook. It has the new alert about app-2. The other Alertmanager has at most the older alert about app-1.
 
       Does the webhook still learn about app-2?
     de: |-
-      Klick auf **{{holder}}** und dann auf **Abschießen**. Er hat den neuen Alarm über app-2 und hat den Webhook noch nicht benachrichtigt. Der andere Alertmanager hat höchstens den älteren Alarm über app-1.
+      Klick auf **{{holder}}** und dann auf **Abschießen**, bevor er den Webhook benachrichtigt. Er hat den neuen Alarm über app-2. Der andere Alertmanager hat höchstens den älteren Alarm über app-1.
 
       Erfährt der Webhook trotzdem von app-2?
   - en: If an alert's only copy is lost, the notification waits for a resend.
@@ -137,8 +137,8 @@ texts:
     de: Prometheus kennt beide Alertmanager
   - en: prometheus-1 now sends its alerts to both, and no longer to the balancer.
     de: prometheus-1 schickt seine Alarme jetzt an beide und nicht mehr an den Load Balancer.
-  - en: Port 9094 is for gossip. It accepts the connection, but the alerts are lost. Use the web port, 9093.
-    de: Port 9094 ist für Gossip. Er nimmt die Verbindung an, aber die Alarme gehen verloren. Nimm den Web-Port, 9093.
+  - en: Port 9094 is for gossip. Alerts that are sent there are lost. Use the web port, 9093.
+    de: Port 9094 ist für Gossip. Alarme, die dorthin gehen, sind verloren. Nimm den Web-Port, 9093.
   - en: The balancer is still in the list. Remove it, because nobody can tell which Alertmanager it passes an alert to.
     de: Der Load Balancer steht noch in der Liste. Entferne ihn, denn niemand kann sagen, an welchen Alertmanager er einen Alarm weitergibt.
   - en: prometheus-1 could not read the file and still uses the old one. Its page “Log” names the line.
@@ -157,13 +157,13 @@ texts:
       Now test the new list, and compare with the first app.
 
       1. Click **{{holder}}**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
+      2. Wait until its card no longer says “settling”.
       3. Click **app-3**, then **Stop**.
     de: |-
       Teste jetzt die neue Liste und vergleiche mit der ersten App.
 
       1. Klick auf **{{holder}}** und dann auf **Starten**.
-      2. Warte, bis in seiner Ansicht „bereit, 2 von 2 Peers“ steht.
+      2. Warte, bis auf seiner Karte nicht mehr „noch nicht bereit“ steht.
       3. Klick auf **app-3** und dann auf **Stoppen**.
   - en: When both Alertmanagers have the alert, position 0 notifies without extra delay.
     de: Haben beide Alertmanager den Alarm, benachrichtigt Position 0 ohne weitere Verzögerung.

@@ -100,11 +100,11 @@ texts:
   - en: Kill an Alertmanager
     fr: Tuer un Alertmanager
   - en: |-
-      Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
+      Click **{{holder}}**, then **Kill**, before it notifies the webhook. It has the new alert about app-2. The other Alertmanager has at most the older alert about app-1.
 
       Does the webhook still learn about app-2?
     fr: |-
-      Cliquez sur **{{holder}}**, puis sur **Tuer**. Il a la nouvelle alerte sur app-2 et n'a pas encore notifié le webhook. L'autre Alertmanager a tout au plus l'ancienne alerte sur app-1.
+      Cliquez sur **{{holder}}**, puis sur **Tuer**, avant qu'il ne notifie le webhook. Il a la nouvelle alerte sur app-2. L'autre Alertmanager a tout au plus l'ancienne alerte sur app-1.
 
       Le webhook apprend-il quand même la panne d'app-2 ?
   - en: If an alert's only copy is lost, the notification waits for a resend.
@@ -137,8 +137,8 @@ texts:
     fr: Prometheus connaît les deux Alertmanagers
   - en: prometheus-1 now sends its alerts to both, and no longer to the balancer.
     fr: prometheus-1 envoie maintenant ses alertes aux deux, et plus au répartiteur.
-  - en: Port 9094 is for gossip. It accepts the connection, but the alerts are lost. Use the web port, 9093.
-    fr: Le port 9094 sert au gossip. Il accepte la connexion, mais les alertes sont perdues. Utilisez le port web, 9093.
+  - en: Port 9094 is for gossip. Alerts that are sent there are lost. Use the web port, 9093.
+    fr: Le port 9094 sert au gossip. Les alertes qui y sont envoyées sont perdues. Utilisez le port web, 9093.
   - en: The balancer is still in the list. Remove it, because nobody can tell which Alertmanager it passes an alert to.
     fr: Le répartiteur est encore dans la liste. Retirez-le, car personne ne peut dire à quel Alertmanager il transmet une alerte.
   - en: prometheus-1 could not read the file and still uses the old one. Its page “Log” names the line.
@@ -157,13 +157,13 @@ texts:
       Now test the new list, and compare with the first app.
 
       1. Click **{{holder}}**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
+      2. Wait until its card no longer says “settling”.
       3. Click **app-3**, then **Stop**.
     fr: |-
       Essayez maintenant la nouvelle liste, et comparez avec la première application.
 
       1. Cliquez sur **{{holder}}**, puis sur **Démarrer**.
-      2. Attendez que son panneau affiche « prêt, 2 pairs sur 2 ».
+      2. Attendez que sa carte n'indique plus « pas encore prêt ».
       3. Cliquez sur **app-3**, puis sur **Arrêter**.
   - en: When both Alertmanagers have the alert, position 0 notifies without extra delay.
     fr: Quand les deux Alertmanagers ont l'alerte, la position 0 notifie sans délai de plus.

@@ -188,7 +188,7 @@ steps:
   - id: crash
     title: Kill an Alertmanager
     text: |-
-      Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
+      Click **{{holder}}**, then **Kill**, before it notifies the webhook. It has the new alert about app-2. The other Alertmanager has at most the older alert about app-1.
 
       Does the webhook still learn about app-2?
     takeaway: If an alert's only copy is lost, the notification waits for a resend.
@@ -252,7 +252,7 @@ steps:
         pass: prometheus-1 now sends its alerts to both, and no longer to the balancer.
         fail:
           - when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: ":9094"}}
-            say: Port 9094 is for gossip. It accepts the connection, but the alerts are lost. Use the web port, 9093.
+            say: Port 9094 is for gossip. Alerts that are sent there are lost. Use the web port, 9093.
           - when:
               all:
                 - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "balancer:"}
@@ -290,7 +290,7 @@ steps:
       Now test the new list, and compare with the first app.
 
       1. Click **{{holder}}**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
+      2. Wait until its card no longer says “settling”.
       3. Click **app-3**, then **Stop**.
     takeaway: When both Alertmanagers have the alert, position 0 notifies without extra delay.
     kind: do

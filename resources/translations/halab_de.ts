@@ -150,8 +150,8 @@
         <translation>prüft sein Protokoll</translation>
     </message>
     <message>
-        <source>waits for the flush</source>
-        <translation>wartet auf den Flush</translation>
+        <source>waits for the next flush</source>
+        <translation>wartet auf den nächsten Flush</translation>
     </message>
 </context>
 <context>
@@ -9517,6 +9517,10 @@
         <source>Before you began, the lab had %1.</source>
         <translation>Bevor du anfingst, hatte das Lab %1.</translation>
     </message>
+    <message>
+        <source>port %1 for other nodes</source>
+        <translation>Port %1 für andere Knoten</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11381,10 +11385,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>leer</translation>
     </message>
     <message>
-        <source>no entry since its start</source>
-        <translation>kein Eintrag seit dem Start</translation>
-    </message>
-    <message>
         <source>%1 active</source>
         <comment>silences</comment>
         <translation>%1 aktiv</translation>
@@ -11510,10 +11510,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Silence</translation>
     </message>
     <message>
-        <source>log entry: “resolved” was sent</source>
-        <translation>Protokolleintrag: „resolved“ gesendet</translation>
-    </message>
-    <message>
         <source>log entry: %1 was sent</source>
         <translation>Protokolleintrag: %1 gesendet</translation>
     </message>
@@ -11529,6 +11525,18 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>earlier</source>
         <comment>notifications</comment>
         <translation>früher</translation>
+    </message>
+    <message>
+        <source>nothing new since its start</source>
+        <translation>nichts Neues seit dem Start</translation>
+    </message>
+    <message>
+        <source>via %1</source>
+        <translation>über %1</translation>
+    </message>
+    <message>
+        <source>log entry: all resolved</source>
+        <translation>Protokolleintrag: alles resolved</translation>
     </message>
 </context>
 <context>
@@ -12246,10 +12254,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>nach %1</translation>
     </message>
     <message>
-        <source>Takes up to %1 s.</source>
-        <translation>Dauert bis zu %1 s.</translation>
-    </message>
-    <message>
         <source>Result in %1 s.</source>
         <translation>Ergebnis in %1 s.</translation>
     </message>
@@ -12272,6 +12276,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>passed</source>
         <translation>bestanden</translation>
+    </message>
+    <message>
+        <source>At most %1 s more.</source>
+        <translation>Noch höchstens %1 s.</translation>
     </message>
 </context>
 <context>

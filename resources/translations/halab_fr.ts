@@ -150,8 +150,8 @@
         <translation>consulte son journal</translation>
     </message>
     <message>
-        <source>waits for the flush</source>
-        <translation>attend le flush</translation>
+        <source>waits for the next flush</source>
+        <translation>attend le prochain flush</translation>
     </message>
 </context>
 <context>
@@ -9517,6 +9517,10 @@
         <source>Before you began, the lab had %1.</source>
         <translation>Avant que vous commenciez, le lab avait %1.</translation>
     </message>
+    <message>
+        <source>port %1 for other nodes</source>
+        <translation>port %1 pour les autres nœuds</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11381,10 +11385,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>vide</translation>
     </message>
     <message>
-        <source>no entry since its start</source>
-        <translation>rien depuis le démarrage</translation>
-    </message>
-    <message>
         <source>%1 active</source>
         <comment>silences</comment>
         <translation>actifs : %1</translation>
@@ -11510,10 +11510,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>silence</translation>
     </message>
     <message>
-        <source>log entry: “resolved” was sent</source>
-        <translation>entrée du journal&#xa0;: «&#xa0;resolved&#xa0;» envoyé</translation>
-    </message>
-    <message>
         <source>log entry: %1 was sent</source>
         <translation>entrée du journal&#xa0;: %1 envoyée</translation>
     </message>
@@ -11529,6 +11525,18 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>earlier</source>
         <comment>notifications</comment>
         <translation>plus tôt</translation>
+    </message>
+    <message>
+        <source>nothing new since its start</source>
+        <translation>rien de nouveau depuis le démarrage</translation>
+    </message>
+    <message>
+        <source>via %1</source>
+        <translation>via %1</translation>
+    </message>
+    <message>
+        <source>log entry: all resolved</source>
+        <translation>entrée du journal&#xa0;: tout est resolved</translation>
     </message>
 </context>
 <context>
@@ -12246,10 +12254,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>après %1</translation>
     </message>
     <message>
-        <source>Takes up to %1 s.</source>
-        <translation>Prend jusqu&apos;à %1 s.</translation>
-    </message>
-    <message>
         <source>Result in %1 s.</source>
         <translation>Résultat dans %1 s.</translation>
     </message>
@@ -12272,6 +12276,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>passed</source>
         <translation>réussi</translation>
+    </message>
+    <message>
+        <source>At most %1 s more.</source>
+        <translation>Encore %1 s au plus.</translation>
     </message>
 </context>
 <context>

@@ -237,7 +237,7 @@ private Q_SLOTS:
             CheckRow row;
             row.show(check);
             const auto* detail = row.findChildren<WrapLabel*>().last();
-            QCOMPARE(detail->text(), isMistake ? "Wrong node." : "Takes up to 9 s.");
+            QCOMPARE(detail->text(), isMistake ? "Wrong node." : "At most 9 s more.");
             QCOMPARE(detail->property("role").toString(), isMistake ? "error" : "muted");
             QCOMPARE(row.findChild<ScoreBar*>()->isHidden(), isMistake);
         }

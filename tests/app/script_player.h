@@ -10,14 +10,17 @@
 //     cut alertmanager-1 alertmanager-2      uses the link's menu: Cut or Restore
 //     drain worker-a            chooses an item of the machine's menu by its first word
 //     page alertmanager-1 silences           clicks the node, then this inspector tab
-//     click again               clicks a button, by object name, text or accessible name; `click Yes #2` takes the
-//     second number 2 10               types the numbers into a question's fields, in order silence AppDown creates a
-//     silence on the open page; matchers such as job="ha" also work replace OLD => NEW        edits the open file; a
-//     backslash followed by n is a line break flag --name value         sets a flag of the node whose configuration is
-//     open file saveSilences /tmp/mine.json       clicks a button that opens a file dialog, and enters the path chart
-//     up 1h               charts an expression over this range on the open Expression page do {skew: {node: app, by:
-//     1h}}         injects a fault that needs a value, written as in lab.yaml text                      prints the open
-//     file picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and 1366×768
+//     click again               clicks a button, by object name, text or accessible name
+//     click Yes #2              clicks the second of several
+//     number 2 10               types the numbers into a question's fields, in order
+//     silence AppDown           creates a silence on the open page; matchers such as job="ha" also work
+//     replace OLD => NEW        edits the open file; a backslash followed by n is a line break
+//     flag --name value         sets a flag of the node whose configuration is open
+//     file saveSilences /tmp/mine.json       clicks a button that opens a file dialog, and enters the path
+//     chart up 1h               charts an expression over this range on the open Expression page
+//     do {skew: {node: app, by: 1h}}         injects a fault that needs a value, written as in lab.yaml
+//     text                      prints the open file
+//     picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and 1366×768
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"

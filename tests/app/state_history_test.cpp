@@ -264,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(logTextAt(2), QStringLiteral("Down · app|from a · arrived 00:02"));
         QCOMPARE(logTextAt(11), QStringLiteral("resolved: Down · app|written here · 00:10"));
         QCOMPARE(history.notificationLog("b", timeAt(11)).otherCount, 0);
-        QCOMPARE(logTextAt(21), QStringLiteral("no entry since its start"));
+        QCOMPARE(logTextAt(21), QStringLiteral("nothing new since its start"));
         QCOMPARE(logTextAt(31), QStringLiteral("empty"));
     }
 
@@ -312,9 +312,9 @@ private Q_SLOTS:
         row("lose-one-prometheus",
             {"its scrapes of prometheus-2", "its scrapes of prometheus-1", "from alertmanager-"});
         row("two-histories", {"by prometheus-2"});
-        row("silence-sync", {"written here", "from alertmanager-2", "expired: InstanceDown"});
+        row("silence-sync", {"written here", "via alertmanager-2", "expired: InstanceDown"});
         row("split-brain", {"duplicate", "log entry lost"});
-        row("silence-in-a-split", {"Silences: none active", "packet lost", "from alertmanager-2"});
+        row("silence-in-a-split", {"Silences: none active", "packet lost", "via alertmanager-2"});
         row("ill-pager", {": failed ", "duplicate"});
         row("watchdog", {"no heartbeat", ": heartbeat"});
         row("ghost", {"out of date"});

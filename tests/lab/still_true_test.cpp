@@ -130,6 +130,19 @@ private Q_SLOTS:
         QCOMPARE(session->snapshot().guide.obstacles.size(), std::size_t(1));
     }
 
+    static void cutWhileLabGetsReadyCountsForFirstStep()
+    {
+        const auto probe = openCourseLab("silence-in-a-split"), session = openCourseLab("silence-in-a-split");
+        QVERIFY(probe && session && probe->world().runUntil([&] { return probe->runner().isReady(); }, 1min));
+        auto& world = session->world();
+        world.runUntil([] { return false; }, probe->world().now() - world.now() - 50ms);
+        QVERIFY(!session->runner().isReady());
+        QVERIFY(session->perform({.fault = "partition", .node = "alertmanager-1", .otherNode = "alertmanager-2"},
+            halab::lab::Actor::Student));
+        world.runUntil([] { return false; }, 15s);
+        QCOMPARE(session->snapshot().guide.steps.front().checks.back().verdict, halab::lab::ExerciseVerdict::Pass);
+    }
+
     static void guideReportsSentTestAlert()
     {
         const auto session = openCourseLab("ghost");

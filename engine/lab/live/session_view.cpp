@@ -379,7 +379,10 @@ void SessionView::fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const
         if (port.host != slot.spec->name || port.port != slot.spec->webPort)
             continue;
         out.address = port.published != 0 ? "127.0.0.1:" + std::to_string(port.published) : port.actual.toString();
-        out.addressNote = port.note;
+        const bool isRemapped = port.published != 0 && port.published != port.port; // it may look like the gossip port
+        out.addressNote = port.note.empty() && isRemapped
+            ? formatText(I18n::tr("port %1 for other nodes"), {std::to_string(port.port)})
+            : port.note;
         if (m_fleet.isUp(slot.spec->name))
             out.webUrl = (servesTls(*slot.spec) ? "https://" : "http://") + out.address + webPathOf(*slot.spec) + "/";
         return;

@@ -38,12 +38,13 @@ StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
 /// are never retried.
 bool retriesAutomatically(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
 
-/// Returns true if the first step asks for a silence that the student may create while the lab is still starting. Such
-/// a silence persists, so it need not be created again. With a setup, an early silence could be the lab's own.
-bool acceptsEarlySilence(const Exercise& exercise)
+/// Returns true if the first step asks for a silence or a cut that the student may make while the lab is still
+/// starting. Both persist, so they need not be made again. With a setup, an early one could be the lab's own.
+bool acceptsEarlyAction(const Exercise& exercise)
 {
     const auto& anchor = exercise.steps.front().anchor;
-    return anchor && anchor->kind == kind::silenceCreated && exercise.setup.empty() && !exercise.usesLegacyGrading;
+    return anchor && (anchor->kind == kind::silenceCreated || anchor->kind == kind::linkChanged) &&
+        exercise.setup.empty() && !exercise.usesLegacyGrading;
 }
 
 } // namespace
@@ -98,7 +99,7 @@ void Runner::updateAnchors()
         const auto& attempt = m_steps[i].attempt;
         if (!pattern) // its clock starts when the guide reaches the step
             continue;
-        const auto from = attempt.anchorSearchStart(i == 0 && acceptsEarlySilence(m_exercise) ? 1 : earliest);
+        const auto from = attempt.anchorSearchStart(i == 0 && acceptsEarlyAction(m_exercise) ? 1 : earliest);
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
             setAnchor(i, *event);
         forgetStopTakenBack(i);

@@ -39,6 +39,9 @@ StepEvidence defaultEvidence(const Exercise& exercise, const TopologyDisplayOpti
 StepStage findStepStage(const Step& step, const Evidence& evidence)
 {
     auto stage = step.stage;
+    for (const auto& action : step.solve)
+        if (action.kind == Action::Kind::Fault && !step.challenge)
+            stage.faults.insert(action.command.fault);
     if (!stage.page.empty() || step.challenge || step.kind == "diagnose") // the page would be a clue
         return stage;
     for (const auto& action : step.solve) {

@@ -140,9 +140,16 @@ void NodeActionBar::placeButtons()
     for (const auto& slot : std::as_const(m_slots))
         widths.push_back(labelledWidth(slot));
     const auto labelledWidths = widths;
-    for (const int shrunk : {side, -actionButtonGap}) // first to an icon, then to nothing
-        for (auto i = widths.size() - 1; i > 0 && excess > 0; --i)
-            excess -= std::exchange(widths[i], shrunk) - shrunk;
+    constexpr std::size_t kill = 1, pause = 2, restart = 3;
+    const auto shrink = [&](std::initializer_list<std::size_t> order, bool areNeeded, int width) {
+        for (const auto i : order)
+            if (excess > 0 && isNeeded(m_slots[qsizetype(i)]) == areNeeded)
+                excess -= std::exchange(widths[i], width) - width;
+    };
+    for (const bool areNeeded : {false, true}) {
+        shrink({pause, restart, kill}, areNeeded, side); // the icon of Pause is the best known
+        shrink({restart, pause, kill}, areNeeded, -actionButtonGap);
+    }
     const auto shownCount = int(std::ranges::count_if(widths, [](int width) { return width > 0; }));
     int x = 0;
     const auto place = [&](QWidget* button, int width) {
@@ -162,6 +169,18 @@ void NodeActionBar::placeButtons()
     if (!m_inspectButton->isHidden())
         place(m_inspectButton, widthFor(m_inspectButton->text()));
     place(m_menuButton, menuButtonWidth());
+}
+
+void NodeActionBar::setNeededFaults(const std::set<std::string>& faults)
+{
+    if (std::exchange(m_neededFaults, faults) != faults)
+        placeButtons();
+}
+
+bool NodeActionBar::isNeeded(const ActionSlot& slot) const
+{
+    return m_neededFaults.contains(std::string(slot.primary->keyword)) ||
+        (slot.alternative && m_neededFaults.contains(std::string(slot.alternative->keyword)));
 }
 
 void NodeActionBar::setRules(const lab::MoveRules& rules)

@@ -8,6 +8,7 @@
 
 #include <QWidget>
 
+#include <set>
 #include <string>
 
 class QPushButton;
@@ -20,7 +21,7 @@ Symbol faultSymbol(std::string_view fault);
 
 /// The buttons Stop, Kill, Pause and Restart, and "…" for the full menu. They keep their positions in every node state,
 /// so that a click never hits an unrelated action. Start replaces Stop, and Resume replaces Pause. A pod has Delete pod
-/// instead of Restart. If the row is too narrow, the last buttons show only their icons, and then disappear.
+/// instead of Restart. If the row is too narrow, some buttons show only their icons, and then disappear.
 class NodeActionBar : public QWidget {
     Q_OBJECT
 
@@ -32,6 +33,8 @@ public:
     void setPast(bool isPast);
     /// Disables the actions that a challenge forbids.
     void setRules(const lab::MoveRules& rules);
+    /// Names the faults that the step asks for. Their buttons are the last to lose their labels.
+    void setNeededFaults(const std::set<std::string>& faults);
     /// Shows or hides the Inspect button, which is needed if the node's pages are behind a tab.
     void setInspectVisible(bool isVisible);
     /// Uses the small buttons that fit into the footer of a card.
@@ -59,6 +62,7 @@ private:
 
     void addSlot(std::string_view primary, std::string_view alternative);
     void updateButtons();
+    bool isNeeded(const ActionSlot& slot) const;
     /// Returns the width of a button that fits both of its labels, so that its neighbours don't move.
     int labelledWidth(const ActionSlot& slot) const;
     int widthFor(const QString& label) const;
@@ -68,6 +72,7 @@ private:
     void applyTheme();
 
     QList<ActionSlot> m_slots;
+    std::set<std::string> m_neededFaults;
     QPushButton* m_inspectButton;
     QToolButton* m_menuButton;
     QString m_node;

@@ -118,12 +118,12 @@ void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int c
 {
     static const QRegularExpression code(QStringLiteral("(?<=<code>)[^<]+(?=</code>)"));
     auto html = labTextAsHtml(markdown);
+    if (html.contains(u'_')) // the underscore of the code font lies below a line of normal height
+        lineHeight = std::max(lineHeight, 110);
     if (lineHeight != 100)
         html.replace(QStringLiteral("<p style=\""), QStringLiteral("<p style=\"line-height:%1%; ").arg(lineHeight));
     const auto wrappedHtml = replaceMatches(html, code,
         [codeCharsPerLine](const QString& snippet) { return addCodeBreakHints(snippet, codeCharsPerLine); });
-    if (html.contains(u'_') && label->contentsMargins().isNull())
-        label->setContentsMargins(0, 0, 0, 2); // the underscore of the code font lies below the last line
     label->setTextFormat(Qt::RichText);
     label->setText(wrapCodeBlocksInBoxes(wrappedHtml));
 }

@@ -21,6 +21,14 @@ public:
     /// It knows its width by itself. A scroll area gives a page with a height by width what it would like, not what it needs.
     bool hasHeightForWidth() const override { return false; }
 
+    /// Keeps at least this height. Unlike setMinimumHeight(), it lets no layout squeeze a longer text.
+    void reserveHeight(int height)
+    {
+        m_reservedHeight = height;
+        updateGeometry();
+    }
+    int heightForWidth(int width) const override { return qMax(m_reservedHeight, QLabel::heightForWidth(width)); }
+
     QSize sizeHint() const override { return {QLabel::sizeHint().width(), heightForWidth(width())}; }
     QSize minimumSizeHint() const override { return {24, heightForWidth(width())}; }
 
@@ -31,6 +39,9 @@ protected:
         if (event->oldSize().width() != width() || height() != heightForWidth(width()))
             updateGeometry();
     }
+
+private:
+    int m_reservedHeight = -1;
 };
 
 } // namespace halab::app

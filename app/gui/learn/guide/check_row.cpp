@@ -45,7 +45,7 @@ QString checkTimeSentence(const lab::CheckView& check)
     if (check.remaining > Duration::zero())
         return CheckRow::tr("Result in %1 s.").arg(ceilSeconds(check.remaining));
     return check.windowTo > check.elapsed && check.windowTo < lab::Temporal::studentWindowMin
-        ? CheckRow::tr("Takes up to %1 s.").arg(ceilSeconds(check.windowTo - check.elapsed))
+        ? CheckRow::tr("At most %1 s more.").arg(ceilSeconds(check.windowTo - check.elapsed))
         : QString();
 }
 

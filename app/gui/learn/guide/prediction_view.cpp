@@ -131,6 +131,9 @@ void PredictionView::addChoiceRow(const lab::GuideQuestionView& question, bool a
 
 void PredictionView::addDurationBreakdown(const lab::GuideQuestionView& question)
 {
+    auto* title = makeSelectableLabel(sanitizeLine(question.name), this);
+    title->setFont(Theme::font(1.0, QFont::DemiBold));
+    layout()->addWidget(title);
     auto* bar = new DurationBreakdownBar(this);
     bar->setParts(question.latencyParts,
         question.answer.empty() ? std::nullopt : std::optional(QString::fromStdString(question.answer).toDouble()));

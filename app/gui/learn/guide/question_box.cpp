@@ -75,7 +75,7 @@ void reserveFeedbackLines(WrapLabel& label, int lineCount)
     policy.setRetainSizeWhenHidden(true);
     label.setSizePolicy(policy);
     label.ensurePolished(); // applies the font
-    label.setMinimumHeight(lineCount * label.fontMetrics().lineSpacing() + 2 * feedbackBottomMargin);
+    label.reserveHeight(lineCount * label.fontMetrics().lineSpacing() + 2 * feedbackBottomMargin);
 }
 
 } // namespace

@@ -203,7 +203,9 @@ void StepStoryPanel::refreshHeader()
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();
     const bool isPaused = m_snapshot && m_snapshot->speed <= 0;
     const auto presentText = isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
-    const auto text = !m_snapshot ? QString() : isFrozen() ? tr("until %1").arg(timeOf(m_frozenAt)) : presentText;
+    const auto shownTimeText = isFrozen() ? tr("until %1").arg(timeOf(m_frozenAt)) : presentText;
+    const bool isOver = !m_snapshot || (m_snapshot->guide.finished && !isPaused); // the story ends with the last step
+    const auto text = isOver ? QString() : shownTimeText;
     if (text == m_clock->text())
         return;
     // Use a fixed size, or the entire window would be laid out ten times per second.

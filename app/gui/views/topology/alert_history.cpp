@@ -155,7 +155,7 @@ CardToken AlertHistory::describe(const State& state, Time moment)
             .isFiring = !state.isResolved && state.phase != Phase::Pending};
     };
     const auto idle = [&] {
-        return token(state.phase == Phase::PeerWait ? tr("checks its log") : tr("waits for the flush"), "alert");
+        return token(state.phase == Phase::PeerWait ? tr("checks its log") : tr("waits for the next flush"), "alert");
     };
     const double waited = isZero(state.waitStart) ? 0 : seconds(moment - state.waitStart);
     const double secondsLeft = std::ceil((state.waitSeconds - waited) * 10) / 10;

@@ -100,21 +100,20 @@ void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
 QRectF NodePainter::addressBox(const lab::NodeView& view) const
 {
     const QRectF footer = m_topology.footerOf(view).adjusted(m_cardStyle.em() / 2, 0, 0, 0);
-    const QFontMetricsF metrics(m_cardStyle.font(addressFontScale));
-    return {footer.topLeft(),
-        QSizeF(std::min(footer.width(), metrics.horizontalAdvance(addressTextOf(view)) + 1), footer.height())};
+    const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), footer.width());
+    if (fitted.text != addressTextOf(view)) // half an address is of no use; the tooltip has it
+        return {};
+    return {footer.topLeft(), QSizeF(QFontMetricsF(fitted.font).horizontalAdvance(fitted.text) + 1, footer.height())};
 }
 
 /// Paints the address at which the node listens. It looks like a link if a browser can open it.
 void NodePainter::paintAddress(QPainter& painter, const lab::NodeView& view) const
 {
-    if (m_topology.footerOf(view).isEmpty() || isProcessDown(view))
+    const QRectF box = addressBox(view);
+    if (box.isEmpty() || isProcessDown(view))
         return;
     const auto& theme = Theme::instance();
-    const QRectF box = addressBox(view);
     const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), box.width());
-    if (fitted.text != addressTextOf(view)) // half an address is of no use; the tooltip has it
-        return;
     painter.setFont(fitted.font);
     painter.setPen(view.webUrl.empty() ? theme.colors().muted : theme.colors().accentText);
     painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);

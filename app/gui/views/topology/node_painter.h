@@ -15,7 +15,7 @@ public:
     }
 
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
-    /// Returns the bounds of the address in the card's footer.
+    /// Returns the bounds of the address in the card's footer. They are empty if it does not fit.
     QRectF addressBox(const lab::NodeView& view) const;
 
 private:

@@ -115,8 +115,12 @@ void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) 
         out.parts.evidence == lab::StepEvidence::Samples || out.parts.evidence == lab::StepEvidence::Charts;
     for (const auto& node : snapshot.nodes) {
         auto tokens = knowsAlerts ? m_alerts.tokens(node.name, snapshot.now, out.stepStart) : std::vector<CardToken>();
+        // A request on a cut link gets no answer for a while, so the last answer would stay on the card.
+        const bool isCutOff = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
+            return link.layer == lab::LinkLayer::Write && link.from == node.name && link.cut;
+        });
         if (const auto write = m_writes.token(node.name, snapshot.now, snapshot.startedAt);
-            write && showsWrites && !isProcessDown(node))
+            write && showsWrites && !isProcessDown(node) && !(isCutOff && write->colorName == u"ok"))
             tokens.push_back(*write);
         const auto bringsTokens = [&](const lab::LinkView& link) {
             return (link.from == node.name || link.to == node.name) && node.kind != lab::NodeKind::Balancer &&

@@ -202,9 +202,12 @@ void StatePainter::paintTokens(const QRectF& box, const std::vector<CardToken>& 
         box.left() - m_metrics.spacing, box.top(), box.width() + 2 * m_metrics.spacing, m_style.tokenHeight() - 2);
     // A card with one slot must not look all clear while the node holds an active alert.
     const std::size_t first = count == 1 && tokens.size() > 1 && tokens[0].isResolved && !tokens[1].isResolved ? 1 : 0;
+    // "firing +1" reads as two firing alerts, so the number leaves out the resolved ones.
+    const auto hiddenCount = std::count_if(tokens.begin() + std::ptrdiff_t(first + count), tokens.end(),
+        [&](const CardToken& token) { return !token.isResolved || tokens[first + count - 1].isResolved; });
     for (std::size_t i = 0; i < count; ++i, row.translate(0, m_style.tokenHeight()))
         paintToken(row, tokens[first + i], std::ranges::count(tokens, nameOf(tokens[first + i]), nameOf) > 1,
-            i + 1 == count ? int(tokens.size() - count) : 0);
+            i + 1 == count ? int(hiddenCount) : 0);
 }
 
 /// Paints the title of a token above its status. The title of a firing alert is red, whatever its status.

@@ -106,14 +106,14 @@ QStringList StateText::gossipContent(const StoredRecord& record, bool isSilence)
         return {tr("end of the silence for %1").arg(name), tr("end of a silence")};
     if (isSilence)
         return {tr("silence for %1").arg(name), tr("silence")};
-    return {record.state == StoredRecord::State::Resolved ? tr("log entry: “resolved” was sent")
+    return {record.state == StoredRecord::State::Resolved ? tr("log entry: all resolved")
                                                           : tr("log entry: %1 was sent").arg(name),
         tr("log entry")};
 }
 
 QString StateText::noEntry(const StoredRecords& log)
 {
-    return log.isComplete ? tr("empty", "a log") : tr("no entry since its start");
+    return log.isComplete ? tr("empty", "a log") : tr("nothing new since its start");
 }
 
 QString StateText::noSilence(const StoredRecords& silences)
@@ -143,7 +143,8 @@ QString StateText::recordOrigin(const StoredRecord& record, Time start)
 {
     if (record.isLocal)
         return withTime(tr("written here"), record.at, start);
-    const auto peer = record.peer.empty() ? tr("from a peer") : tr("from %1").arg(sanitizeLine(record.peer));
+    // The peer may only have passed the record on.
+    const auto peer = record.peer.empty() ? tr("from a peer") : tr("via %1").arg(sanitizeLine(record.peer));
     return peer + QStringLiteral(" · ") + tr("arrived %1", "a time").arg(labTimeInSeconds(record.at, start));
 }
 

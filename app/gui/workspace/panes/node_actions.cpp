@@ -63,6 +63,8 @@ void NodeActions::refresh()
     if (node == snapshot->nodes.end() || node->isGuest)
         return hide();
     m_actionBar->setRules(snapshot->guide.moveRules());
+    if (const int step = snapshot->guide.currentStep; step >= 0)
+        m_actionBar->setNeededFaults(snapshot->guide.steps[std::size_t(step)].stage.faults);
     m_actionBar->showNode(m_node, node->state, node->pod.has_value());
     const QRect box = footer();
     setLook(this, "card", box.isNull() ? QStringLiteral("current") : QStringLiteral("footer"));
