@@ -21,8 +21,8 @@ texts:
     de: Der Webhook bekommt „resolved“, aber die App ist noch weg.
   - en: Stop the app
     de: Die App stoppen
-  - en: **prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
-    de: **prometheus-2** ist im Moment ausgeschaltet. Stoppe **app** und warte auf die Benachrichtigung. Der Alarm feuert, nachdem die App {{hold}} lang weg war.
+  - en: "**prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}."
+    de: "**prometheus-2** ist im Moment ausgeschaltet. Stoppe **app** und warte auf die Benachrichtigung. Der Alarm feuert, nachdem die App {{hold}} lang weg war."
   - en: The webhook receives “firing”
     de: Der Webhook bekommt „firing“
   - en: The notification came {{elapsed}} after the app stopped.

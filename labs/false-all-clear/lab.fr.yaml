@@ -21,7 +21,7 @@ texts:
     fr: Le webhook reçoit « resolved », mais l'app est toujours arrêtée.
   - en: Stop the app
     fr: Arrêter l'app
-  - en: **prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}.
+  - en: "**prometheus-2** is switched off for now. Stop **app** and wait for the notification. The alert fires after the app has been down for {{hold}}."
     fr: Pour l'instant, **prometheus-2** est éteint. Arrêtez **app** et attendez la notification. L'alerte se déclenche quand l'app est arrêtée depuis {{hold}}.
   - en: The webhook receives “firing”
     fr: Le webhook reçoit « firing »
