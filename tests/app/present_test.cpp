@@ -172,7 +172,7 @@ private Q_SLOTS:
         };
         QVERIFY2(advancesTo(QStringLiteral("How many notifications")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("How many seconds"), Qt::Key_PageDown), qPrintable(text()));
-        QVERIFY2(advancesTo(QStringLiteral("Click prometheus-2")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("Click one Prometheus")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("A scrape has failed")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("The alert is pending")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("The alert is firing")), qPrintable(text()));
