@@ -110,7 +110,7 @@ void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, 
     }
     if (evaluation->id < since)
         return;
-    out.push_back({evaluation, I18n::trNoop("evaluation"), "gossip"});
+    out.push_back({evaluation, I18n::trNoop("evaluation"), "pending"});
     const auto* targetEvent = events.last(resolved ? kind::targetUp : kind::targetDown, [&](const Event& event) {
         return event.id < evaluation->id && event.node == stateChange->node &&
             event.fieldText("instance") == stateChange->fieldText("instance");
