@@ -166,17 +166,17 @@ texts:
   - en: '{{not-sender}} is not running, so it cannot notify. Press “Try this step again”.'
     de: '{{not-sender}} läuft nicht, kann also nicht benachrichtigen. Klick auf „Schritt wiederholen“.'
   - en: |-
-      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
+      Both Alertmanagers had the alert, but one of them did not send a notification.
 
       The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
 
-      Click **{{not-sender}}** and read its last entry under *Decisions*.
+      Click the Alertmanager that stayed quiet, and read its last entry under *Decisions*.
     de: |-
-      Beide Alertmanager hatten den Alarm, aber {{not-sender}} hat keine Benachrichtigung geschickt.
+      Beide Alertmanager hatten den Alarm, aber einer von ihnen hat keine Benachrichtigung geschickt.
 
       Der Alertmanager auf Position 0 handelt zuerst. Der auf Position 1 wartet weitere {{position_wait}} und entscheidet dann. Er sieht in sein *Benachrichtigungsprotokoll*, eine Liste der gesendeten Benachrichtigungen. Hier fand er einen Eintrag, obwohl er selbst nichts gesendet hatte.
 
-      Klick auf **{{not-sender}}** und lies seinen letzten Eintrag unter *Entscheidungen*.
+      Klick auf den Alertmanager, der still blieb, und lies seinen letzten Eintrag unter *Entscheidungen*.
   - en: The entry in its log
     de: Der Eintrag in seinem Protokoll
   - en: How did the entry get into its notification log?

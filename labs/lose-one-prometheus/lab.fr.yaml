@@ -166,17 +166,17 @@ texts:
   - en: '{{not-sender}} is not running, so it cannot notify. Press “Try this step again”.'
     fr: '{{not-sender}} ne tourne pas, il ne peut donc pas notifier. Cliquez sur « Recommencer cette étape ».'
   - en: |-
-      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
+      Both Alertmanagers had the alert, but one of them did not send a notification.
 
       The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
 
-      Click **{{not-sender}}** and read its last entry under *Decisions*.
+      Click the Alertmanager that stayed quiet, and read its last entry under *Decisions*.
     fr: |-
-      Les deux Alertmanagers avaient l'alerte, mais {{not-sender}} n'a pas envoyé de notification.
+      Les deux Alertmanagers avaient l'alerte, mais l'un d'eux n'a pas envoyé de notification.
 
       L'Alertmanager en position 0 agit le premier. Celui en position 1 attend encore {{position_wait}}, puis décide. Il consulte son *journal des notifications*, la liste des notifications envoyées. Ici, il y a trouvé une entrée, bien qu'il n'ait rien envoyé lui-même.
 
-      Cliquez sur **{{not-sender}}** et lisez sa dernière entrée sous *Décisions*.
+      Cliquez sur l'Alertmanager resté muet et lisez sa dernière entrée sous *Décisions*.
   - en: The entry in its log
     fr: L'entrée dans son journal
   - en: How did the entry get into its notification log?

@@ -209,11 +209,11 @@ steps:
     picture: [log, phone]
     title: The other Alertmanager
     text: |-
-      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
+      Both Alertmanagers had the alert, but one of them did not send a notification.
 
       The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
 
-      Click **{{not-sender}}** and read its last entry under *Decisions*.
+      Click the Alertmanager that stayed quiet, and read its last entry under *Decisions*.
     takeaway: A gossiped log entry keeps the second Alertmanager quiet.
     try: curl -sS http://127.0.0.1:9093/metrics http://127.0.0.1:9094/metrics | grep 'notifications_total.*webhook'
     kind: explain

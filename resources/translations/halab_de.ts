@@ -11527,7 +11527,7 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>früher</translation>
     </message>
     <message>
-        <source>nothing new since its start</source>
+        <source>nothing new since start</source>
         <translation>nichts Neues seit dem Start</translation>
     </message>
     <message>

@@ -11527,8 +11527,8 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>plus tôt</translation>
     </message>
     <message>
-        <source>nothing new since its start</source>
-        <translation>rien de nouveau depuis le démarrage</translation>
+        <source>nothing new since start</source>
+        <translation>rien depuis le démarrage</translation>
     </message>
     <message>
         <source>via %1</source>

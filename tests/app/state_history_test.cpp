@@ -264,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(logTextAt(2), QStringLiteral("Down · app|via a · arrived 00:02"));
         QCOMPARE(logTextAt(11), QStringLiteral("resolved: Down · app|written here · 00:10"));
         QCOMPARE(history.notificationLog("b", timeAt(11)).otherCount, 0);
-        QCOMPARE(logTextAt(21), QStringLiteral("nothing new since its start"));
+        QCOMPARE(logTextAt(21), QStringLiteral("nothing new since start"));
         QCOMPARE(logTextAt(31), QStringLiteral("empty"));
     }
 

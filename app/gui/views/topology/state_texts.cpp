@@ -113,7 +113,7 @@ QStringList StateText::gossipContent(const StoredRecord& record, bool isSilence)
 
 QString StateText::noEntry(const StoredRecords& log)
 {
-    return log.isComplete ? tr("empty", "a log") : tr("nothing new since its start");
+    return log.isComplete ? tr("empty", "a log") : tr("nothing new since start");
 }
 
 QString StateText::noSilence(const StoredRecords& silences)
