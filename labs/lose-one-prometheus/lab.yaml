@@ -99,6 +99,7 @@ narration:
     say: "{{from}} has notified the webhook. Watch the other Alertmanager."
   - on: {kind: decision, at: not-sender, reason: deduplicated}
     once: false
+    when: {node: {name: not-sender, state: running}}
     say: "{{not-sender}} sends nothing."
 
 steps:

@@ -189,7 +189,8 @@ private Q_SLOTS:
                     });
             }
         };
-        test::MistakeMaker mistakes(qHash(name, std::size_t(seed)));
+        // Not qHash(), which differs between processes even with a fixed seed.
+        test::MistakeMaker mistakes((std::uint64_t{qChecksum(name.toUtf8())} << 32U) + std::uint64_t(seed));
         test::CaptionClaims captions;
         QStringList problems;
         test::playLab(name, onSnapshot, {}, askNodes, [&](lab::Session& session) {

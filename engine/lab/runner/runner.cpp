@@ -342,7 +342,11 @@ std::optional<std::string> Runner::holder() const
                 return judge.holder();
         }
     }
-    return std::nullopt;
+    // A skipped step may have been the one to find the holder, and later steps still need a name.
+    const auto substitute = std::ranges::find(m_exercise.nodes, NodeKind::Alertmanager, &NodeSpec::kind);
+    if (substitute == m_exercise.nodes.end() || std::ranges::count(m_steps, StepState::Skipped, &Progress::state) == 0)
+        return std::nullopt;
+    return substitute->name;
 }
 
 std::optional<std::string> Runner::role(const std::string& name) const
