@@ -91,7 +91,7 @@ narration:
     say: A scrape has failed, so Prometheus sets “up” to 0. It has not sent an alert yet.
   - on: {kind: alert.pending}
     say: The alert is pending. It fires if the target stays down for {{hold}}.
-  - on: {kind: alert.post}
+  - on: {kind: alert.post, match: {resolved: "0"}}
     say: The alert is firing. Prometheus sends it to every running Alertmanager.
   - on: {kind: notification.received, match: {status: firing}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
