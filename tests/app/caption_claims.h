@@ -3,6 +3,7 @@
 // Judges the captions of the course by the nodes' own HTTP APIs, and looks for unfilled placeholders in the guide.
 
 #include "base/json.h"
+#include "exercise/snapshot.h"
 #include "lab/session.h"
 
 #include <QRegularExpression>
