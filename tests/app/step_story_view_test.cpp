@@ -217,7 +217,7 @@ private Q_SLOTS:
         story.hide();
         static_cast<QWidget&>(story).show(); // forces an immediate refresh
         QCOMPARE(fixture.blockTexts(), before);
-        QCOMPARE(fixture.clockText(), QStringLiteral("● live 00:31.0"));
+        QCOMPARE(fixture.clockText(), QStringLiteral("until 00:25.0"));
         story.showSnapshot(storySnapshot(32s));
         story.hide();
         static_cast<QWidget&>(story).show();
