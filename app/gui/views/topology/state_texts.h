@@ -26,7 +26,7 @@ public:
     static QString logHeading();
     static QString groupKeysHeading();
     static QString silencesHeading();
-    /// Returns the two rows that compare memory and disk, such as "in memory: 1" and "on disk: none".
+    /// Returns the two rows that compare memory and disk, such as "1 in memory" and "0 in the snapshot on disk".
     static QStringList silenceCopies(const SilenceCopies& copies);
     /// Returns alternative texts for a record that gossip has carried, longest first.
     static QStringList gossipContent(const StoredRecord& record, bool isSilence);
