@@ -39,9 +39,11 @@ enum class PaneHeight { Low, Normal, Tall };
 struct StepStage {
     std::string page = {}; ///< The ID of the inspector page that a click on a node opens. Empty for the first page.
     std::set<NodeKind> nodeKinds = {}; ///< The nodes to which `page` applies. If empty, it applies to all but targets.
+    /// The nodes on which the solution uses `page`. If one of them shows that page when the step begins, it stays open.
+    std::set<std::string> nodes = {};
     PaneHeight paneHeight = PaneHeight::Normal;
-    std::set<std::string> faults =
-        {}; ///< The faults of the solution. Their buttons keep their labels on a narrow card.
+    /// The faults of the solution. Their buttons keep their labels on a narrow card.
+    std::set<std::string> faults = {};
 
     bool appliesTo(NodeKind kind) const
     {

@@ -137,6 +137,29 @@ private Q_SLOTS:
         QCOMPARE(expire->visibleRegion().boundingRect(), expire->rect());
     }
 
+    void pageStaysOpenForTheStepThatNeedsIt_data()
+    {
+        QTest::addColumn<QString>("node");
+        QTest::addColumn<bool>("staysOpen");
+        QTest::newRow("the node of the next step") << "alertmanager-1" << true;
+        QTest::newRow("another node") << "alertmanager-2" << false;
+    }
+    void pageStaysOpenForTheStepThatNeedsIt()
+    {
+        QFETCH(const QString, node);
+        QFETCH(const bool, staysOpen);
+        Fixture fixture({1280, 720}, "silence-sync", "create");
+        const auto advanceTo = [&](const QString& step) {
+            QVERIFY2(fixture.student.getsSolvedUpTo(step), fixture.student.story());
+            fixture.student.click(fixture.student.find("nextStep"));
+        };
+        advanceTo("look");
+        fixture.student.clickNode(node);
+        fixture.student.clickInspectorTab("silences");
+        advanceTo("expire");
+        QCOMPARE(fixture.inspector()->isVisible(), staysOpen);
+    }
+
     void firstLessonNeedsNoScrolling()
     {
         Fixture fixture({1280, 600}, "silence-sync", "create");

@@ -49,8 +49,11 @@ StepStage findStepStage(const Step& step, const Evidence& evidence)
         if (page.empty() || (!stage.page.empty() && page != stage.page))
             continue;
         stage.page = page;
-        if (const auto* node = evidence.exercise().node(resolveName(action.command.node, evidence).value_or("")))
+        const auto& name = action.kind == Action::Kind::Fault ? action.command.node : action.node;
+        if (const auto* node = evidence.exercise().node(resolveName(name, evidence).value_or(""))) {
             stage.nodeKinds.insert(node->kind);
+            stage.nodes.insert(node->name);
+        }
     }
     return stage;
 }

@@ -2,6 +2,7 @@
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/widgets/tab_strip.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
@@ -22,6 +23,14 @@ StepDirector::StepDirector(RunPanes& run)
 
 bool StepDirector::isDirecting() const { return m_step >= 0 && !m_run.bottomPane()->hasDetails(); }
 
+/// Returns true if the inspector already shows the page on which the step is solved.
+bool StepDirector::showsPageOf(const lab::StepStage& stage) const
+{
+    const auto* inspector = m_run.inspector();
+    return inspector->isVisible() && stage.nodes.contains(inspector->node().toStdString()) &&
+        inspector->tabs()->current().toStdString() == stage.page;
+}
+
 void StepDirector::clear()
 {
     m_step = -1;
@@ -37,7 +46,7 @@ void StepDirector::showStep(const lab::GuideView& guide, int step)
     m_run.panes()->setPaneHeight(stage.paneHeight);
     const auto* editor = m_run.inspector()->configurationPage();
     const bool isEditing = editor->isVisible() && !editor->unsentCommands().empty();
-    if (isDirecting() && !isEditing)
+    if (isDirecting() && !isEditing && !showsPageOf(stage))
         showPicture();
     m_run.inspector()->setStage(stage); // a page that is still open stays open
 }

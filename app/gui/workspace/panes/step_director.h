@@ -24,6 +24,7 @@ public:
 
 private:
     bool isDirecting() const;
+    bool showsPageOf(const lab::StepStage& stage) const;
     void showPicture();
 
     RunPanes& m_run;
