@@ -197,6 +197,17 @@ private Q_SLOTS:
         QVERIFY(tokens[0].isResolved && !tokens[1].isResolved);
     }
 
+    void mergedAlertKeepsItsLaterEnd()
+    {
+        const auto validFor = [](double second, const char* eventKind, double duration) {
+            return withField(alertEvent(second, "a", eventKind), "valid_for", duration);
+        };
+        const auto history = buildHistory<AlertHistory>({validFor(0, kind::alertReceived, 60),
+            validFor(1, kind::alertReceived, 8), validFor(1, kind::alertMerged, 59)});
+        QVERIFY(!history.tokens("a", timeAt(59), timeAt(0)).at(0).isResolved);
+        QVERIFY(history.tokens("a", timeAt(61), timeAt(0)).at(0).isResolved);
+    }
+
     void mergesConsecutiveDeliveryFailures()
     {
         const auto fails = [](double second, const char* node) {

@@ -112,7 +112,8 @@ void AlertStore::put(Alert alert)
             m_host.trace().record(kind::alertMerged,
                 {{"fingerprint", model::fingerprintText(fingerprint)},
                     {"alertname", std::string(alert.labels.get(model::alertNameLabel))},
-                    {"starts", formatRfc3339Nano(alert.startsAt)}, {"ends", formatRfc3339Nano(alert.endsAt)}},
+                    {"starts", formatRfc3339Nano(alert.startsAt)}, {"ends", formatRfc3339Nano(alert.endsAt)},
+                    {"valid_for", seconds(alert.endsAt.instant.time_since_epoch()) - seconds(m_host.clock().now().time_since_epoch())}},
                 {},
                 "Alertmanager already had this alert. It keeps the earlier start and the end that is valid.");
     }

@@ -21,6 +21,11 @@ double boundedSeconds(const Event& event, std::string_view field)
     return std::fmin(std::fmax(event.fieldNumber(field), 0), 3e8);
 }
 
+Time expiryOf(const Event& event)
+{
+    return event.at + std::chrono::milliseconds{std::llround(1000 * boundedSeconds(event, "valid_for"))};
+}
+
 } // namespace
 
 AlertHistory::State AlertHistory::State::asOf(Time moment) const
@@ -48,7 +53,9 @@ void AlertHistory::add(const Event& event)
         for (auto& [fingerprint, alert] : m_alerts[event.node])
             if (survivors.find(fingerprint) == std::string::npos)
                 append(alert, {}, event.at);
-    } else if (event.kind.starts_with("alert.") && event.kind != kind::alertMerged && event.field("fingerprint")) {
+    } else if (event.kind == kind::alertMerged) {
+        extendValidity(event);
+    } else if (event.kind.starts_with("alert.") && event.field("fingerprint")) {
         addAlertEvent(event);
     } else if (event.field("group") && event.kind != kind::log && m_alerts.contains(event.node)) {
         addGroupEvent(event);
@@ -78,8 +85,20 @@ void AlertHistory::addAlertEvent(const Event& event)
     if (current.phase == Phase::Gone ? !isResolved : current.isResolved != isResolved)
         append(alert, {.at = event.at, .phase = Phase::Received, .isResolved = isResolved}, event.at);
     if (!isResolved)
-        alert.states.back().expiresAt =
-            event.at + std::chrono::milliseconds{std::llround(1000 * boundedSeconds(event, "valid_for"))};
+        alert.states.back().expiresAt = expiryOf(event);
+}
+
+/// Applies a merge. If two senders give a firing alert different ends, an Alertmanager keeps the later one.
+void AlertHistory::extendValidity(const Event& event)
+{
+    const auto node = m_alerts.find(event.node);
+    if (node == m_alerts.end() || !event.field("valid_for"))
+        return;
+    const auto alert = node->second.find(event.fieldText("fingerprint"));
+    if (alert == node->second.end())
+        return;
+    if (auto& state = alert->second.states.back(); state.phase != Phase::Gone && !state.isResolved)
+        state.expiresAt = expiryOf(event);
 }
 
 void AlertHistory::addGroupEvent(const Event& event)

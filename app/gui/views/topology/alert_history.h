@@ -71,6 +71,7 @@ private:
     static void advance(State& state, const Event& event, bool isInNotification);
     static CardToken describe(const State& state, Time moment);
     void addAlertEvent(const Event& event);
+    void extendValidity(const Event& event);
     void addGroupEvent(const Event& event);
 
     std::map<std::string, std::map<std::string, Alert>> m_alerts; ///< By node and fingerprint.
