@@ -161,6 +161,26 @@ private Q_SLOTS:
         std::set<Time> eventTimes;
         QStringList cardTexts;
         m_space->beginLab();
+        // Not qHash(), which differs between processes even with a fixed seed.
+        test::MistakeMaker mistakes((std::uint64_t{qChecksum(name.toUtf8())} << 32U) + std::uint64_t(seed));
+        int comparedCount = 0;
+        // Compares during the run, because the history keeps only the latest states of an alert that flaps.
+        const auto compareReports = [&] {
+            for (const auto& report : std::exchange(reports, {})) {
+                ++comparedCount;
+                // The node answered at some moment between the request and the response.
+                QStringList shown{picture.shownFor(report.node, *report.snapshot, report.snapshot->now)};
+                eventTimes.insert(report.answeredAt);
+                for (auto at = eventTimes.upper_bound(report.snapshot->now);
+                     at != eventTimes.end() && *at <= report.answeredAt && shown.last() != report.text; ++at)
+                    shown << picture.shownFor(report.node, *report.snapshot, *at);
+                QVERIFY2(shown.contains(report.text),
+                    qPrintable(QString("%1 at %2 s has [%3], but shows [%4] after %5")
+                                   .arg(report.node.name.c_str())
+                                   .arg(seconds(report.answeredAt - report.snapshot->startedAt))
+                                   .arg(report.text, shown.last(), mistakes.log())));
+            }
+        };
         const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             picture.history.add(events);
             if (seed == 0)
@@ -173,6 +193,7 @@ private Q_SLOTS:
                     picture.starts[event.node].push_back(event.at);
                 eventTimes.insert(event.at);
             }
+            compareReports();
         };
         const auto askNodes = [&](lab::Session& session) {
             session.world().runUntil([] { return false; }, 1us); // lets the other events of this instant happen
@@ -189,8 +210,6 @@ private Q_SLOTS:
                     });
             }
         };
-        // Not qHash(), which differs between processes even with a fixed seed.
-        test::MistakeMaker mistakes((std::uint64_t{qChecksum(name.toUtf8())} << 32U) + std::uint64_t(seed));
         test::CaptionClaims captions;
         QStringList problems;
         test::playLab(name, onSnapshot, {}, askNodes, [&](lab::Session& session) {
@@ -208,20 +227,7 @@ private Q_SLOTS:
         for (const auto& pattern : m_expectedCardTexts.values(seed == 0 ? name : QString()))
             QVERIFY2(!cardTexts.filter(QRegularExpression(pattern)).isEmpty(),
                 qPrintable(pattern + " in " + cardTexts.join("; ")));
-        QVERIFY(!reports.empty());
-        for (const auto& report : reports) {
-            // The node answered at some moment between the request and the response.
-            QStringList shown{picture.shownFor(report.node, *report.snapshot, report.snapshot->now)};
-            eventTimes.insert(report.answeredAt);
-            for (auto at = eventTimes.upper_bound(report.snapshot->now);
-                 at != eventTimes.end() && *at <= report.answeredAt && shown.last() != report.text; ++at)
-                shown << picture.shownFor(report.node, *report.snapshot, *at);
-            QVERIFY2(shown.contains(report.text),
-                qPrintable(QString("%1 at %2 s has [%3], but shows [%4] after %5")
-                               .arg(report.node.name.c_str())
-                               .arg(seconds(report.answeredAt - report.snapshot->startedAt))
-                               .arg(report.text, shown.last(), mistakes.log())));
-        }
+        QVERIFY(comparedCount > 0);
     }
 };
 
