@@ -15,7 +15,7 @@ namespace {
 /// publishAfterEventMs: after an event.
 /// publishIntervalMs: without events, to keep the displayed clocks moving.
 /// idlePublishIntervalMs: without events, if all moving clocks show only whole seconds.
-constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 500;
+constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 1000;
 /// Upper limit for the enforced delay between two snapshots, in milliseconds. The delay is one millisecond per link
 /// between nodes, because each link makes a snapshot more expensive.
 constexpr std::size_t snapshotSpacingMsMax = 400;
