@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds, and opens HA Lab. Where there is no display, or with
-# --headless, it plays two exercises on the command line instead.
+# --headless, it narrates the demos of two exercises in the terminal instead.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source cmake/setup.sh
@@ -11,7 +11,7 @@ if [ "${1:-}" = "--headless" ]; then
     headless=true
     shift
 elif [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
-    echo "No display here: playing two exercises on the command line (as with --headless)."
+    echo "There is no display, so two demos run in the terminal (as with --headless)."
     headless=true
 fi
 
@@ -20,7 +20,17 @@ build_preset quick halab halab-window
 
 halab=build/quick/bin/halab
 if $headless; then
-    "$halab" run silence-sync --timing classroom --solve "$@"
-    exec "$halab" run lose-one-prometheus --timing classroom --solve "$@"
+    mkdir -p build/slides
+    for lab in silence-sync lose-one-prometheus; do
+        "$halab" run "$lab" --timing classroom --demo "$@"
+        "$halab" run "$lab" --timing classroom --slides "build/slides/$lab.pdf" "$@" >/dev/null
+        echo
+    done
+    echo "Slides of both demos: build/slides/silence-sync.pdf, build/slides/lose-one-prometheus.pdf"
+    echo "Three commands to try:"
+    echo "  $halab run split-brain --timing classroom --demo   # a duplicate, and its cause"
+    echo "  $halab check conf/high_availability                # what can go wrong in these files"
+    echo "  $halab drill conf/high_availability                # try every failure on them"
+    exit
 fi
 exec "$halab" "$@"

@@ -1,5 +1,5 @@
 # The command line: all that needs no display.
-file(GLOB command_sources CONFIGURE_DEPENDS
+file(GLOB_RECURSE command_sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.h
     ${CMAKE_CURRENT_SOURCE_DIR}/common/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/common/*.h)
 halab_choose_sources(command_sources)

@@ -1,17 +1,22 @@
 // `halab-window`: the window. People start it as `halab`, which becomes this program when it is asked for a window, or
-// for a report or a PNG, which only this one can draw.
+// for a report, slides or a PNG, which only this one can draw.
 
 #include "common/terminal.h"
 #include "gui/learn/report/write_reports.h"
+#include "gui/teach/present/save_slides.h"
 #include "gui/views/topology/topology_export.h"
 #include "gui/shell/run_window.h"
 
 int main(int argc, char** argv)
 {
     const halab::app::Arguments arguments(argv + 1, argv + argc);
-    if (arguments.empty() || (arguments.front() != "report" && arguments.front() != "draw"))
+    const auto name = arguments.empty() ? std::string() : arguments.front();
+    const auto command = name == "draw" ? halab::app::runDrawCommandWithFonts
+        : name == "report"              ? halab::app::writeReports
+        : name == "slides"              ? halab::app::writeSlides
+                                        : nullptr;
+    if (!command)
         return halab::app::runWindow(arguments);
     halab::app::terminal::initialize();
-    const auto command = arguments.front() == "draw" ? halab::app::runDrawCommandWithFonts : halab::app::writeReports;
     return halab::app::terminal::finish(command({arguments.begin() + 1, arguments.end()}));
 }

@@ -20,7 +20,7 @@ halab_exclude_from_quick_tier(slow
     app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
-    app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage
+    app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo
     deploy.drill_fidelity deploy.drill_mutants deploy.export_meaning deploy.export_trial deploy.secret_outputs
     deploy.unreadable installed.programs
     lab.old_progress lab.other_timings lab.variation
@@ -35,6 +35,7 @@ halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)
 # Parts of the classes above that the quick tier does run.
 halab_quick_subset(alertmanager api_datetime_vector aDateAlone otherForms)
 halab_quick_subset(alertmanager dedup_vector everyRowHasItsReason)
+halab_quick_subset(app demo terminalNarratesBothWorkshopExercises)
 halab_quick_subset(app exercises losesOnePrometheusByMouse)
 halab_quick_subset(app exercises silenceTravelsByMouse)
 halab_quick_subset(app lesson spaceAloneLeadsToTheEnd:lose-one-prometheus)

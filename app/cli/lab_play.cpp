@@ -2,6 +2,7 @@
 
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
+#include "lab/loading/theory.h"
 #include "lab/runner/runner.h"
 
 #include <csignal>
@@ -21,17 +22,6 @@ Duration slice(lab::Session& session)
         return std::chrono::seconds{1};
     const auto factor = std::max(1.0, session.world().speed());
     return Duration{static_cast<Duration::rep>(1e8 * factor)};
-}
-
-/// How long it may take until everything runs.
-Duration readyLimit(const lab::Exercise& exercise)
-{
-    Duration longest = std::chrono::seconds{30};
-    for (const auto& check : exercise.ready)
-        longest = std::max(longest, check.temporal.to);
-    for (const auto& action : exercise.setup)
-        longest += action.kind == lab::Action::Kind::Wait ? action.duration : Duration{};
-    return longest * 2;
 }
 
 /// Solving goes on step by step; this begins the next one.
@@ -109,7 +99,7 @@ PlayResult play(lab::Session& session, const PlayOptions& options)
     namespace detail = lab_play_detail;
     const auto& runner = session.runner();
     const auto begin = session.world().now();
-    const auto readyLimit = detail::readyLimit(session.exercise());
+    const auto readyLimit = lab::readyTimeLimit(session.exercise());
     static constexpr auto solvedLimit = std::chrono::minutes{60};
     detail::Solving solving(session);
     while (!runner.isFinished()) {

@@ -3,10 +3,12 @@
 #include "base/flags.h"
 #include "base/i18n.h"
 #include "cli/commands.h"
+#include "cli/demo_printer.h"
 #include "cli/lab_console.h"
 #include "cli/lab_play.h"
 #include "cli/progress.h"
 #include "cli/server_query.h"
+#include "cli/slides_request.h"
 #include "cli/verify_link.h"
 #include "common/command_line.h"
 #include "common/data_folder.h"
@@ -147,10 +149,10 @@ int runLab(const Arguments& arguments)
 {
     lab::SessionOptions options;
     options.headless = true;
-    bool solve = false;
+    bool solve = false, demo = false;
     std::string language = "en";
     long long seed = 0;
-    std::string recordingPath, script;
+    std::string recordingPath, script, slidesPath;
     std::vector<std::string> labs;
     Flags flags("halab run",
         "Plays a lab on the command line. A lab without steps is a cluster that runs until you type quit; with --solve "
@@ -166,6 +168,10 @@ int runLab(const Arguments& arguments)
         "One of the lab's timings, such as workshop or classroom. Empty: the lab's first one.");
     flags.choice("language", language, languageCodes(), "Language of the lab's texts and of the events.");
     flags.boolean("solve", solve, "Play the lab's own solution instead of waiting for you.");
+    flags.boolean("demo", demo, "Let the exercise play itself, and narrate its scenes as a projector shows them.");
+    flags.string("slides", slidesPath,
+        "Write the scenes of the demo to this PDF file, one on each page. They come from a run of their own, in "
+        "simulated time.");
     flags.string("script", script,
         "Read the commands from this file, one a line, such as machine.off a, fire DiskFull or wait 5m. They begin "
         "when the lab is ready. The run ends after the last one, or with exit code 2 at one that is refused.");
@@ -201,6 +207,11 @@ int runLab(const Arguments& arguments)
         return reportRunError(recorded.error().toString());
     if (solve && !script.empty())
         return reportRunError("use either --solve or --script; a script can say solve");
+    if ((demo || !slidesPath.empty()) && (solve || !script.empty() || !recordingPath.empty() || *recorded))
+        return reportRunError(
+            "--demo and --slides play a lab from its start, without --solve, --script or a recording");
+    if (const auto status = slidesPath.empty() ? Status{} : checkReportFile(slidesPath); !status)
+        return reportRunError(status.error().toString());
     const auto lines = script.empty() ? Result<CommandReader>() : CommandReader::fromScript(script);
     if (!lines)
         return reportRunError(lines.error().toString());
@@ -228,6 +239,10 @@ int runLab(const Arguments& arguments)
     watchInterrupt();
     accessFlags.applyTo(options);
     printLabAccessNotice(options);
+    if (const int code = demo ? printDemo(options) : exitPass; code != exitPass || (demo && slidesPath.empty()))
+        return code;
+    if (!slidesPath.empty())
+        return requestSlides({.lab = options, .language = language, .path = slidesPath});
     auto session =
         *recorded ? lab::resumeRecordingAt(**recorded, (*recorded)->result.at, options) : lab::journal::open(options);
     if (!session)

@@ -83,6 +83,14 @@ std::string renderTextChart(const json::Value& result, double start, double end)
         formatOneDecimal(high) + ", and · has no value.";
 }
 
+std::string renderChartResponse(const lab::StepChart& chart, const Result<json::Value>& body, double start, double end)
+{
+    if (!body)
+        return chart.node + " does not answer the query: " + body.error().message;
+    const auto error = (*body)["error"].text();
+    return error.empty() ? renderTextChart((*body)["data"]["result"], start, end) : error;
+}
+
 void printChart(lab::Session& session, const lab::StepChart& chart)
 {
     const auto secondsOf = [](Time time) { return std::floor(double(unixMilliseconds(time)) / 1000); };
@@ -97,10 +105,7 @@ void printChart(lab::Session& session, const lab::StepChart& chart)
         chart.node, std::move(request), chartQueryTimeout, [chart, start, end](const Result<http::Response>& response) {
             terminal::line("    " + chart.title + ": " + chart.expression + " on " + chart.node);
             const auto body = response ? json::parse(response->body) : tl::unexpected(response.error());
-            if (!body)
-                return terminal::lines("    ", chart.node + " does not answer the query: " + body.error().message);
-            const auto error = (*body)["error"].text();
-            terminal::lines("    ", error.empty() ? renderTextChart((*body)["data"]["result"], start, end) : error);
+            terminal::lines("    ", renderChartResponse(chart, body, start, end));
         });
 }
 

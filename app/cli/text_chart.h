@@ -14,6 +14,9 @@ namespace halab::app {
 /// bucket, all bars share one scale, and a dot marks a bucket without samples.
 std::string renderTextChart(const json::Value& result, double start, double end);
 
+/// Renders the response to the range query of `chart`, or says why there is no result.
+std::string renderChartResponse(const lab::StepChart& chart, const Result<json::Value>& body, double start, double end);
+
 /// Queries the chart's node and prints the chart when the response arrives.
 void printChart(lab::Session& session, const lab::StepChart& chart);
 

@@ -84,7 +84,9 @@ Status validateWebBuild(const std::string& folder)
 Result<std::string> findWebBuild()
 {
     Status checked = fail(ErrorKind::NotFound,
-        WebBuildText::tr("This installation has no page for browsers. A release has it as an archive.").toStdString());
+        WebBuildText::tr("This installation has no web app. In the source folder, the command web/build.sh builds it. "
+                         "A release has it as an archive.")
+            .toStdString());
     for (const auto& folder :
         {webFolder(), userSettings().value(QStringLiteral("pageFolder")).toString().toStdString()}) {
         if (folder.empty())

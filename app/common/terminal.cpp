@@ -54,7 +54,8 @@ std::string prefixLines(std::string_view firstPrefix, std::string_view otherPref
 
 std::string escapeExceptColours(std::string_view text)
 {
-    static constexpr std::array<std::string_view, 4> colours{"\033[0m", "\033[0;31m", "\033[0;32m", "\033[0;33m"};
+    static constexpr std::array<std::string_view, 8> colours{
+        "\033[0m", "\033[1m", "\033[2m", "\033[0;31m", "\033[0;32m", "\033[0;33m", "\033[0;35m", "\033[0;36m"};
     std::string out;
     while (!text.empty()) {
         const auto* colour =

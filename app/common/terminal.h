@@ -33,8 +33,8 @@ void error(std::string_view program, std::string_view message);
 /// Prints preformatted multi-line text, such as test failures or a node's log, to standard error. The caller must
 /// escape newlines within values.
 void errorPage(std::string_view text);
-/// Prints preformatted multi-line text to standard error. Keeps the ANSI colour codes of alert_texts.h (red, green,
-/// yellow and reset), and escapes all other control sequences.
+/// Prints preformatted multi-line text to standard error. Keeps the ANSI codes for five colours, bold, faint
+/// and reset, and escapes all other control sequences.
 void colouredErrorPage(std::string_view text);
 /// Prints like colouredErrorPage(), but to standard output.
 void colouredPage(std::string_view text);

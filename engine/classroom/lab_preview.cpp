@@ -47,6 +47,8 @@ void writePreviewItem(json::Writer& out, const PreviewNode& node)
     writeIfNotEmpty(out, "meaning", node.badgeKind);
     if (node.position >= 0)
         out.field("position", node.position);
+    if (node.members >= 0)
+        out.field("members", node.members).field("of", node.membersExpected);
     out.endObject();
 }
 
@@ -56,6 +58,7 @@ void writePreviewItem(json::Writer& out, const PreviewLink& link)
     writeIfTrue(out, "busy", link.isBusy);
     writeIfTrue(out, "cut", link.isCut);
     writeIfTrue(out, "bad", link.isDegraded);
+    writeIfTrue(out, "apart", link.areNotPeers);
     writeIfNotEmpty(out, "fault", link.faultText);
     out.endObject();
 }
@@ -84,7 +87,9 @@ PreviewNode parsePreviewNode(const json::Value& value)
         .statusText = parsePreviewText(value["about"]),
         .badge = parsePreviewText(value["badge"]),
         .badgeKind = parsePreviewName(value["meaning"]),
-        .position = parsePreviewNumber(value["position"], -1, pointsMax, -1)};
+        .position = parsePreviewNumber(value["position"], -1, pointsMax, -1),
+        .members = parsePreviewNumber(value["members"], -1, pointsMax, -1),
+        .membersExpected = parsePreviewNumber(value["of"], -1, pointsMax, -1)};
 }
 
 PreviewLink parsePreviewLink(const json::Value& value)
@@ -95,7 +100,8 @@ PreviewLink parsePreviewLink(const json::Value& value)
         .isBusy = value["busy"].boolOr(false),
         .isCut = value["cut"].boolOr(false),
         .isDegraded = value["bad"].boolOr(false),
-        .faultText = parsePreviewText(value["fault"])};
+        .faultText = parsePreviewText(value["fault"]),
+        .areNotPeers = value["apart"].boolOr(false)};
 }
 
 } // namespace

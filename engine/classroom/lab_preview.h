@@ -22,6 +22,8 @@ struct PreviewNode {
     /// The short label on the node's card, and its category, such as "notification".
     std::string badge = {}, badgeKind = {};
     int position = -1; ///< an Alertmanager's position in its cluster; -1 if it has none
+    /// The members that an Alertmanager sees, and those that it should see. -1 if the student's version does not say.
+    int members = -1, membersExpected = -1;
 
     bool operator==(const PreviewNode&) const = default;
 };
@@ -32,6 +34,7 @@ struct PreviewLink {
     bool isBusy = false; ///< the link carried traffic in the last few seconds
     bool isCut = false, isDegraded = false;
     std::string faultText = {}; ///< Describes the link's fault for display, such as "cut by you, 00:24".
+    bool areNotPeers = false; ///< For a gossip link: neither end lists the other as a peer.
 
     bool operator==(const PreviewLink&) const = default;
 };

@@ -124,6 +124,7 @@ struct Pause {
     EventPattern on;
     PredicatePtr when; ///< it happens only where this is true then; none: always
     std::string say;
+    std::optional<std::string> demoCaption = {}; ///< See Narration::demoCaption.
 };
 
 /// One of several times that a step does the same, with something else missing each time.
@@ -189,6 +190,7 @@ struct Step {
     std::string takeaway = {}; ///< The lesson of the step, shown once it is done. May be empty.
     std::string tryCommand = {}; ///< A shell command that works on the running lab's published ports. May be empty.
     StepStage stage = {};
+    StepDemo demo = {};
 };
 
 struct Narration {
@@ -196,6 +198,8 @@ struct Narration {
     PredicatePtr when; ///< it is said only where this is true then; none: always
     std::string say;
     bool once = true;
+    /// The caption in a demo. std::nullopt selects the default, and an empty string leaves the scene out.
+    std::optional<std::string> demoCaption = {};
 };
 
 struct Variable {
@@ -229,6 +233,7 @@ struct Exercise {
     std::vector<Step> steps;
     TopologyDisplayOptions picture; ///< of the steps that say nothing about it
     std::string finishText;
+    std::string demoIntro, demoSummary; ///< The captions of a demo's first and last scene. May be empty.
     std::vector<Fork> forks; ///< offered at the end
     int passPoints = 70;
     std::vector<SourceText> texts; ///< all that a reader sees

@@ -78,6 +78,8 @@ struct GuideQuestionView {
         const auto found = displayTexts.find(choice);
         return found == displayTexts.end() ? choice : found->second;
     }
+    /// Returns the display text of an answer: a choice, or a number with its unit. An empty `value` stays empty.
+    std::string answerText(const std::string& value) const;
 };
 
 struct CheckView {
@@ -231,6 +233,9 @@ struct StepView {
     /// When the step's clock started, if a prediction counts this step's notifications from then on. Otherwise
     /// zeroTime.
     Time countsFrom = zeroTime;
+
+    /// Returns the last of the checks that observe the cluster and are worth the most points, or nullptr.
+    const CheckView* mainCheck() const;
 };
 
 /// The location of a setting that an exercise step refers to. The setting is either a line in a node's configuration

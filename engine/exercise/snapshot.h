@@ -6,6 +6,7 @@
 #include "base/time.h"
 #include "exercise/cluster_view.h"
 #include "exercise/guide_view.h"
+#include "exercise/scene.h"
 #include "host/trace.h"
 
 #include <cstdint>
@@ -20,11 +21,7 @@ struct PauseView {
     std::uint64_t number = 0; ///< Sequence number of the pause, or 0 if there has been none.
     EventId event = 0; ///< The event that triggered the pause.
     std::string text; ///< Describes the event, or gives the exercise's comment on it.
-    /// The exercise's comment on this pause, before names are substituted for its placeholders. Empty if the exercise
-    /// has no comment.
-    std::string textTemplate = {};
     bool byLab = false; ///< True if the exercise defines this pause, false if the user requested it.
-    std::string questionId = {}; ///< The question that the automatic solution answers next, if any.
     /// If the lab paused so that the student can see a step before its clock starts, the index of that step. -1 for any
     /// other pause.
     int beforeStep = -1;
@@ -50,6 +47,7 @@ struct Snapshot {
     std::vector<FiredAlert> manualAlerts; ///< The alerts that were fired by hand, oldest first.
     GuideView guide;
     PauseView pause;
+    SceneList scenes; ///< The latest scenes of the demo, oldest first. nullptr if the lab is not being presented.
     bool hasHiddenFaults = false; ///< Links may have faults that are not displayed, for the student to diagnose.
     std::uint64_t eventsDropped = 0;
     std::string error; ///< A fatal error that stops the lab, or empty.

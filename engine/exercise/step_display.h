@@ -6,8 +6,10 @@
 
 #include <chrono>
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace halab::lab {
 
@@ -60,6 +62,17 @@ struct StepChart {
     std::string title, node, expression;
 
     bool operator==(const StepChart&) const = default;
+};
+
+/// What a scene of a demo shows above its caption.
+enum class SceneSubject { Picture, Samples, Pods, Chart, Lessons };
+
+/// How a step appears in a demo. Parsed from the `demo` key of a step.
+struct StepDemo {
+    std::string lead = {}; ///< The line above the step's first caption. By default, that states what the lab has done.
+    std::optional<SceneSubject> subject = {}; ///< What the step's questions and its takeaway show.
+    std::vector<StepChart> charts = {}; ///< If not empty, these replace the step's own charts.
+    bool asksQuestions = true;
 };
 
 } // namespace halab::lab

@@ -17,6 +17,7 @@
 #include <limits>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -49,8 +50,21 @@ enum class RunUntil {
     NextEvent,    ///< one that matters to somebody who watches, or a message that leaves
     Notification, ///< one leaves an Alertmanager
     Decision,     ///< an Alertmanager decides to send or not to
-    Moment,       ///< the exercise has something to say: a sentence, a question, a step that is over or has failed
+    Scene,        ///< the demo has its next scene
     Check,        ///< a check of the exercise passes or fails
+};
+
+struct DemoStart {
+    bool isStepBegun = false; ///< Somebody has acted in the current step, so its solution may no longer work.
+    int repeatedStep = -1; ///< The step to which the demo has just returned. If it fails again, it is skipped.
+};
+
+/// What the driver of a demo must do to reach the next scene, besides letting lab time run.
+struct DemoMove {
+    enum class Kind { Wait, SolveStep, SkipStep, ReturnToStep };
+
+    Kind kind = Kind::Wait;
+    int step = -1; ///< For Kind::ReturnToStep.
 };
 
 struct Exercise;
@@ -88,6 +102,10 @@ public:
     /// The guide keeps a finished step in sight until the student goes on. Then one of the lab's pauses comes before
     /// each step whose clock would run meanwhile (PauseView::beforeStep).
     virtual void setWaitsForReader(bool on) = 0;
+    /// Makes the lab pause for the scenes of a demo (Snapshot::scenes), or ends that if `start` is std::nullopt.
+    virtual void setDemo(const std::optional<DemoStart>& start) = 0;
+    /// Returns what leads to the demo's next scene. LessonController::continueDemo() carries it out.
+    virtual DemoMove takeDemoMove() = 0;
 
     /// Does something to a node or a link (faults.h). Unknown names and what cannot be done now (start what runs) are errors.
     virtual Status perform(const LabCommand& command, Actor by) = 0;

@@ -167,3 +167,15 @@ texts:
     de: "Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.\n\n- In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.\n- In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.\n\nDrücke *Probelauf starten* und sieh nur zu. Bei normaler Geschwindigkeit dauert er {{trial}}."
   - en: You know that a pair works only after you have tested each failure.
     de: Dass ein Paar funktioniert, weißt du erst, wenn du jeden Ausfall getestet hast.
+  - en: Two machines each run a Prometheus and an Alertmanager. The two copies know nothing of each other.
+    de: Auf zwei Maschinen laufen je ein Prometheus und ein Alertmanager. Die beiden Kopien wissen nichts voneinander.
+  - en: Two copies become a pair when they share alerts and gossip, and have been tested with each failure.
+    de: Zwei Kopien werden zum Paar, wenn sie Alarme und Gossip teilen und mit jedem Ausfall getestet sind.
+  - en: The app is about to fail.
+    de: Gleich fällt die App aus.
+  - en: We stopped the app for a while, and started it again.
+    de: Wir haben die App eine Weile gestoppt und wieder gestartet.
+  - en: We made each Prometheus alert both Alertmanagers, joined those by gossip, and added rules about the pair.
+    de: Wir lassen jeden Prometheus beide Alertmanager alarmieren, haben diese per Gossip verbunden und Regeln über das Paar ergänzt.
+  - en: Any one of the four programs may fail now. But some things still exist only once.
+    de: Jetzt darf jedes der vier Programme ausfallen. Manches gibt es aber weiter nur einmal.

@@ -167,3 +167,15 @@ texts:
     fr: "L'essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.\n\n- Dans quatre tours, un programme manque. Une seule notification doit arriver.\n- Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.\n\nAppuyez sur *Lancer l'essai* et regardez seulement. À vitesse normale, il dure {{trial}}."
   - en: You know that a pair works only after you have tested each failure.
     fr: On ne sait qu'une paire fonctionne qu'après avoir testé chaque panne.
+  - en: Two machines each run a Prometheus and an Alertmanager. The two copies know nothing of each other.
+    fr: Deux machines font tourner chacune un Prometheus et un Alertmanager. Les deux copies s'ignorent.
+  - en: Two copies become a pair when they share alerts and gossip, and have been tested with each failure.
+    fr: Deux copies deviennent une paire quand elles partagent alertes et gossip, et ont été testées avec chaque panne.
+  - en: The app is about to fail.
+    fr: L'application va tomber.
+  - en: We stopped the app for a while, and started it again.
+    fr: Nous avons arrêté l'application un moment, puis l'avons redémarrée.
+  - en: We made each Prometheus alert both Alertmanagers, joined those by gossip, and added rules about the pair.
+    fr: Nous avons fait alerter les deux Alertmanagers par chaque Prometheus, les avons reliés par gossip et avons ajouté des règles sur la paire.
+  - en: Any one of the four programs may fail now. But some things still exist only once.
+    fr: Chacun des quatre programmes peut maintenant tomber. Mais certaines choses n'existent qu'une fois.

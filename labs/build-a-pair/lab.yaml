@@ -82,12 +82,18 @@ ready:
     prom.target: {at: [prometheus-1, prometheus-2], instance: "app:8080", health: up}
     eventually: {within: 40s}
 
+demo:
+  intro: Two machines each run a Prometheus and an Alertmanager. The two copies know nothing of each other.
+  summary: Two copies become a pair when they share alerts and gossip, and have been tested with each failure.
+
 narration:
   - on: {kind: member.joined}
     say: The two Alertmanagers are one cluster now. They share silences and the notification log.
+    demo: false
   - on: {kind: round.started, match: {round: network}}
     when: {node: {name: [alertmanager-1, alertmanager-2, prometheus-1, prometheus-2], state: running}}
     say: This is the last round. All four programs are running, but no packet gets from one machine to the other.
+    demo: false
 
 steps:
   - id: predict
@@ -97,6 +103,8 @@ steps:
       - Machine **b** has prometheus-2 and alertmanager-2.
 
       Each Prometheus scrapes the app and sends alerts to the Alertmanager on its own machine. Both Alertmanagers notify the same webhook. In a moment the app fails.
+    demo:
+      lead: The app is about to fail.
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
@@ -107,6 +115,8 @@ steps:
     title: See what happens today
     text: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
     takeaway: Two separate copies are not a pair. They notify you twice.
+    demo:
+      lead: We stopped the app for a while, and started it again.
     kind: do
     anchor: {kind: node.stopped, at: app}
     play:
@@ -155,6 +165,8 @@ steps:
 
       Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution.
     takeaway: A pair receives the same alerts, shares its notification log and monitors itself.
+    demo:
+      lead: We made each Prometheus alert both Alertmanagers, joined those by gossip, and added rules about the pair.
     kind: repair
     production: halab check /etc/prometheus
     solve:
@@ -279,6 +291,8 @@ steps:
     title: What is left?
     text: Now any one of the four programs may fail. But some things still exist only once.
     takeaway: Even a perfect pair depends on its receiver and the network to it.
+    demo:
+      lead: Any one of the four programs may fail now. But some things still exist only once.
     kind: explain
     solve:
       - answer: {id: single, value: webhook}

@@ -245,3 +245,21 @@ texts:
     de: Ein richtiges Disruption Budget hält beim Upgrade der Knoten immer ein Replikat bereit.
   - en: "You need both: a budget for drains, and anti-affinity for node failures."
     de: "Du brauchst beides: ein Budget für Drains und Anti-Affinität für Knotenausfälle."
+  - en: Two Prometheus pods run on two Kubernetes nodes. The nodes have to be drained for an upgrade.
+    de: Zwei Prometheus-Pods laufen auf zwei Kubernetes-Nodes. Für ein Upgrade müssen die Nodes geleert werden.
+  - en: A pair survives node upgrades only with strict anti-affinity and a disruption budget.
+    de: Ein Paar übersteht Node-Upgrades nur mit strikter Anti-Affinität und einem Disruption Budget.
+  - en: We drained worker-a, and then uncordoned it.
+    de: Wir haben worker-a geleert und danach wieder freigegeben.
+  - en: We drained worker-b, and then uncordoned it.
+    de: Wir haben worker-b geleert und danach wieder freigegeben.
+  - en: We added a strict anti-affinity rule to the StatefulSet.
+    de: Wir haben dem StatefulSet eine strikte Anti-Affinitäts-Regel hinzugefügt.
+  - en: A tool will upgrade both nodes, 5 seconds each. A Prometheus needs 10 seconds to get ready.
+    de: Ein Werkzeug aktualisiert beide Nodes, je 5 Sekunden lang. Ein Prometheus braucht 10 Sekunden, bis er bereit ist.
+  - en: We began the upgrade of both nodes.
+    de: Wir haben das Upgrade beider Nodes begonnen.
+  - en: We set a disruption budget for the pair, and began a second upgrade.
+    de: Wir haben ein Disruption Budget für das Paar gesetzt und ein zweites Upgrade begonnen.
+  - en: A colleague wants to remove the anti-affinity rule, and keep only the budget.
+    de: Jemand aus dem Team will die Anti-Affinitäts-Regel entfernen und nur das Budget behalten.

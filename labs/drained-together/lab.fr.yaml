@@ -245,3 +245,21 @@ texts:
     fr: Un bon budget d'interruption garde une réplique prête pendant toute la mise à niveau des nœuds.
   - en: "You need both: a budget for drains, and anti-affinity for node failures."
     fr: "Il faut les deux : un budget pour les drainages, l'anti-affinité pour les pannes de nœud."
+  - en: Two Prometheus pods run on two Kubernetes nodes. The nodes have to be drained for an upgrade.
+    fr: Deux pods Prometheus tournent sur deux nœuds Kubernetes. Les nœuds doivent être vidés pour une mise à niveau.
+  - en: A pair survives node upgrades only with strict anti-affinity and a disruption budget.
+    fr: Une paire ne survit aux mises à niveau des nœuds qu'avec une anti-affinité stricte et un budget d'interruption.
+  - en: We drained worker-a, and then uncordoned it.
+    fr: Nous avons vidé worker-a, puis l'avons remis en service.
+  - en: We drained worker-b, and then uncordoned it.
+    fr: Nous avons vidé worker-b, puis l'avons remis en service.
+  - en: We added a strict anti-affinity rule to the StatefulSet.
+    fr: Nous avons ajouté une règle d'anti-affinité stricte au StatefulSet.
+  - en: A tool will upgrade both nodes, 5 seconds each. A Prometheus needs 10 seconds to get ready.
+    fr: Un outil va mettre à niveau les deux nœuds, 5 secondes chacun. Un Prometheus met 10 secondes à être prêt.
+  - en: We began the upgrade of both nodes.
+    fr: Nous avons lancé la mise à niveau des deux nœuds.
+  - en: We set a disruption budget for the pair, and began a second upgrade.
+    fr: Nous avons fixé un budget d'interruption pour la paire et lancé une seconde mise à niveau.
+  - en: A colleague wants to remove the anti-affinity rule, and keep only the budget.
+    fr: Un collègue veut retirer la règle d'anti-affinité et ne garder que le budget.

@@ -50,6 +50,10 @@ ready:
     newest: {kind: statefulset.status, is: {ready: 2, serving: 2}}
     eventually: {within: 30s}
 
+demo:
+  intro: Two Prometheus pods run on two Kubernetes nodes. The nodes have to be drained for an upgrade.
+  summary: A pair survives node upgrades only with strict anti-affinity and a disruption budget.
+
 narration:
   # [assign] A pod whose required rules no machine meets is not scheduled.
   - on: {kind: pod.pending}
@@ -71,6 +75,9 @@ steps:
       2. Wait until the node is empty.
       3. Right-click it again and choose *Uncordon*.
     takeaway: After a drain, both replicas can end up on the same node.
+    demo:
+      lead: We drained worker-a, and then uncordoned it.
+      show: picture
     kind: do
     production: kubectl drain worker-a --ignore-daemonsets && kubectl uncordon worker-a
     solve:
@@ -119,6 +126,8 @@ steps:
       2. Watch the samples of both pods.
       3. When the node is empty, right-click it again and choose *Uncordon*.
     takeaway: If both replicas share a node, one drain can cause an outage.
+    demo:
+      lead: We drained worker-b, and then uncordoned it.
     kind: do
     solve:
       - machine.drain: {machine: worker-b}
@@ -171,6 +180,9 @@ steps:
          ```
       4. Press *Apply*.
     takeaway: Only a strict rule guarantees that the replicas run on different nodes.
+    demo:
+      lead: We added a strict anti-affinity rule to the StatefulSet.
+      show: picture
     kind: repair
     production: kubectl get pods -l app=prometheus -o wide
     solve:
@@ -218,6 +230,8 @@ steps:
     title: Predict
     text: >-
       Upgrades are usually automatic. A tool drains worker-a, upgrades it in 5 seconds and uncordons it. Then it goes on to worker-b at once. A Prometheus needs 10 seconds to get ready.
+    demo:
+      lead: A tool will upgrade both nodes, 5 seconds each. A Prometheus needs 10 seconds to get ready.
     kind: predict
     solve:
       - answer: {id: guess, value: outage}
@@ -240,6 +254,8 @@ steps:
     title: Upgrade both nodes
     text: Press *Upgrade both nodes*, and watch the two pods.
     takeaway: Separate nodes alone do not keep a pair available during an upgrade.
+    demo:
+      lead: We began the upgrade of both nodes.
     kind: do
     anchor: &upgrade {kind: fault, match: {fault: machine.upgrade, place: worker-a}}
     play:
@@ -278,6 +294,8 @@ steps:
 
       One Prometheus must work at every moment, and the upgrade must finish.
     takeaway: A correct disruption budget keeps one replica ready throughout a node upgrade.
+    demo:
+      lead: We set a disruption budget for the pair, and began a second upgrade.
     kind: repair
     production: kubectl apply -f budget.yaml && kubectl get pdb
     anchor: *upgrade
@@ -365,6 +383,8 @@ steps:
     title: Do you need both?
     text: A colleague wants to remove the anti-affinity rule, because the budget alone gets the pair through an upgrade.
     takeaway: "You need both: a budget for drains, and anti-affinity for node failures."
+    demo:
+      lead: A colleague wants to remove the anti-affinity rule, and keep only the budget.
     kind: explain
     solve:
       - answer: {id: both, value: power}

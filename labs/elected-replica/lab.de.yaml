@@ -189,5 +189,13 @@ texts:
     de: Der Speicher wechselt nicht zurück, nur weil das alte Replikat wieder da ist.
   - en: A replica can stay elected even while its scrapes fail.
     de: Ein Replikat kann gewählt bleiben, obwohl seine Scrapes fehlschlagen.
-  - en: To force a failover, keep the elected replica's samples from reaching the store.
-    de: Um einen Failover zu erzwingen, halte die Messwerte des gewählten Replikats vom Speicher fern.
+  - en: The store fails over only when the elected replica's samples stop arriving.
+    de: Der Store wechselt erst, wenn die Samples des gewählten Replikats ausbleiben.
+  - en: Two servers send the same samples to one store. Like Grafana Mimir, it elects one of them.
+    de: Zwei Server senden dieselben Samples an einen Store. Wie Grafana Mimir wählt er einen von ihnen.
+  - en: A store that elects a replica has a gap at each failover, and trusts that replica even when it is blind.
+    de: Ein Store, der ein Replikat wählt, hat bei jedem Failover eine Lücke und traut diesem Replikat auch, wenn es blind ist.
+  - en: The elected server will crash. The other one keeps scraping and sending.
+    de: Der gewählte Server wird abstürzen. Der andere scrapt und sendet weiter.
+  - en: The link cannot be repaired tonight, and the dashboards show a healthy app as down.
+    de: Die Verbindung lässt sich heute Nacht nicht reparieren, und die Dashboards zeigen eine gesunde App als ausgefallen.

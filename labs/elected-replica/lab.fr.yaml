@@ -189,5 +189,13 @@ texts:
     fr: Le retour de l'ancien réplica ne suffit pas pour que le stockage revienne à lui.
   - en: A replica can stay elected even while its scrapes fail.
     fr: Un réplica peut rester élu même si ses collectes échouent.
-  - en: To force a failover, keep the elected replica's samples from reaching the store.
-    fr: Pour forcer une bascule, empêchez les échantillons du réplica élu d'atteindre le stockage.
+  - en: The store fails over only when the elected replica's samples stop arriving.
+    fr: Le stockage ne bascule que lorsque les échantillons du réplica élu n'arrivent plus.
+  - en: Two servers send the same samples to one store. Like Grafana Mimir, it elects one of them.
+    fr: Deux serveurs envoient les mêmes échantillons à un stockage. Comme Grafana Mimir, il en élit un.
+  - en: A store that elects a replica has a gap at each failover, and trusts that replica even when it is blind.
+    fr: Un stockage qui élit un réplica a un trou à chaque bascule, et s'y fie même quand il est aveugle.
+  - en: The elected server will crash. The other one keeps scraping and sending.
+    fr: Le serveur élu va planter. L'autre continue de collecter et d'envoyer.
+  - en: The link cannot be repaired tonight, and the dashboards show a healthy app as down.
+    fr: La liaison ne peut pas être réparée ce soir, et les tableaux de bord montrent une application saine comme en panne.

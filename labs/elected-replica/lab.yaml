@@ -47,6 +47,10 @@ ready:
       - prom.query: {at: store, expr: 'count_over_time(up{job="app"}[1m])', op: ">=", value: 3}
     eventually: {within: 60s}
 
+demo:
+  intro: Two servers send the same samples to one store. Like Grafana Mimir, it elects one of them.
+  summary: A store that elects a replica has a gap at each failover, and trusts that replica even when it is blind.
+
 steps:
   # [docs]: one replica of each cluster is elected, by the labels cluster and __replica__. The replica label is dropped.
   - id: who
@@ -57,6 +61,9 @@ steps:
 
       Find out which server is elected. The store writes each election into its log, which is below the picture.
     takeaway: The store keeps the samples of only one replica at a time.
+    demo:
+      ask: false
+      show: picture
     kind: observe
     solve:
       - answer: {id: who, value: "{{elected}}"}
@@ -82,6 +89,8 @@ steps:
   - id: predict
     title: Predict
     text: Soon the elected server will crash. The other server keeps scraping the app, and keeps sending its samples.
+    demo:
+      lead: The elected server will crash. The other one keeps scraping and sending.
     kind: predict
     solve:
       - answer: {id: crash, value: gap}
@@ -110,6 +119,8 @@ steps:
       2. Wait until the store elects the other server.
       3. Draw the chart. It shows how old the newest sample was at each moment. A peak above 2 seconds means a gap.
     takeaway: A failover takes time, and leaves a gap in the store.
+    demo:
+      show: samples
     kind: do
     anchor: {kind: node.stopped, at: elected}
     charts:
@@ -154,6 +165,8 @@ steps:
       2. Click **{{survivor}}** in the picture, and open *Log*.
       3. Check whether it logged any remote-write error during the gap.
     takeaway: Prometheus does not resend samples that the store has acknowledged.
+    demo:
+      show: samples
     kind: explain
     charts: [*age]
     solve:
@@ -254,7 +267,9 @@ steps:
   - id: cure
     title: Get the true values back
     text: You are on call, and the link cannot be repaired tonight. The dashboards show a healthy app as down.
-    takeaway: To force a failover, keep the elected replica's samples from reaching the store.
+    takeaway: The store fails over only when the elected replica's samples stop arriving.
+    demo:
+      lead: The link cannot be repaired tonight, and the dashboards show a healthy app as down.
     kind: explain
     charts: [*up]
     solve:

@@ -143,3 +143,9 @@ texts:
     de: Zwei Server können denselben Alarm senden. Der Alertmanager zählt ihn einmal.
   - en: With two servers, one keeps the alert firing while the other restarts.
     de: Bei zwei Servern hält einer den Alarm aktiv, während der andere neu startet.
+  - en: Only one Prometheus is running. It will be restarted in the middle of an outage.
+    de: Nur ein Prometheus läuft. Er wird mitten in einem Ausfall neu gestartet.
+  - en: A restart of the only Prometheus can end an alert falsely. A second server prevents that.
+    de: Ein Neustart des einzigen Prometheus kann einen Alarm fälschlich beenden. Ein zweiter Server verhindert das.
+  - en: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
+    de: prometheus-1 wird neu starten. Seine Regel wartet {{hold}}, und Alertmanager behält einen Alarm {{life}}.

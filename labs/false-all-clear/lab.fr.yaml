@@ -143,3 +143,9 @@ texts:
     fr: Deux serveurs peuvent envoyer la même alerte. Alertmanager la compte une fois.
   - en: With two servers, one keeps the alert firing while the other restarts.
     fr: Avec deux serveurs, l'un garde l'alerte active pendant que l'autre redémarre.
+  - en: Only one Prometheus is running. It will be restarted in the middle of an outage.
+    fr: Un seul Prometheus tourne. Il va être redémarré au milieu d'une panne.
+  - en: A restart of the only Prometheus can end an alert falsely. A second server prevents that.
+    fr: Le redémarrage du seul Prometheus peut clore une alerte à tort. Un second serveur l'empêche.
+  - en: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
+    fr: prometheus-1 va redémarrer. Sa règle attend {{hold}}, et Alertmanager garde une alerte {{life}}.

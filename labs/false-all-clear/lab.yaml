@@ -75,10 +75,15 @@ invariants:
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
     say: This exercise is about Prometheus. Keep both Alertmanagers running and connected.
 
+demo:
+  intro: Only one Prometheus is running. It will be restarted in the middle of an outage.
+  summary: A restart of the only Prometheus can end an alert falsely. A second server prevents that.
+
 narration:
   - on: {kind: node.started, at: prometheus-1}
     when: {node: {name: app, state: stopped}}
     say: prometheus-1 has started again. Watch its alert and the webhook.
+    demo: false
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: app, state: stopped}}
     say: The webhook receives “resolved”, but the app is still down.
@@ -114,6 +119,8 @@ steps:
 
       - The alert fires after the app has been down for {{hold}}.
       - Alertmanager treats an alert as resolved {{life}} after it last received it.
+    demo:
+      lead: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
     kind: predict
     solve:
       - answer: {id: guess, value: both}

@@ -321,3 +321,17 @@ texts:
     de: Setze bei **prometheus-2** `--storage.tsdb.path=/data-2`. Füge bei **alertmanager-2** `--cluster.peer=alertmanager-1:9094` hinzu. Drücke bei beiden **Neu starten**.
   - en: All programs are running again. The mistakes are still there.
     de: Alle Programme laufen wieder. Die Fehler sind noch da.
+  - en: All four programs have accepted their files and are running. Is this pair highly available?
+    de: Alle vier Programme haben ihre Dateien angenommen und laufen. Ist dieses Paar hochverfügbar?
+  - en: Valid files do not make a working pair. Only a test with a real failure shows that it works.
+    de: Gültige Dateien machen noch kein funktionierendes Paar. Erst ein Test mit einem echten Ausfall zeigt, dass es funktioniert.
+  - en: alertmanager-1 will stop, and then the app will fail.
+    de: alertmanager-1 wird gestoppt, und dann fällt die App aus.
+  - en: The Prometheus servers share a disk, and nothing listens at port 9100 of the app.
+    de: Die Prometheus-Server teilen eine Platte, und auf Port 9100 der App lauscht nichts.
+  - en: The signs were a missing alert, a cluster of one, equal flags, and an alert without a failure.
+    de: Die Zeichen waren ein fehlender Alarm, ein Cluster aus einem, gleiche Flags und ein Alarm ohne Ausfall.
+  - en: We corrected the port of the Alertmanager, and removed the target that does not exist.
+    de: Wir haben den Port des Alertmanagers korrigiert und das Target entfernt, das es nicht gibt.
+  - en: We gave prometheus-2 its own data directory, and alertmanager-2 its peer.
+    de: Wir haben prometheus-2 ein eigenes Datenverzeichnis und alertmanager-2 seinen Peer gegeben.

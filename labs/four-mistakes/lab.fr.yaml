@@ -321,3 +321,17 @@ texts:
     fr: Sur **prometheus-2**, mettez `--storage.tsdb.path=/data-2`. Sur **alertmanager-2**, ajoutez `--cluster.peer=alertmanager-1:9094`. Appuyez sur **Redémarrer** pour les deux.
   - en: All programs are running again. The mistakes are still there.
     fr: Tous les programmes tournent de nouveau. Les erreurs sont toujours là.
+  - en: All four programs have accepted their files and are running. Is this pair highly available?
+    fr: Les quatre programmes ont accepté leurs fichiers et tournent. Cette paire est-elle hautement disponible ?
+  - en: Valid files do not make a working pair. Only a test with a real failure shows that it works.
+    fr: Des fichiers valides ne font pas une paire qui marche. Seul un test avec une vraie panne le montre.
+  - en: alertmanager-1 will stop, and then the app will fail.
+    fr: alertmanager-1 va s'arrêter, puis l'application va tomber.
+  - en: The Prometheus servers share a disk, and nothing listens at port 9100 of the app.
+    fr: Les serveurs Prometheus partagent un disque, et rien n'écoute sur le port 9100 de l'application.
+  - en: The signs were a missing alert, a cluster of one, equal flags, and an alert without a failure.
+    fr: "Les signes : une alerte manquante, un cluster d'un seul membre, des options identiques et une alerte sans panne."
+  - en: We corrected the port of the Alertmanager, and removed the target that does not exist.
+    fr: Nous avons corrigé le port de l'Alertmanager et retiré la cible qui n'existe pas.
+  - en: We gave prometheus-2 its own data directory, and alertmanager-2 its peer.
+    fr: Nous avons donné à prometheus-2 son propre répertoire de données, et à alertmanager-2 son pair.

@@ -73,9 +73,14 @@ ready:
     notification: {receiver: webhook, status: firing, match: {instance: "app:9100"}}
     eventually: {within: 2m}
 
+demo:
+  intro: All four programs have accepted their files and are running. Is this pair highly available?
+  summary: Valid files do not make a working pair. Only a test with a real failure shows that it works.
+
 narration:
   - on: {kind: member.joined, at: alertmanager-2, match: {member: alertmanager-1}}
     say: The two Alertmanagers are one cluster now. Each learns which notifications the other has sent.
+    demo: false
 
 steps:
   - id: predict
@@ -83,6 +88,8 @@ steps:
     text: >-
       Two Prometheus servers and two Alertmanagers are running. No program refused its files, and each Prometheus lists two active Alertmanagers.
       In a moment you stop **alertmanager-1**, and then **app**.
+    demo:
+      lead: alertmanager-1 will stop, and then the app will fail.
     kind: predict
     solve:
       - answer: {id: messages, value: "0"}
@@ -165,6 +172,8 @@ steps:
 
       The link below a setting opens it in the configuration. Look first, then choose the four mistakes. Each wrong choice costs points.
     takeaway: A setting can be valid and still be wrong for your cluster.
+    demo:
+      lead: The Prometheus servers share a disk, and nothing listens at port 9100 of the app.
     kind: diagnose
     solve:
       - answer: {id: lines, value: gossip-port}
@@ -228,6 +237,9 @@ steps:
 
       Prometheus normally locks its data directory, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
     takeaway: Each of these mistakes is visible before an outage, if you look.
+    demo:
+      lead: The signs were a missing alert, a cluster of one, equal flags, and an alert without a failure.
+      ask: false
     kind: observe
     solve:
       - answer: {id: port, value: no-alert}
@@ -322,6 +334,8 @@ steps:
 
       The file is under *Configuration*. Press **Reload** after you change it.
     takeaway: A useless alert is best repaired at its cause, not hidden by the rule.
+    demo:
+      lead: We corrected the port of the Alertmanager, and removed the target that does not exist.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -401,6 +415,8 @@ steps:
 
       The flags of a node are under *Configuration*. Press **Restart** after you change them.
     takeaway: Prometheus servers must share no data directory. Alertmanagers must know each other.
+    demo:
+      lead: We gave prometheus-2 its own data directory, and alertmanager-2 its peer.
     kind: repair
     production: systemctl edit prometheus && systemctl restart prometheus
     anchor: {kind: flags.changed}

@@ -187,3 +187,15 @@ texts:
     de: Nur alertmanager-3 ist übrig
   - en: Each trial ended with one notification.
     de: Jeder Probelauf endete mit einer Benachrichtigung.
+  - en: "Three Alertmanagers take turns: each waits {{turn}} longer than the one before it."
+    de: "Drei Alertmanager wechseln sich ab: Jeder wartet {{turn}} länger als der vor ihm."
+  - en: If the last Alertmanager waits longer than group_interval, it can report an alert that has ended.
+    de: Wartet der letzte Alertmanager länger als group_interval, kann er einen schon beendeten Alarm melden.
+  - en: All three will get one alert that ends after a few seconds. group_interval is {{interval}}.
+    de: Alle drei erhalten einen Alarm, der nach wenigen Sekunden endet. group_interval ist {{interval}}.
+  - en: The webhook got “firing”, “resolved”, “firing” and “resolved”. The third one was out of date.
+    de: Der Webhook erhielt „firing“, „resolved“, „firing“ und „resolved“. Die dritte war veraltet.
+  - en: We raised group_interval to 13s on all three, and sent the short alert again.
+    de: Wir haben group_interval auf allen dreien auf 13s erhöht und den kurzen Alarm erneut gesendet.
+  - en: A cluster has n Alertmanagers. The late “firing” is called a ghost.
+    de: Ein Cluster hat n Alertmanager. Das verspätete „firing“ heißt Geist.

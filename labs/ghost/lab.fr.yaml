@@ -187,3 +187,15 @@ texts:
     fr: Il ne reste qu'alertmanager-3
   - en: Each trial ended with one notification.
     fr: Chaque essai a donné une seule notification.
+  - en: "Three Alertmanagers take turns: each waits {{turn}} longer than the one before it."
+    fr: "Trois Alertmanagers se relaient : chacun attend {{turn}} de plus que le précédent."
+  - en: If the last Alertmanager waits longer than group_interval, it can report an alert that has ended.
+    fr: Si le dernier Alertmanager attend plus que group_interval, il peut signaler une alerte déjà terminée.
+  - en: All three will get one alert that ends after a few seconds. group_interval is {{interval}}.
+    fr: Tous trois vont recevoir une alerte qui se termine après quelques secondes. group_interval vaut {{interval}}.
+  - en: The webhook got “firing”, “resolved”, “firing” and “resolved”. The third one was out of date.
+    fr: Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième était périmée.
+  - en: We raised group_interval to 13s on all three, and sent the short alert again.
+    fr: Nous avons porté group_interval à 13s sur les trois et renvoyé l'alerte brève.
+  - en: A cluster has n Alertmanagers. The late “firing” is called a ghost.
+    fr: Un cluster a n Alertmanagers. Le « firing » tardif s'appelle un fantôme.

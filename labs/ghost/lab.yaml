@@ -45,11 +45,16 @@ ready:
     am.cluster: {at: [alertmanager-1, alertmanager-2, alertmanager-3], members: 3, status: ready}
     eventually: {within: 30s}
 
+demo:
+  intro: "Three Alertmanagers take turns: each waits {{turn}} longer than the one before it."
+  summary: If the last Alertmanager waits longer than group_interval, it can report an alert that has ended.
+
 narration:
   - on: {kind: notify.wait, at: alertmanager-3}
     say: alertmanager-3 starts to wait.
   - on: {kind: notification.received, match: {status: resolved}}
     say: The webhook learns that the alert is over.
+    demo: false
 
 steps:
   - id: predict
@@ -58,6 +63,8 @@ steps:
       Three Alertmanagers run here, and no Prometheus. You will send one alert to all three. It ends after a few seconds.
 
       The Alertmanager at position 0 notifies at once. Each further one waits {{turn}} longer, and notifies only if the others have not. The group is flushed every {{interval}}.
+    demo:
+      lead: All three will get one alert that ends after a few seconds. group_interval is {{interval}}.
     kind: predict
     solve:
       - answer: {id: messages, value: "4"}
@@ -118,6 +125,8 @@ steps:
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     takeaway: An Alertmanager reports what it knew when it started to wait.
+    demo:
+      lead: The webhook got “firing”, “resolved”, “firing” and “resolved”. The third one was out of date.
     kind: explain
     solve:
       - answer: {id: who, value: last}
@@ -167,6 +176,8 @@ steps:
       2. Change one setting on all three Alertmanagers, under *Configuration*. Choose a longer `group_interval` and reload, or a shorter `--cluster.peer-timeout` and restart. Values below 20 seconds keep the test short.
       3. Press *Play the alert* again.
     takeaway: The ghost is a matter of timing. One setting can prevent it.
+    demo:
+      lead: We raised group_interval to 13s on all three, and sent the short alert again.
     kind: repair
     anchor: {kind: alert.received, at: alertmanager-1, match: {alertname: SecondGhost}}
     play:
@@ -287,6 +298,8 @@ steps:
     title: The rule
     text: Now find a rule that holds for any number n of Alertmanagers.
     takeaway: The wait of the last Alertmanager must be shorter than group_interval.
+    demo:
+      lead: A cluster has n Alertmanagers. The late “firing” is called a ghost.
     kind: explain
     solve:
       - answer: {id: rule, value: turns}

@@ -252,3 +252,17 @@ texts:
     de: Eine kaputte Datei verhindert den nächsten Start. Verschiedene Gruppenschlüssel führen zu Duplikaten.
   - en: Click one Alertmanager, then the other. The labels in braces are part of the group key.
     de: Klicke erst den einen Alertmanager an, dann den anderen. Die Labels in Klammern gehören zum Gruppenschlüssel.
+  - en: Each Alertmanager of a pair has its own configuration file. What if only one of them is changed?
+    de: Jeder Alertmanager eines Paars hat seine eigene Konfigurationsdatei. Was, wenn nur eine geändert wird?
+  - en: Gossip does not carry configuration, so a change must be loaded and checked on every Alertmanager.
+    de: Gossip überträgt keine Konfiguration, darum muss eine Änderung auf jedem Alertmanager geladen und geprüft werden.
+  - en: We changed group_by on alertmanager-2 only, and reloaded it.
+    de: Wir haben group_by nur auf alertmanager-2 geändert und ihn neu geladen.
+  - en: The app is about to fail. The two Alertmanagers differ only in group_by.
+    de: Gleich fällt die App aus. Die beiden Alertmanager unterscheiden sich nur in group_by.
+  - en: We made the same change on alertmanager-1.
+    de: Wir haben dieselbe Änderung auf alertmanager-1 gemacht.
+  - en: We named a receiver that does not exist in the file of alertmanager-1, and reloaded it.
+    de: Wir haben in der Datei von alertmanager-1 einen Empfänger genannt, den es nicht gibt, und neu geladen.
+  - en: The broken file is still on the disk of alertmanager-1.
+    de: Die kaputte Datei liegt noch auf der Platte von alertmanager-1.

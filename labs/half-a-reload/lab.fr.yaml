@@ -252,3 +252,17 @@ texts:
     fr: Un fichier cassé empêche le prochain démarrage. Des clés de groupe différentes causent des doublons.
   - en: Click one Alertmanager, then the other. The labels in braces are part of the group key.
     fr: Cliquez sur un Alertmanager, puis sur l'autre. Les labels entre accolades font partie de la clé de groupe.
+  - en: Each Alertmanager of a pair has its own configuration file. What if only one of them is changed?
+    fr: Chaque Alertmanager d'une paire a son propre fichier de configuration. Et si un seul est modifié ?
+  - en: Gossip does not carry configuration, so a change must be loaded and checked on every Alertmanager.
+    fr: "Le gossip ne transporte pas la configuration : une modification doit être chargée et vérifiée sur chaque Alertmanager."
+  - en: We changed group_by on alertmanager-2 only, and reloaded it.
+    fr: Nous avons changé group_by sur alertmanager-2 seulement, et l'avons rechargé.
+  - en: The app is about to fail. The two Alertmanagers differ only in group_by.
+    fr: L'application va tomber. Les deux Alertmanagers ne diffèrent que par group_by.
+  - en: We made the same change on alertmanager-1.
+    fr: Nous avons fait la même modification sur alertmanager-1.
+  - en: We named a receiver that does not exist in the file of alertmanager-1, and reloaded it.
+    fr: Nous avons nommé un destinataire inexistant dans le fichier de alertmanager-1, et l'avons rechargé.
+  - en: The broken file is still on the disk of alertmanager-1.
+    fr: Le fichier erroné est toujours sur le disque de alertmanager-1.

@@ -65,6 +65,10 @@ invariants:
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
     say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
 
+demo:
+  intro: Each Alertmanager of a pair has its own configuration file. What if only one of them is changed?
+  summary: Gossip does not carry configuration, so a change must be loaded and checked on every Alertmanager.
+
 narration:
   - on: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
     when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
@@ -74,6 +78,7 @@ narration:
     when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
     once: false
     say: alertmanager-1 uses the new file.
+    demo: false
   - on: {kind: config.reloaded, at: alertmanager-1, match: {ok: "false"}}
     once: false
     when: {node: {name: alertmanager-1, state: running}}
@@ -96,6 +101,8 @@ steps:
 
       Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
     takeaway: A reload changes one Alertmanager, not the whole cluster.
+    demo:
+      lead: We changed group_by on alertmanager-2 only, and reloaded it.
     kind: do
     production: amtool check-config alertmanager.yml && curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
@@ -145,6 +152,8 @@ steps:
     title: What will the webhook receive?
     text: >-
       Both Alertmanagers are running and see each other, and both notify the same webhook. Only `group_by` differs. In a moment the app fails.
+    demo:
+      lead: The app is about to fail. The two Alertmanagers differ only in group_by.
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
@@ -213,6 +222,8 @@ steps:
 
       The step passes if no notification arrives for {{quiet}}.
     takeaway: A change is finished when all Alertmanagers report the same configuration hash.
+    demo:
+      lead: We made the same change on alertmanager-1.
     kind: repair
     production: curl -sS --fail-with-body -X POST http://alertmanager-1:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
@@ -275,6 +286,8 @@ steps:
       2. Change `receiver: webhook` to `receiver: pager`.
       3. Press *Reload*.
     takeaway: A refused reload does not stop a running Alertmanager.
+    demo:
+      lead: We named a receiver that does not exist in the file of alertmanager-1, and reloaded it.
     kind: do
     production: amtool check-config alertmanager.yml
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "false"}}
@@ -314,6 +327,9 @@ steps:
 
       The second is about the duplicate. It came because alertmanager-2 did not find its peer's entry in the notification log. Not every change has this effect.
     takeaway: A broken file prevents the next start. Different group keys cause duplicates.
+    demo:
+      lead: The broken file is still on the disk of alertmanager-1.
+      ask: false
     kind: explain
     solve:
       - answer: {id: tonight, value: no-start}

@@ -239,3 +239,19 @@ texts:
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
   - en: "Alertmanager promises at least one notification, not exactly one.\n\nA longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`."
     de: "Alertmanager verspricht mindestens eine Benachrichtigung, nicht genau eine.\n\nEin längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder viel kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`."
+  - en: "Both Alertmanagers are healthy. This time the receiver is the problem: first it is down, then it is slow."
+    de: "Beide Alertmanager sind gesund. Diesmal ist der Empfänger das Problem: Erst ist er ausgefallen, dann langsam."
+  - en: A receiver that is down, or slower than the peer timeout, can get each notification twice.
+    de: Ein Empfänger, der ausfällt oder langsamer als der Peer-Timeout ist, kann jede Benachrichtigung doppelt erhalten.
+  - en: The webhook will be down when an alert is due, and start again soon after. How many will it get?
+    de: Der Webhook wird ausgefallen sein, wenn ein Alarm fällig ist, und bald darauf starten. Wie viele erhält er?
+  - en: Suppose that an Alertmanager wrote its log entry before the delivery.
+    de: Angenommen, ein Alertmanager schriebe seinen Protokolleintrag vor der Zustellung.
+  - en: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
+    de: Wir lassen den Webhook {{slow_time}} für die Antwort brauchen und haben app-2 gestoppt. Der Peer-Timeout ist {{turn_time}}.
+  - en: The webhook has not answered the first notification yet, so alertmanager-2 sends a second one.
+    de: Der Webhook hat die erste Benachrichtigung noch nicht beantwortet, also sendet alertmanager-2 eine zweite.
+  - en: We restarted both Alertmanagers with --cluster.peer-timeout={{enough}}.
+    de: Wir haben beide Alertmanager mit --cluster.peer-timeout={{enough}} neu gestartet.
+  - en: A colleague suggests a peer timeout of a whole minute.
+    de: Jemand aus dem Team schlägt einen Peer-Timeout von einer ganzen Minute vor.

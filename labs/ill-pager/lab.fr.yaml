@@ -239,3 +239,19 @@ texts:
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
   - en: "Alertmanager promises at least one notification, not exactly one.\n\nA longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`."
     fr: "Alertmanager promet au moins une notification, et non exactement une.\n\nUn « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne bien moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`."
+  - en: "Both Alertmanagers are healthy. This time the receiver is the problem: first it is down, then it is slow."
+    fr: "Les deux Alertmanagers vont bien. Cette fois, le problème est le destinataire : d'abord en panne, puis lent."
+  - en: A receiver that is down, or slower than the peer timeout, can get each notification twice.
+    fr: Un destinataire en panne, ou plus lent que le délai entre pairs, peut recevoir chaque notification deux fois.
+  - en: The webhook will be down when an alert is due, and start again soon after. How many will it get?
+    fr: Le webhook sera en panne quand une alerte sera due, puis redémarrera. Combien en recevra-t-il ?
+  - en: Suppose that an Alertmanager wrote its log entry before the delivery.
+    fr: Supposons qu'un Alertmanager écrive son entrée de journal avant la livraison.
+  - en: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
+    fr: Nous avons fait répondre le webhook en {{slow_time}} et arrêté app-2. Le délai entre pairs est de {{turn_time}}.
+  - en: The webhook has not answered the first notification yet, so alertmanager-2 sends a second one.
+    fr: Le webhook n'a pas encore répondu à la première notification, donc alertmanager-2 en envoie une seconde.
+  - en: We restarted both Alertmanagers with --cluster.peer-timeout={{enough}}.
+    fr: Nous avons redémarré les deux Alertmanagers avec --cluster.peer-timeout={{enough}}.
+  - en: A colleague suggests a peer timeout of a whole minute.
+    fr: Un collègue propose un délai entre pairs d'une minute entière.

@@ -64,13 +64,19 @@ ready:
     prom.query: {at: prometheus-1, expr: 'count(up == 1)', op: "==", value: 3}
     eventually: {within: 60s}
 
+demo:
+  intro: "Both Alertmanagers are healthy. This time the receiver is the problem: first it is down, then it is slow."
+  summary: A receiver that is down, or slower than the peer timeout, can get each notification twice.
+
 narration:
   - on: {kind: notification.failed, at: alertmanager-1}
     say: webhook does not answer. alertmanager-1 will try again.
   - on: {kind: notification.failed, at: alertmanager-2}
     say: alertmanager-2 has found no entry in the notification log, so it tries, too.
+    demo: false
   - on: {kind: flags.changed}
     say: The flag is saved. A program reads its flags only when it starts.
+    demo: false
 
 steps:
   - id: predict
@@ -79,6 +85,8 @@ steps:
       **webhook** receives all notifications. Soon it will be down when an alert is due, and start again a few seconds later. Both Alertmanagers are running and connected.
 
       How many notifications about this alert will it receive?
+    demo:
+      lead: The webhook will be down when an alert is due, and start again soon after. How many will it get?
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
@@ -124,6 +132,7 @@ steps:
       - on: {kind: node.stopped, at: app-1}
         when: {node: {name: webhook, state: running}}
         say: The notification must not arrive. Stop webhook, then press “Continue”.
+        demo: false
 
   - id: back
     title: Start the receiver again
@@ -161,6 +170,7 @@ steps:
       - on: {kind: gossip.send} # comes at once, and once more when the step is tried again
         when: {node: {name: webhook, state: stopped}}
         say: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
+        demo: false
 
   - id: why
     title: The notification log
@@ -169,6 +179,8 @@ steps:
 
       A colleague suggests writing the entry before sending. That would have prevented the duplicate.
     takeaway: Alertmanager logs a notification only after delivery, so its peer can take over.
+    demo:
+      lead: Suppose that an Alertmanager wrote its log entry before the delivery.
     kind: explain
     solve:
       - answer: {id: why, value: unconfirmed}
@@ -201,6 +213,8 @@ steps:
       2. Under *Flags*, set `--answer.delay` to `{{slow}}`, and click *Restart*.
       3. Click **app-2**, then **Stop**.
     takeaway: A receiver that takes longer than the peer timeout gets a duplicate.
+    demo:
+      lead: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
     kind: do
     evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
@@ -226,6 +240,7 @@ steps:
       - on: {kind: notification.send, at: alertmanager-2, match: {status: firing}}
         when: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: alertmanager-1}}
         say: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
+        demo: The webhook has not answered the first notification yet, so alertmanager-2 sends a second one.
     hints:
       - {after: 45s, say: "A receiver has no files, so the page *Configuration* shows only its flags. It reads them when it starts."}
 
@@ -238,6 +253,8 @@ steps:
       2. Under *Flags*, set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too. Click *Restart*.
       3. When it is ready again, do the same on **alertmanager-2**.
     takeaway: The peer timeout must be longer than the receiver takes to answer.
+    demo:
+      lead: We restarted both Alertmanagers with --cluster.peer-timeout={{enough}}.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, node_kind: alertmanager}
@@ -336,6 +353,8 @@ steps:
     text: |-
       A colleague suggests a peer timeout of a whole minute, to be safe.
     takeaway: A longer peer timeout means fewer duplicates, but more delay after a crash.
+    demo:
+      lead: A colleague suggests a peer timeout of a whole minute.
     kind: explain
     solve:
       - answer: {id: cost, value: crash}

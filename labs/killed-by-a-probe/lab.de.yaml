@@ -209,3 +209,13 @@ texts:
     de: Eine Liveness-Probe ist dazu da, einen hängenden Container neu zu starten.
   - en: A startup probe has a limit, too. It must outlast the WAL replay.
     de: Auch eine Startup-Probe hat eine Frist. Sie muss länger sein als das WAL-Replay.
+  - en: Kubernetes tests two Prometheus pods with probes. After each start, Prometheus first replays its write-ahead log.
+    de: Kubernetes prüft zwei Prometheus-Pods mit Probes. Nach jedem Start spielt Prometheus zuerst sein Write-Ahead-Log ein.
+  - en: A liveness probe must not give up during the WAL replay, or one crash becomes a crash loop.
+    de: Eine Liveness-Probe darf beim WAL-Replay nicht aufgeben, sonst wird ein Absturz zur Absturzschleife.
+  - en: Kubernetes stops the container each time, because its livenessProbe fails.
+    de: Kubernetes stoppt den Container jedes Mal, weil seine livenessProbe fehlschlägt.
+  - en: We changed the probes, so that they allow for the WAL replay.
+    de: Wir haben die Probes so geändert, dass sie das WAL-Replay abwarten.
+  - en: The startupProbe of prometheus-operator waits 15 minutes.
+    de: Die startupProbe von prometheus-operator wartet 15 Minuten.

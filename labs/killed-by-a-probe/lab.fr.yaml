@@ -209,3 +209,13 @@ texts:
     fr: Une sonde de vivacité sert à redémarrer un conteneur bloqué.
   - en: A startup probe has a limit, too. It must outlast the WAL replay.
     fr: Une sonde de démarrage a aussi un délai. Il doit dépasser la relecture du WAL.
+  - en: Kubernetes tests two Prometheus pods with probes. After each start, Prometheus first replays its write-ahead log.
+    fr: Kubernetes teste deux pods Prometheus avec des sondes. Après chaque démarrage, Prometheus relit d'abord son journal WAL.
+  - en: A liveness probe must not give up during the WAL replay, or one crash becomes a crash loop.
+    fr: Une sonde de vivacité ne doit pas abandonner pendant la relecture du WAL, sinon un plantage devient une boucle.
+  - en: Kubernetes stops the container each time, because its livenessProbe fails.
+    fr: Kubernetes arrête le conteneur à chaque fois, car sa livenessProbe échoue.
+  - en: We changed the probes, so that they allow for the WAL replay.
+    fr: Nous avons modifié les sondes pour qu'elles tolèrent la relecture du WAL.
+  - en: The startupProbe of prometheus-operator waits 15 minutes.
+    fr: La startupProbe de prometheus-operator attend 15 minutes.

@@ -48,11 +48,16 @@ ready:
     newest: {kind: statefulset.status, is: {ready: 2, serving: 2}}
     eventually: {within: 30s}
 
+demo:
+  intro: Kubernetes tests two Prometheus pods with probes. After each start, Prometheus first replays its write-ahead log.
+  summary: A liveness probe must not give up during the WAL replay, or one crash becomes a crash loop.
+
 narration:
   # [lifecycle] "How Pods handle problems with containers": the first restart is immediate.
   # "Container restarts": then 10s, 20s, 40s … up to 5 minutes.
   - on: {kind: container.back_off}
     say: The container has ended again. Kubernetes now waits longer before each start, up to 5 minutes.
+    demo: false
   # [sets] From the largest ordinal to the smallest, each when the one before is ready.
   - on: {kind: pod.replaced, at: prometheus-1}
     say: Kubernetes replaces prometheus-1 first. prometheus-0 follows when the new pod is ready.
@@ -118,6 +123,10 @@ steps:
       - The *Log* of **kubernetes** has each decision and its reason.
       - The *Log* of **prometheus-1** shows how far the WAL replay gets, and how fast.
     takeaway: If the liveness probe gives up during the WAL replay, Prometheus never gets ready.
+    demo:
+      lead: Kubernetes stops the container each time, because its livenessProbe fails.
+      ask: false
+      show: pods
     kind: diagnose
     production: kubectl describe pod prometheus-1
     solve:
@@ -174,6 +183,8 @@ steps:
     # [probes] "Protect slow starting containers with startup probes"
     # [lifecycle] "Types of probe": all other probes are disabled until the startup probe succeeds.
     takeaway: Good probes allow a slow start and still catch a hang.
+    demo:
+      lead: We changed the probes, so that they allow for the WAL replay.
     kind: repair
     production: kubectl apply -f statefulset.yaml && kubectl rollout status statefulset/prometheus
     solve:
@@ -269,6 +280,8 @@ steps:
     text: >-
       prometheus-operator writes the probes for you. Its `livenessProbe` asks `/-/healthy`. Its `startupProbe` asks `/-/ready` and waits 15 minutes.
     takeaway: A startup probe has a limit, too. It must outlast the WAL replay.
+    demo:
+      lead: The startupProbe of prometheus-operator waits 15 minutes.
     kind: explain
     solve:
       - answer: {id: operator, value: startup}

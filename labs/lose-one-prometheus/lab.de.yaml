@@ -201,3 +201,13 @@ texts:
     de: "Ein Log-Eintrag per Gossip hält den zweiten Alertmanager still."
   - en: "The alert resolves by itself once a scrape succeeds again."
     de: "Der Alarm endet von selbst, sobald ein Scrape wieder gelingt."
+  - en: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.
+    de: Zwei Prometheus-Server scrapen dieselben Targets, also jedes Target doppelt. Beide alarmieren beide Alertmanager.
+  - en: Prometheus servers share nothing. Alertmanagers share a log, so only one of them notifies.
+    de: Prometheus-Server teilen nichts. Alertmanager teilen ein Protokoll, darum benachrichtigt nur einer.
+  - en: "One server will stop. Scrapes: every {{scrape}}, rules: every {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
+    de: "Ein Server wird gestoppt. Scrapes: alle {{scrape}}, Regeln: alle {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
+  - en: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
+    de: "{{from}} benachrichtigt den Webhook. Wird sein Peer auch eine Benachrichtigung senden?"
+  - en: The quiet Alertmanager found an entry in its notification log, although it had sent nothing.
+    de: Der stille Alertmanager fand einen Eintrag in seinem Protokoll, obwohl er nichts gesendet hatte.

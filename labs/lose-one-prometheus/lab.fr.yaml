@@ -201,3 +201,13 @@ texts:
     fr: "Une entrée de journal reçue par gossip fait taire le second Alertmanager."
   - en: "The alert resolves by itself once a scrape succeeds again."
     fr: "L'alerte se résout d'elle-même dès qu'une collecte réussit de nouveau."
+  - en: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.
+    fr: Deux serveurs Prometheus collectent les mêmes cibles, donc chacune deux fois. Tous deux alertent les deux Alertmanagers.
+  - en: Prometheus servers share nothing. Alertmanagers share a log, so only one of them notifies.
+    fr: Les serveurs Prometheus ne partagent rien. Les Alertmanagers partagent un journal, donc un seul notifie.
+  - en: "One server will stop. Scrapes: every {{scrape}}, rules: every {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
+    fr: "Un serveur va s'arrêter. Collecte : {{scrape}}, règles : {{evaluation}}, for : {{hold}}, group_wait : {{group_wait}}."
+  - en: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
+    fr: "{{from}} notifie le webhook. Son pair va-t-il aussi envoyer une notification ?"
+  - en: The quiet Alertmanager found an entry in its notification log, although it had sent nothing.
+    fr: L'Alertmanager resté muet a trouvé une entrée dans son journal, sans avoir rien envoyé.

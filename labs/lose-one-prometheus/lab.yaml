@@ -86,6 +86,10 @@ invariants:
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
     say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
 
+demo:
+  intro: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.
+  summary: Prometheus servers share nothing. Alertmanagers share a log, so only one of them notifies.
+
 narration:
   - on: {kind: target.down}
     say: A scrape has failed, so Prometheus sets “up” to 0. It has not sent an alert yet.
@@ -97,10 +101,12 @@ narration:
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     once: false
     say: "{{from}} has notified the webhook. Watch the other Alertmanager."
+    demo: false
   - on: {kind: decision, at: not-sender, reason: deduplicated}
     once: false
     when: {node: {name: not-sender, state: running}}
     say: "{{not-sender}} sends nothing."
+    demo: false
 
 steps:
   - id: predict
@@ -112,6 +118,8 @@ steps:
       - Prometheus scrapes every {{scrape}} and evaluates its rules every {{evaluation}}.
       - The alert fires when the server has been down for {{hold}}.
       - Alertmanager waits {{group_wait}} before it notifies.
+    demo:
+      lead: "One server will stop. Scrapes: every {{scrape}}, rules: every {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
     kind: predict
     solve:
       - answer: {id: notifications, value: "1"}
@@ -200,6 +208,7 @@ steps:
       - on: {kind: notification.send, status: firing}
         when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
         say: "{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?"
+        demo: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
     hints:
       - {after: 60s, say: "Click a Prometheus in the picture. **Stop** appears in its card."}
       - {after: 90s, say: "Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager."}
@@ -217,6 +226,8 @@ steps:
       Click the Alertmanager that stayed quiet, and read its last entry under *Decisions*.
     takeaway: A gossiped log entry keeps the second Alertmanager quiet.
     try: curl -sS http://127.0.0.1:9093/metrics http://127.0.0.1:9094/metrics | grep 'notifications_total.*webhook'
+    demo:
+      lead: The quiet Alertmanager found an entry in its notification log, although it had sent nothing.
     kind: explain
     production: >-
       for a in alertmanager-1:9093 alertmanager-2:9093; do echo $a; curl -fsS http://$a/metrics | grep '^alertmanager_notifications_total{.*webhook'; done

@@ -193,8 +193,8 @@ texts:
     de: Nach einem Absturz beider hat das Cluster nur noch, was auf seinen Platten liegt.
   - en: Gossip cannot save a silence when all Alertmanagers crash together.
     de: Gossip kann eine Silence nicht retten, wenn alle Alertmanager zugleich abstürzen.
-  - en: Restore a silence on one Alertmanager only. Gossip brings it to the other.
-    de: Stelle eine Silence nur auf einem Alertmanager wieder her. Gossip bringt sie zum anderen.
+  - en: One import restores a silence. Gossip brings it to the other Alertmanager.
+    de: Ein Import stellt eine Silence wieder her. Gossip bringt sie zum anderen Alertmanager.
   - en: A new silence reaches the disk only with the next snapshot.
     de: Eine neue Silence kommt erst mit dem nächsten Snapshot auf die Platte.
   - en: |-
@@ -213,3 +213,11 @@ texts:
       - Alle Alertmanager gehen samt ihren Platten verloren: Du verlierst jede Silence.
 
       Betreibe deine Alertmanager an verschiedenen Orten, und bewahre lange Silences auch in einer Datei auf.
+  - en: An Alertmanager keeps its silences in memory, gossips them to its peers, and saves a snapshot now and then.
+    de: Ein Alertmanager hält seine Silences im Speicher, gibt sie per Gossip weiter und sichert ab und zu einen Snapshot.
+  - en: A new silence survives a lost disk, but not a crash of all Alertmanagers before their next snapshot.
+    de: Eine neue Silence übersteht eine verlorene Platte, aber keinen Absturz aller Alertmanager vor ihrem nächsten Snapshot.
+  - en: We exported the silences to a file.
+    de: Wir haben die Silences in eine Datei exportiert.
+  - en: We imported the file on alertmanager-1.
+    de: Wir haben die Datei auf alertmanager-1 importiert.

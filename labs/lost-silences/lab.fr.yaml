@@ -193,8 +193,8 @@ texts:
     fr: Après un plantage des deux, le cluster n'a plus que ce qui est sur ses disques.
   - en: Gossip cannot save a silence when all Alertmanagers crash together.
     fr: Le gossip ne peut pas sauver un silence si tous les Alertmanagers plantent ensemble.
-  - en: Restore a silence on one Alertmanager only. Gossip brings it to the other.
-    fr: Restaurez un silence sur un seul Alertmanager. Le gossip l'apporte à l'autre.
+  - en: One import restores a silence. Gossip brings it to the other Alertmanager.
+    fr: Un seul import restaure un silence. Le gossip l'apporte à l'autre Alertmanager.
   - en: A new silence reaches the disk only with the next snapshot.
     fr: Un nouveau silence n'arrive sur le disque qu'avec le prochain instantané.
   - en: |-
@@ -213,3 +213,11 @@ texts:
       - Tous les Alertmanagers sont perdus avec leurs disques : vous perdez tous les silences.
 
       Faites tourner vos Alertmanagers à des endroits différents, et gardez une copie des longs silences dans un fichier.
+  - en: An Alertmanager keeps its silences in memory, gossips them to its peers, and saves a snapshot now and then.
+    fr: Un Alertmanager garde ses silences en mémoire, les transmet par gossip et enregistre un instantané de temps en temps.
+  - en: A new silence survives a lost disk, but not a crash of all Alertmanagers before their next snapshot.
+    fr: Un nouveau silence survit à la perte d'un disque, mais pas au plantage de tous les Alertmanagers avant leur prochain instantané.
+  - en: We exported the silences to a file.
+    fr: Nous avons exporté les silences dans un fichier.
+  - en: We imported the file on alertmanager-1.
+    fr: Nous avons importé le fichier sur alertmanager-1.

@@ -61,10 +61,15 @@ ready:
     notification: {receiver: webhook, status: firing, match: {instance: "app-old:8080"}}
     eventually: {within: 2m}
 
+demo:
+  intro: An Alertmanager keeps its silences in memory, gossips them to its peers, and saves a snapshot now and then.
+  summary: A new silence survives a lost disk, but not a crash of all Alertmanagers before their next snapshot.
+
 narration:
   - on: {kind: node.wiped, at: alertmanager-2}
     when: {node: {name: alertmanager-1, state: running}}
     say: The disk of alertmanager-2 is empty now. alertmanager-1 still has the silence in memory.
+    demo: false
   - on: {kind: node.started, at: alertmanager-2}
     when:
       all:
@@ -72,8 +77,10 @@ narration:
         - node: {name: alertmanager-1, state: running}
         - not: {event: {kind: node.stopped, at: alertmanager-1}}
     say: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
+    demo: false
   - on: {kind: node.killed, node_kind: alertmanager}
     say: The Alertmanager has crashed. Its disk is undamaged.
+    demo: false
 
 steps:
   - id: silence
@@ -206,6 +213,8 @@ steps:
     text: >-
       Before something worse happens, save the silences to a file of your own. You can do that under *Silences* of either Alertmanager.
     takeaway: An exported file keeps your silences outside the cluster.
+    demo:
+      lead: We exported the silences to a file.
     kind: do
     production: amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json
     solve:
@@ -303,7 +312,9 @@ steps:
     title: Import your copy
     text: >-
       Get the silence back from your file. Both Alertmanagers must have it, and each of them exactly once.
-    takeaway: Restore a silence on one Alertmanager only. Gossip brings it to the other.
+    takeaway: One import restores a silence. Gossip brings it to the other Alertmanager.
+    demo:
+      lead: We imported the file on alertmanager-1.
     kind: repair
     production: amtool --alertmanager.url=http://alertmanager-1:9093 silence import silences.json
     anchor: {kind: silence.created, by: api}
@@ -346,6 +357,8 @@ steps:
     text: >-
       The crash damaged neither disk, and the silence was still lost.
     takeaway: A new silence reaches the disk only with the next snapshot.
+    demo:
+      lead: The crash damaged neither disk, and the silence was still lost.
     kind: explain
     solve:
       - answer: {id: why, value: not-saved}

@@ -249,3 +249,17 @@ texts:
     de: Vereint wird bei der Abfrage. Ein falsches Replica-Label verdoppelt also auch frühere Summen.
   - en: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
     de: VictoriaMetrics dedupliziert ein Paar nur, wenn beide Replikate gleiche Labels senden.
+  - en: This store keeps the samples of both servers. Like Thanos, it merges them when it is queried.
+    de: Dieser Store behält die Samples beider Server. Wie Thanos führt er sie bei der Abfrage zusammen.
+  - en: Merging replicas hides most outages, but it needs equal clocks and the right replica label.
+    de: Das Zusammenführen von Replikaten verbirgt die meisten Ausfälle, braucht aber gleiche Uhren und das richtige Replikat-Label.
+  - en: Both servers will restart, one after the other. One of them always scrapes every 2 seconds.
+    de: Beide Server starten nacheinander neu. Einer von ihnen scrapt immer alle 2 Sekunden.
+  - en: We restarted both servers again.
+    de: Wir haben beide Server noch einmal neu gestartet.
+  - en: The store will be told that the replica label is “prometheus_replica”. The servers use “replica”.
+    de: Dem Store wird „prometheus_replica“ als Replikat-Label genannt. Die Server verwenden „replica“.
+  - en: We restarted the store with the wrong replica label.
+    de: Wir haben den Store mit dem falschen Replikat-Label neu gestartet.
+  - en: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
+    de: Wir lassen den Store wie VictoriaMetrics deduplizieren und haben beiden Servern dieselben Labels gegeben.

@@ -249,3 +249,17 @@ texts:
     fr: "La fusion se fait à la requête : un mauvais label de réplica double aussi les totaux passés."
   - en: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
     fr: VictoriaMetrics ne déduplique une paire que si les deux réplicas envoient des labels identiques.
+  - en: This store keeps the samples of both servers. Like Thanos, it merges them when it is queried.
+    fr: Ce stockage garde les échantillons des deux serveurs. Comme Thanos, il les fusionne lors de la requête.
+  - en: Merging replicas hides most outages, but it needs equal clocks and the right replica label.
+    fr: La fusion des réplicas masque la plupart des pannes, mais exige des horloges égales et le bon label de réplica.
+  - en: Both servers will restart, one after the other. One of them always scrapes every 2 seconds.
+    fr: Les deux serveurs vont redémarrer l'un après l'autre. L'un d'eux collecte toujours toutes les 2 secondes.
+  - en: We restarted both servers again.
+    fr: Nous avons redémarré les deux serveurs une nouvelle fois.
+  - en: The store will be told that the replica label is “prometheus_replica”. The servers use “replica”.
+    fr: On va indiquer au stockage le label de réplica « prometheus_replica ». Les serveurs utilisent « replica ».
+  - en: We restarted the store with the wrong replica label.
+    fr: Nous avons redémarré le stockage avec le mauvais label de réplica.
+  - en: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
+    fr: Nous avons fait dédupliquer le stockage comme VictoriaMetrics et donné les mêmes labels aux deux serveurs.

@@ -53,6 +53,10 @@ ready:
 setup:
   - wait: 100ms
 
+demo:
+  intro: This store keeps the samples of both servers. Like Thanos, it merges them when it is queried.
+  summary: Merging replicas hides most outages, but it needs equal clocks and the right replica label.
+
 steps:
   # [iter] dedupSeriesSet: series that are equal without the replica label are read as one.
   - id: predict
@@ -61,6 +65,8 @@ steps:
       This **store** keeps the samples of both servers, with the labels `replica="a"` and `replica="b"`. Like Thanos, it merges the two series into one when you query.
 
       Soon both servers are upgraded, one after the other. At each moment at least one of them scrapes the app every 2 seconds.
+    demo:
+      lead: Both servers will restart, one after the other. One of them always scrapes every 2 seconds.
     kind: predict
     solve:
       - answer: {id: upgrade, value: gap}
@@ -155,6 +161,8 @@ steps:
 
       A week later the pair is upgraded again. This time something is wrong with one machine. Press *Play the upgrade*, wait for the result, and look at the chart.
     takeaway: The rate of a merged counter can dip although the traffic is steady.
+    demo:
+      lead: We restarted both servers again.
     kind: do
     anchor: {kind: node.started, at: prometheus-2}
     charts:
@@ -222,6 +230,8 @@ steps:
       Thanos merges series that differ only in the label that its flag `--query.replica-label` names. This store calls the flag `--replica-label`.
 
       A colleague copies `prometheus_replica` into that flag, from another cluster. Your servers still use the label `replica`.
+    demo:
+      lead: The store will be told that the replica label is “prometheus_replica”. The servers use “replica”.
     kind: predict
     solve:
       - answer: {id: past, value: gone}
@@ -249,6 +259,8 @@ steps:
       2. Change the flag `--replica-label` to `prometheus_replica`.
       3. Press *Restart*, and look at the chart.
     takeaway: Merging happens at query time, so a wrong replica label also doubles past totals.
+    demo:
+      lead: We restarted the store with the wrong replica label.
     kind: do
     production: thanos query --query.replica-label=replica --query.replica-label=prometheus_replica
     anchor: {kind: node.started, at: store}
@@ -288,6 +300,8 @@ steps:
 
       Your goal: both servers keep sending, and new samples form a single series. What else has to change?
     takeaway: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
+    demo:
+      lead: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
     kind: repair
     charts:
       - {title: Samples in 10 seconds, at: store, expr: 'count_over_time(up[10s])'}

@@ -274,3 +274,15 @@ texts:
     de: Die Kopie lief ohne alertmanager-2, und jeder Alarm kam einmal an.
   - en: Under *Flags* of **alertmanager-1**, change `--cluster.peer` to `alertmanager-3:9094`. Then press **Restart**.
     de: Ändere unter *Flags* von **alertmanager-1** `--cluster.peer` in `alertmanager-3:9094`. Drücke dann **Neu starten**.
+  - en: alertmanager-3 is to replace alertmanager-2, while an alert is firing and nothing may get lost.
+    de: alertmanager-3 soll alertmanager-2 ersetzen, während ein Alarm feuert und nichts verloren gehen darf.
+  - en: In a safe move, the new Alertmanager joins and gets alerts before the old one leaves.
+    de: Bei einem sicheren Umzug tritt der neue Alertmanager bei und erhält Alarme, bevor der alte geht.
+  - en: We added alertmanager-3 to the configuration of both Prometheus servers.
+    de: Wir haben alertmanager-3 in die Konfiguration beider Prometheus-Server eingetragen.
+  - en: We restarted alertmanager-1 with alertmanager-3 as its peer.
+    de: Wir haben alertmanager-1 mit alertmanager-3 als Peer neu gestartet.
+  - en: We removed alertmanager-2 from the configuration of both Prometheus servers.
+    de: Wir haben alertmanager-2 aus der Konfiguration beider Prometheus-Server entfernt.
+  - en: On alertmanager-3, the metric alertmanager_cluster_failed_peers is 1 now.
+    de: Auf alertmanager-3 ist die Metrik alertmanager_cluster_failed_peers jetzt 1.

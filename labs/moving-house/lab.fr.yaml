@@ -274,3 +274,15 @@ texts:
     fr: La copie a tourné sans alertmanager-2, et chaque alerte est arrivée une fois.
   - en: Under *Flags* of **alertmanager-1**, change `--cluster.peer` to `alertmanager-3:9094`. Then press **Restart**.
     fr: Sous *Options* d'**alertmanager-1**, changez `--cluster.peer` en `alertmanager-3:9094`. Appuyez ensuite sur **Redémarrer**.
+  - en: alertmanager-3 is to replace alertmanager-2, while an alert is firing and nothing may get lost.
+    fr: alertmanager-3 doit remplacer alertmanager-2, pendant qu'une alerte est active et que rien ne doit se perdre.
+  - en: In a safe move, the new Alertmanager joins and gets alerts before the old one leaves.
+    fr: Dans un déménagement sûr, le nouvel Alertmanager rejoint le cluster et reçoit les alertes avant le départ de l'ancien.
+  - en: We added alertmanager-3 to the configuration of both Prometheus servers.
+    fr: Nous avons ajouté alertmanager-3 à la configuration des deux serveurs Prometheus.
+  - en: We restarted alertmanager-1 with alertmanager-3 as its peer.
+    fr: Nous avons redémarré alertmanager-1 avec alertmanager-3 comme pair.
+  - en: We removed alertmanager-2 from the configuration of both Prometheus servers.
+    fr: Nous avons retiré alertmanager-2 de la configuration des deux serveurs Prometheus.
+  - en: On alertmanager-3, the metric alertmanager_cluster_failed_peers is 1 now.
+    fr: Sur alertmanager-3, la métrique alertmanager_cluster_failed_peers vaut maintenant 1.

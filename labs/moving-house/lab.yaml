@@ -75,13 +75,20 @@ ready:
     notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
     eventually: {within: 2m}
 
+demo:
+  intro: alertmanager-3 is to replace alertmanager-2, while an alert is firing and nothing may get lost.
+  summary: In a safe move, the new Alertmanager joins and gets alerts before the old one leaves.
+
 narration:
   - on: {kind: member.joined, at: alertmanager-3}
     say: alertmanager-3 joined the cluster. It received the silences and the notification log from its peers.
+    demo: false
   - on: {kind: alert.received, at: alertmanager-3, status: firing}
     say: The first alert arrives at alertmanager-3. Now it could notify, too.
+    demo: false
   - on: {kind: member.left, match: {member: alertmanager-2}}
     say: alertmanager-2 left the cluster properly, so its peers know at once.
+    demo: false
 
 steps:
   - id: silence
@@ -184,6 +191,8 @@ steps:
 
       Each Prometheus has its own files under *Configuration*. Press **Reload** after you change one.
     takeaway: During a move, Prometheus needs both the old address and the new one.
+    demo:
+      lead: We added alertmanager-3 to the configuration of both Prometheus servers.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: alert.post_ok, at: prometheus-2, to: alertmanager-3}
@@ -275,6 +284,8 @@ steps:
 
       Its flags are under *Configuration*. Press **Restart** after you change one.
     takeaway: Peer addresses are flags, so a new one needs a restart.
+    demo:
+      lead: We restarted alertmanager-1 with alertmanager-3 as its peer.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-1}
@@ -365,6 +376,8 @@ steps:
     title: Remove the old address
     text: "**alertmanager-2** is stopped, but both Prometheus servers still try to send alerts to it. Make them send only to the two Alertmanagers that are left."
     takeaway: The old address goes last, after the old Alertmanager has stopped.
+    demo:
+      lead: We removed alertmanager-2 from the configuration of both Prometheus servers.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -407,6 +420,8 @@ steps:
     text: >-
       On **alertmanager-3**, the metric `alertmanager_cluster_failed_peers` is 1 now. If you have an alert on this metric, it will fire.
     takeaway: Even a peer that left on purpose counts as failed for six hours.
+    demo:
+      lead: On alertmanager-3, the metric alertmanager_cluster_failed_peers is 1 now.
     kind: explain
     solve:
       - answer: {id: remembered, value: old-peer}

@@ -207,8 +207,8 @@ texts:
     de: Läuft kein konfigurierter Peer, bildet jeder Alertmanager sein eigenes Cluster.
   - en: Alertmanagers that have not found each other send duplicate notifications.
     de: Alertmanager, die einander nicht gefunden haben, benachrichtigen doppelt.
-  - en: To test a peer list, begin with all Alertmanagers down.
-    de: Für den Test einer Peer-Liste müssen zuerst alle Alertmanager aus sein.
+  - en: A real test of a peer list begins with all Alertmanagers down.
+    de: Ein echter Test einer Peer-Liste beginnt damit, dass alle Alertmanager aus sind.
   - en: With all peers listed, the Alertmanagers find each other in any start order.
     de: Sind alle Peers eingetragen, finden sich die Alertmanager in jeder Startreihenfolge.
   - en: As one cluster, the two deduplicate their notifications again.
@@ -223,3 +223,13 @@ texts:
       Gib jedem Alertmanager die Adressen aller anderen. Dann finden sie zusammen, egal in welcher Reihenfolge sie starten. In Kubernetes leistet das ein DNS-Name, der zu allen führt.
 
       Neustarts nacheinander verbergen eine falsche Peer-Liste, teste deine also im Staging. Stoppe alle Alertmanager, starte alle außer dem ersten und prüfe, ob sie ein Cluster bilden. Tu das nie in Produktion: Solange alle aus sind, wird niemand benachrichtigt.
+  - en: "Three Alertmanagers form a cluster, but their flags name only one peer: alertmanager-1."
+    de: "Drei Alertmanager bilden einen Cluster, doch ihre Flags nennen nur einen Peer: alertmanager-1."
+  - en: Each Alertmanager needs the addresses of all its peers, or a cold start can split the cluster.
+    de: Jeder Alertmanager braucht die Adressen aller Peers, sonst kann ein Kaltstart den Cluster spalten.
+  - en: alertmanager-2 and alertmanager-3 will lose power together, and then start again.
+    de: alertmanager-2 und alertmanager-3 verlieren gleichzeitig den Strom und starten dann wieder.
+  - en: We gave each of the two the addresses of both other Alertmanagers, and started them.
+    de: Wir haben beiden die Adressen der jeweils zwei anderen Alertmanager gegeben und sie gestartet.
+  - en: At first, alertmanager-3 knew only the address of a stopped peer, and still came back after its restart.
+    de: Anfangs kannte alertmanager-3 nur die Adresse eines gestoppten Peers und kam nach dem Neustart trotzdem zurück.

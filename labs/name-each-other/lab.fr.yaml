@@ -207,8 +207,8 @@ texts:
     fr: Sans pair configuré en marche, chaque Alertmanager forme son propre cluster.
   - en: Alertmanagers that have not found each other send duplicate notifications.
     fr: Des Alertmanagers qui ne se sont pas trouvés envoient des notifications en double.
-  - en: To test a peer list, begin with all Alertmanagers down.
-    fr: Pour tester une liste de pairs, commencez avec tous les Alertmanagers éteints.
+  - en: A real test of a peer list begins with all Alertmanagers down.
+    fr: Un vrai test d'une liste de pairs commence avec tous les Alertmanagers arrêtés.
   - en: With all peers listed, the Alertmanagers find each other in any start order.
     fr: Si tous les pairs sont listés, les Alertmanagers se trouvent quel que soit l'ordre de démarrage.
   - en: As one cluster, the two deduplicate their notifications again.
@@ -223,3 +223,13 @@ texts:
       Donnez à chaque Alertmanager les adresses de tous les autres. Ils se trouvent alors dans n'importe quel ordre de démarrage. Dans Kubernetes, un nom DNS qui mène à tous fait la même chose.
 
       Des redémarrages successifs cachent une mauvaise liste de pairs, testez donc la vôtre en préproduction. Arrêtez tous les Alertmanagers, démarrez-les tous sauf le premier et vérifiez qu'ils forment un cluster. Ne le faites jamais en production : tant que tous sont éteints, personne n'est notifié.
+  - en: "Three Alertmanagers form a cluster, but their flags name only one peer: alertmanager-1."
+    fr: "Trois Alertmanagers forment un cluster, mais leurs options ne nomment qu'un pair : alertmanager-1."
+  - en: Each Alertmanager needs the addresses of all its peers, or a cold start can split the cluster.
+    fr: Chaque Alertmanager a besoin des adresses de tous ses pairs, sinon un démarrage à froid peut scinder le cluster.
+  - en: alertmanager-2 and alertmanager-3 will lose power together, and then start again.
+    fr: alertmanager-2 et alertmanager-3 vont perdre le courant ensemble, puis redémarrer.
+  - en: We gave each of the two the addresses of both other Alertmanagers, and started them.
+    fr: Nous avons donné à chacun des deux les adresses des deux autres Alertmanagers, puis les avons démarrés.
+  - en: At first, alertmanager-3 knew only the address of a stopped peer, and still came back after its restart.
+    fr: Au début, alertmanager-3 ne connaissait que l'adresse d'un pair arrêté, et il est quand même revenu après son redémarrage.

@@ -64,10 +64,15 @@ ready:
     prom.query: {at: prometheus-1, expr: 'count(up == 1)', op: "==", value: 2}
     eventually: {within: 60s}
 
+demo:
+  intro: "Three Alertmanagers form a cluster, but their flags name only one peer: alertmanager-1."
+  summary: Each Alertmanager needs the addresses of all its peers, or a cold start can split the cluster.
+
 narration:
   - on: {kind: node.stopped, at: alertmanager-1}
     when: {node: {name: [alertmanager-2, alertmanager-3], state: running}}
     say: alertmanager-2 and alertmanager-3 already know each other, so they stay in one cluster.
+    demo: false
   - on: {kind: node.started, at: alertmanager-3}
     when:
       all:
@@ -132,6 +137,8 @@ steps:
     title: What happens after a power failure?
     text: >-
       Now the power fails, and both machines go down. Later **alertmanager-2** and **alertmanager-3** start again. Their flags are the same as before.
+    demo:
+      lead: alertmanager-2 and alertmanager-3 will lose power together, and then start again.
     kind: predict
     solve:
       - answer: {id: guess, value: alone}
@@ -242,7 +249,7 @@ steps:
     text: >-
       Kill **alertmanager-2** and **alertmanager-3** again. You repair their flags in the next step.
       Both must be down first, because restarting one after the other hides the mistake.
-    takeaway: To test a peer list, begin with all Alertmanagers down.
+    takeaway: A real test of a peer list begins with all Alertmanagers down.
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -274,6 +281,8 @@ steps:
       3. Do the same for **alertmanager-3**.
       4. Start both.
     takeaway: With all peers listed, the Alertmanagers find each other in any start order.
+    demo:
+      lead: We gave each of the two the addresses of both other Alertmanagers, and started them.
     kind: repair
     production: >-
       prometheus-alertmanager --cluster.peer=alertmanager-1:9094 --cluster.peer=alertmanager-3:9094
@@ -367,6 +376,8 @@ steps:
     text: >-
       At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
     takeaway: A rolling restart hides a bad peer list, because running peers reconnect.
+    demo:
+      lead: At first, alertmanager-3 knew only the address of a stopped peer, and still came back after its restart.
     kind: explain
     solve:
       - answer: {id: why, value: peer-called}

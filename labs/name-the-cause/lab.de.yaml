@@ -243,3 +243,13 @@ texts:
     de: Jeder Alertmanager braucht in --cluster.peer die Adresse des anderen, mit Port 9094.
   - en: An Alertmanager has not started with its new flags yet. Press “Restart”.
     de: Ein Alertmanager ist noch nicht mit seinen neuen Flags gestartet. Drücke „Neu starten“.
+  - en: This pair has one hidden mistake, which sends more than one notification for a single failure.
+    de: Dieses Paar hat einen versteckten Fehler, der für einen Ausfall mehr als eine Benachrichtigung sendet.
+  - en: A duplicate has many possible causes. Its timing, senders and labels tell them apart.
+    de: Ein Duplikat hat viele mögliche Ursachen. Zeitpunkt, Absender und Labels unterscheiden sie.
+  - en: We stopped the app for a while, and started it again.
+    de: Wir haben die App eine Weile gestoppt und wieder gestartet.
+  - en: Colleagues will ask for evidence that fits only this cause.
+    de: Das Team wird nach einem Beleg fragen, der nur zu dieser Ursache passt.
+  - en: We repaired the cause, and let the shop fail for a while.
+    de: Wir haben die Ursache behoben und den Shop eine Weile ausfallen lassen.

@@ -243,3 +243,13 @@ texts:
     fr: Chaque Alertmanager a besoin de l'adresse de l'autre dans --cluster.peer, avec le port 9094.
   - en: An Alertmanager has not started with its new flags yet. Press “Restart”.
     fr: Un Alertmanager n'a pas encore démarré avec ses nouvelles options. Appuyez sur « Redémarrer ».
+  - en: This pair has one hidden mistake, which sends more than one notification for a single failure.
+    fr: Cette paire a une erreur cachée, qui envoie plus d'une notification pour une seule panne.
+  - en: A duplicate has many possible causes. Its timing, senders and labels tell them apart.
+    fr: Un doublon a beaucoup de causes possibles. Son moment, ses expéditeurs et ses labels les distinguent.
+  - en: We stopped the app for a while, and started it again.
+    fr: Nous avons arrêté l'application un moment, puis l'avons redémarrée.
+  - en: Colleagues will ask for evidence that fits only this cause.
+    fr: Les collègues demanderont une preuve qui ne convient qu'à cette cause.
+  - en: We repaired the cause, and let the shop fail for a while.
+    fr: Nous avons corrigé la cause et laissé la boutique tomber un moment.

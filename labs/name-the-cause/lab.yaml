@@ -119,6 +119,10 @@ ready:
     prom.query: {at: [prometheus-1, prometheus-2], expr: 'count(up == 1)', op: "==", value: 2}
     eventually: {within: 40s}
 
+demo:
+  intro: This pair has one hidden mistake, which sends more than one notification for a single failure.
+  summary: A duplicate has many possible causes. Its timing, senders and labels tell them apart.
+
 steps:
   - id: observe
     title: Watch the problem
@@ -126,6 +130,8 @@ steps:
       When one app fails, the webhook receives more than one notification. All programs are running, but something is wrong. Press *Play the outage*: it stops **app** for {{outage}}
       and starts it again. Watch which Alertmanager notifies, and when. Do not repair anything yet.
     takeaway: A second notification is only a symptom. Many causes can produce it.
+    demo:
+      lead: We stopped the app for a while, and started it again.
     kind: do
     anchor: {kind: node.stopped, at: app}
     play:
@@ -235,6 +241,9 @@ steps:
     title: Prove it
     text: Your colleagues will ask how you know. A symptom is not enough, because several causes can share it. Choose the evidence that you can show in this run, and that fits only your cause.
     takeaway: A symptom fits several causes. Good evidence fits only one.
+    demo:
+      lead: Colleagues will ask for evidence that fits only this cause.
+      ask: false
     kind: diagnose
     solve:
       - answer: {id: proof, value: "{{proof}}"}
@@ -288,6 +297,8 @@ steps:
       1. Repair the cause, which may be on several nodes. A file needs **Reload**, a flag needs **Restart**, and a cut link needs **Restore**.
       2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     takeaway: A repair must reach every node that has the mistake.
+    demo:
+      lead: We repaired the cause, and let the shop fail for a while.
     kind: repair
     anchor: {kind: node.stopped, at: shop}
     play:
@@ -436,6 +447,8 @@ steps:
       - **ConfigsDiffer**: the Alertmanagers have different configurations
       - **TooFewAddresses**: a Prometheus knows too few Alertmanagers
     takeaway: Alerts about the pair find only some causes of a duplicate.
+    demo:
+      ask: false
     kind: explain
     solve:
       - answer: {id: rule, value: "{{rule}}"}

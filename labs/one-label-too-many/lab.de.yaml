@@ -225,3 +225,13 @@ texts:
     de: Beide Server haben dieselben externen Labels, also vermischt der Speicher ihre Messwerte. Gib jedem wieder seinen eigenen Wert.
   - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
     de: Der Alarm nennt die App nicht mehr, weil deine Regel auch instance entfernt. Entferne nur replica, und lade beide Server neu. Starte dann die App und stoppe sie, sobald ihre Alarme beendet sind.
+  - en: Two Prometheus servers watch the same app with the same rule. Both also send their samples to a store.
+    de: Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Beide senden ihre Samples auch an einen Store.
+  - en: Alertmanager merges the alerts of two servers only if all their labels are equal.
+    de: Alertmanager führt die Alarme zweier Server nur zusammen, wenn alle ihre Labels gleich sind.
+  - en: The app is about to fail. Here each alert gets a notification of its own.
+    de: Gleich fällt die App aus. Hier bekommt jeder Alarm eine eigene Benachrichtigung.
+  - en: The external label “replica” is “a” on one server and “b” on the other.
+    de: Das externe Label „replica“ ist auf einem Server „a“ und auf dem anderen „b“.
+  - en: We started the app, and made both servers drop the label “replica” from their alerts.
+    de: Wir haben die App gestartet und beide Server das Label „replica“ aus ihren Alarmen entfernen lassen.

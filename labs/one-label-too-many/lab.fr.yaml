@@ -225,3 +225,13 @@ texts:
     fr: Les deux serveurs ont les mêmes labels externes, le stockage mélange donc leurs échantillons. Redonnez à chacun sa propre valeur.
   - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
     fr: L'alerte ne nomme plus l'app, car votre règle retire aussi instance. Retirez seulement replica, et rechargez les deux serveurs. Démarrez ensuite l'app, et arrêtez-la une fois ses alertes terminées.
+  - en: Two Prometheus servers watch the same app with the same rule. Both also send their samples to a store.
+    fr: Deux serveurs Prometheus surveillent la même application avec la même règle. Tous deux envoient aussi leurs échantillons à un stockage.
+  - en: Alertmanager merges the alerts of two servers only if all their labels are equal.
+    fr: Alertmanager ne fusionne les alertes de deux serveurs que si tous leurs labels sont égaux.
+  - en: The app is about to fail. Here each alert gets a notification of its own.
+    fr: L'application va tomber. Ici, chaque alerte a sa propre notification.
+  - en: The external label “replica” is “a” on one server and “b” on the other.
+    fr: Le label externe « replica » vaut « a » sur un serveur et « b » sur l'autre.
+  - en: We started the app, and made both servers drop the label “replica” from their alerts.
+    fr: Nous avons démarré l'application et fait retirer le label « replica » des alertes des deux serveurs.

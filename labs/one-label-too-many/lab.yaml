@@ -79,13 +79,19 @@ invariants:
     node: {name: [prometheus-1, prometheus-2], state: running}
     say: This exercise compares two Prometheus servers. Start the one that is not running.
 
+demo:
+  intro: Two Prometheus servers watch the same app with the same rule. Both also send their samples to a store.
+  summary: Alertmanager merges the alerts of two servers only if all their labels are equal.
+
 narration:
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: a}}
     say: alertmanager-1 has received an alert from prometheus-1.
+    demo: false
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: b}}
     say: alertmanager-1 has received an alert from prometheus-2.
   - on: {kind: config.reloaded, match: {ok: "true"}}
     say: The server has read its configuration again.
+    demo: false
 
 steps:
   - id: predict
@@ -97,6 +103,8 @@ steps:
       Yesterday a colleague changed the files of both servers, so that they send their samples to **store**. You may read them first, under *Configuration*.
 
       Soon the app fails. What will happen?
+    demo:
+      lead: The app is about to fail. Here each alert gets a notification of its own.
     kind: predict
     solve:
       - answer: {id: alerts, value: two}
@@ -158,6 +166,9 @@ steps:
 
       An Alertmanager lists its alerts under *Alerts*. A Prometheus shows its files under *Configuration*.
     takeaway: One external label that differs turns one alert into two.
+    demo:
+      lead: The external label “replica” is “a” on one server and “b” on the other.
+      ask: false
     kind: observe
     production: amtool --alertmanager.url=http://alertmanager-1:9093 alert query --output=extended
     solve:
@@ -210,6 +221,8 @@ steps:
           regex: LABEL
       ```
     takeaway: The replica label belongs on samples, but not on alerts.
+    demo:
+      lead: We started the app, and made both servers drop the label “replica” from their alerts.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}

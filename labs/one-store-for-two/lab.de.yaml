@@ -173,3 +173,17 @@ texts:
     de: Prometheus hängt die Labels aus `global.external_labels` an jeden Messwert, den er sendet.
   - en: "On **prometheus-1**, add the indented line `external_labels: {replica: a}` below `global`. Use `b` on **prometheus-2**. Reload both."
     de: "Füge bei **prometheus-1** unter `global` eingerückt die Zeile `external_labels: {replica: a}` ein. Nimm `b` bei **prometheus-2**. Lade beide neu."
+  - en: Two Prometheus servers scrape the same app, and send their samples to one store by remote write.
+    de: Zwei Prometheus-Server scrapen dieselbe App und senden ihre Samples per Remote Write an einen Store.
+  - en: Two servers that write to one store need a label that tells them apart.
+    de: Zwei Server, die in einen Store schreiben, brauchen ein Label, das sie unterscheidet.
+  - en: Both servers send the same labels.
+    de: Beide Server senden dieselben Labels.
+  - en: One of the two servers keeps getting an error from the store.
+    de: Einer der beiden Server bekommt vom Store immer wieder einen Fehler.
+  - en: We gave the servers the external labels replica="a" and replica="b".
+    de: Wir haben den Servern die externen Labels replica="a" und replica="b" gegeben.
+  - en: The store now has one series from each server, but a dashboard should show one line.
+    de: Der Store hat jetzt von jedem Server eine Zeitreihe, doch ein Dashboard soll eine Linie zeigen.
+  - en: A colleague suggests that only one server should send its samples.
+    de: Jemand aus dem Team schlägt vor, dass nur ein Server seine Samples sendet.

@@ -173,3 +173,17 @@ texts:
     fr: Prometheus ajoute les labels de `global.external_labels` à chaque échantillon qu'il envoie.
   - en: "On **prometheus-1**, add the indented line `external_labels: {replica: a}` below `global`. Use `b` on **prometheus-2**. Reload both."
     fr: "Sur **prometheus-1**, ajoutez sous `global` la ligne indentée `external_labels: {replica: a}`. Mettez `b` sur **prometheus-2**. Rechargez les deux."
+  - en: Two Prometheus servers scrape the same app, and send their samples to one store by remote write.
+    fr: Deux serveurs Prometheus collectent la même application et envoient leurs échantillons à un stockage par remote write.
+  - en: Two servers that write to one store need a label that tells them apart.
+    fr: Deux serveurs qui écrivent dans un même stockage ont besoin d'un label qui les distingue.
+  - en: Both servers send the same labels.
+    fr: Les deux serveurs envoient les mêmes labels.
+  - en: One of the two servers keeps getting an error from the store.
+    fr: L'un des deux serveurs reçoit sans cesse une erreur du stockage.
+  - en: We gave the servers the external labels replica="a" and replica="b".
+    fr: Nous avons donné aux serveurs les labels externes replica="a" et replica="b".
+  - en: The store now has one series from each server, but a dashboard should show one line.
+    fr: Le stockage a maintenant une série par serveur, mais un tableau de bord doit montrer une seule ligne.
+  - en: A colleague suggests that only one server should send its samples.
+    fr: Un collègue propose qu'un seul serveur envoie ses échantillons.

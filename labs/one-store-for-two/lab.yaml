@@ -44,6 +44,10 @@ ready:
       - prom.query: {at: store, expr: 'count(up{job="app"})', op: ">=", value: 1}
     eventually: {within: 60s}
 
+demo:
+  intro: Two Prometheus servers scrape the same app, and send their samples to one store by remote write.
+  summary: Two servers that write to one store need a label that tells them apart.
+
 steps:
   - id: series
     page: expression
@@ -55,6 +59,8 @@ steps:
       2. Open its page *Expression*.
       3. Enter `count(up{job="app"})`.
     takeaway: A store identifies a series by its labels, not by its sender.
+    demo:
+      lead: Both servers send the same labels.
     kind: observe
     production: promtool query instant http://store:9090 'count(up{job="app"})'
     solve:
@@ -86,6 +92,8 @@ steps:
       1. Select **prometheus-1** and open *Log*.
       2. Do the same on **prometheus-2**.
     takeaway: When two servers write the same series, this store rejects samples.
+    demo:
+      lead: One of the two servers keeps getting an error from the store.
     kind: observe
     production: >-
       for a in prometheus-1:9090 prometheus-2:9090; do echo $a; curl -fsS http://$a/metrics | grep '^prometheus_remote_storage_samples_failed_total'; done
@@ -119,6 +127,8 @@ steps:
 
       Use a label named `replica` in `global.external_labels`. Change *Configuration* of **prometheus-1** and **prometheus-2**, and press *Reload* on each.
     takeaway: A different replica label on each server keeps their series apart.
+    demo:
+      lead: We gave the servers the external labels replica="a" and replica="b".
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -208,6 +218,8 @@ steps:
 
       A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
     takeaway: For “up”, the maximum across the replicas gives one line.
+    demo:
+      lead: The store now has one series from each server, but a dashboard should show one line.
     kind: explain
     solve:
       - answer: {id: question, value: max}
@@ -236,6 +248,8 @@ steps:
     title: Why both should send
     text: A colleague suggests that only one of the two servers should send samples to the store. That would avoid the errors, too.
     takeaway: When both servers send their samples, each covers the gaps of the other.
+    demo:
+      lead: A colleague suggests that only one server should send its samples.
     kind: explain
     solve:
       - answer: {id: why, value: gaps}

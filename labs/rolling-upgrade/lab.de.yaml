@@ -247,8 +247,8 @@ texts:
     de: Das AppDown jeder App unterdrückt das PageSlow derselben App.
   - en: A start delay gives Prometheus time to resend every alert.
     de: Eine Startverzögerung gibt Prometheus Zeit, jeden Alarm erneut zu senden.
-  - en: In a rolling restart, let each start delay end before the next restart.
-    de: Warte jede Startverzögerung ab, bevor du den nächsten Alertmanager neu startest.
+  - en: In a safe rolling restart, each start delay ends before the next restart.
+    de: Bei einem sicheren schrittweisen Neustart endet jede Startverzögerung vor dem nächsten Neustart.
   - en: During a start delay, only the other Alertmanager can notify.
     de: Während einer Startverzögerung kann nur der andere Alertmanager benachrichtigen.
   - en: |-
@@ -267,3 +267,15 @@ texts:
       Starte einen Alertmanager neu. Warte, bis beide 2 Mitglieder sehen und die Verzögerung vorbei ist. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.
 
       Alertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Mit den Standardwerten geschieht das alle 2 Minuten.
+  - en: While AppDown is firing, it inhibits PageSlow. Tonight both Alertmanagers are restarted, one after the other.
+    de: Solange AppDown feuert, unterdrückt es PageSlow. Heute Nacht werden beide Alertmanager nacheinander neu gestartet.
+  - en: A restarted Alertmanager has no alerts. A start delay keeps it quiet until Prometheus has resent them.
+    de: Ein neu gestarteter Alertmanager hat keine Alarme. Eine Startverzögerung hält ihn still, bis Prometheus sie erneut gesendet hat.
+  - en: alertmanager-2 will be restarted while app-1 is still down.
+    de: alertmanager-2 wird neu gestartet, während app-1 noch ausgefallen ist.
+  - en: We restarted alertmanager-2 with --dispatch.start-delay={{delay}}.
+    de: Wir haben alertmanager-2 mit --dispatch.start-delay={{delay}} neu gestartet.
+  - en: We restarted alertmanager-1 with the same flag.
+    de: Wir haben alertmanager-1 mit demselben Flag neu gestartet.
+  - en: Suppose that a third app fails during the start delay of one Alertmanager.
+    de: Angenommen, eine dritte App fällt während der Startverzögerung eines Alertmanagers aus.

@@ -247,8 +247,8 @@ texts:
     fr: L'AppDown de chaque app inhibe la PageSlow de cette même app.
   - en: A start delay gives Prometheus time to resend every alert.
     fr: Un délai de démarrage laisse à Prometheus le temps de renvoyer chaque alerte.
-  - en: In a rolling restart, let each start delay end before the next restart.
-    fr: Laissez finir chaque délai de démarrage avant le redémarrage suivant.
+  - en: In a safe rolling restart, each start delay ends before the next restart.
+    fr: Dans un redémarrage progressif sûr, chaque délai de démarrage se termine avant le redémarrage suivant.
   - en: During a start delay, only the other Alertmanager can notify.
     fr: Pendant un délai de démarrage, seul l'autre Alertmanager peut notifier.
   - en: |-
@@ -267,3 +267,15 @@ texts:
       Redémarrez un Alertmanager. Attendez que les deux voient 2 membres et que le délai soit écoulé, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.
 
       Alertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, cela arrive toutes les 2 minutes.
+  - en: While AppDown is firing, it inhibits PageSlow. Tonight both Alertmanagers are restarted, one after the other.
+    fr: Tant que AppDown est active, elle inhibe PageSlow. Ce soir, les deux Alertmanagers sont redémarrés l'un après l'autre.
+  - en: A restarted Alertmanager has no alerts. A start delay keeps it quiet until Prometheus has resent them.
+    fr: Un Alertmanager redémarré n'a aucune alerte. Un délai de démarrage le fait taire jusqu'à ce que Prometheus les ait renvoyées.
+  - en: alertmanager-2 will be restarted while app-1 is still down.
+    fr: alertmanager-2 va être redémarré pendant que app-1 est encore en panne.
+  - en: We restarted alertmanager-2 with --dispatch.start-delay={{delay}}.
+    fr: Nous avons redémarré alertmanager-2 avec --dispatch.start-delay={{delay}}.
+  - en: We restarted alertmanager-1 with the same flag.
+    fr: Nous avons redémarré alertmanager-1 avec la même option.
+  - en: Suppose that a third app fails during the start delay of one Alertmanager.
+    fr: Supposons qu'une troisième application tombe pendant le délai de démarrage d'un Alertmanager.

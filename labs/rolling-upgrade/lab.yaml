@@ -67,11 +67,16 @@ ready:
     prom.query: {at: [prometheus-1, prometheus-2], expr: 'count(up == 1)', op: "==", value: 2}
     eventually: {within: 40s}
 
+demo:
+  intro: While AppDown is firing, it inhibits PageSlow. Tonight both Alertmanagers are restarted, one after the other.
+  summary: A restarted Alertmanager has no alerts. A start delay keeps it quiet until Prometheus has resent them.
+
 narration:
   - on: {kind: node.started, at: alertmanager-1}
     when: {not: {any: [{event: {kind: node.killed, at: alertmanager-1}}, {event: {kind: node.wiped, at: alertmanager-1}}]}}
     once: false
     say: alertmanager-1 started with its silences and its notification log, but without any alerts.
+    demo: false
   - on: {kind: node.started, at: alertmanager-2}
     when: {not: {any: [{event: {kind: node.killed, at: alertmanager-2}}, {event: {kind: node.wiped, at: alertmanager-2}}]}}
     once: false
@@ -115,6 +120,8 @@ steps:
     title: What will the webhook receive?
     text: >-
       Tonight both Alertmanagers get a new version. You restart them one after the other, so one is always running. **app-1** is still down.
+    demo:
+      lead: alertmanager-2 will be restarted while app-1 is still down.
     kind: predict
     solve:
       - answer: {id: guess, value: symptom}
@@ -194,6 +201,7 @@ steps:
     pauses:
       - on: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown}}
         say: "AppDown has just arrived and comes again in {{slow}}. Restart alertmanager-2 now, then press “Continue”."
+        demo: false
     hints:
       - {after: 45s, say: "After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time."}
 
@@ -262,6 +270,8 @@ steps:
 
       The step passes if no notification arrives for {{quiet}}.
     takeaway: A start delay gives Prometheus time to resend every alert.
+    demo:
+      lead: We restarted alertmanager-2 with --dispatch.start-delay={{delay}}.
     kind: repair
     production: systemctl edit prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-2}
@@ -324,7 +334,9 @@ steps:
       1. Open *Configuration* of **alertmanager-1**.
       2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
       3. Press *Restart*.
-    takeaway: In a rolling restart, let each start delay end before the next restart.
+    takeaway: In a safe rolling restart, each start delay ends before the next restart.
+    demo:
+      lead: We restarted alertmanager-1 with the same flag.
     kind: repair
     production: >-
       curl -fsS http://alertmanager-2:9093/metrics | grep -x 'alertmanager_cluster_members 2' && amtool --alertmanager.url=http://alertmanager-2:9093 cluster show | grep ready && systemctl restart prometheus-alertmanager
@@ -392,6 +404,8 @@ steps:
     text: >-
       During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
     takeaway: During a start delay, only the other Alertmanager can notify.
+    demo:
+      lead: Suppose that a third app fails during the start delay of one Alertmanager.
     kind: explain
     solve:
       - answer: {id: cost, value: peer}

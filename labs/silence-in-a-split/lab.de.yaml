@@ -203,3 +203,11 @@ texts:
     de: "Vergleiche zwei Zeiten: wann Prometheus aufhört, „resolved“ zu schicken, und wann die Silence endet."
   - en: A silence for AppDown is still active. Expire it.
     de: Eine Silence für AppDown ist noch aktiv. Beende sie.
+  - en: Silences travel by gossip. What happens to a silence that is created while the link is cut?
+    de: Silences reisen per Gossip. Was wird aus einer Silence, die bei getrennter Verbindung angelegt wird?
+  - en: A silence works only where it has arrived, and it holds back “resolved”, too.
+    de: Eine Silence wirkt nur dort, wo sie angekommen ist, und sie hält auch „resolved“ zurück.
+  - en: The app is about to fail, and both Alertmanagers will receive its alert.
+    de: Gleich fällt die App aus, und beide Alertmanager werden ihren Alarm erhalten.
+  - en: Suppose that an alert is silenced for two hours, and the app is back after ten minutes.
+    de: Angenommen, ein Alarm ist für zwei Stunden stummgeschaltet, und die App ist nach zehn Minuten zurück.

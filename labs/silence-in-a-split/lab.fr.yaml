@@ -203,3 +203,11 @@ texts:
     fr: "Comparez deux moments : quand Prometheus cesse d'envoyer « resolved », et quand le silence se termine."
   - en: A silence for AppDown is still active. Expire it.
     fr: Un silence pour AppDown est encore actif. Faites-le expirer.
+  - en: Silences travel by gossip. What happens to a silence that is created while the link is cut?
+    fr: Les silences voyagent par gossip. Que devient un silence créé pendant que la liaison est coupée ?
+  - en: A silence works only where it has arrived, and it holds back “resolved”, too.
+    fr: Un silence n'agit que là où il est arrivé, et il retient aussi « resolved ».
+  - en: The app is about to fail, and both Alertmanagers will receive its alert.
+    fr: L'application va tomber, et les deux Alertmanagers recevront son alerte.
+  - en: Suppose that an alert is silenced for two hours, and the app is back after ten minutes.
+    fr: Supposons qu'une alerte soit mise en silence pour deux heures, et que l'application revienne après dix minutes.

@@ -60,9 +60,14 @@ ready:
     prom.target: {at: prometheus-1, instance: "app:8080", health: up}
     eventually: {within: 40s}
 
+demo:
+  intro: Silences travel by gossip. What happens to a silence that is created while the link is cut?
+  summary: A silence works only where it has arrived, and it holds back “resolved”, too.
+
 narration:
   - on: {kind: silence.merged, at: alertmanager-1}
     say: alertmanager-1 has received the silence from its peer.
+    demo: false
 
 steps:
   - id: cut
@@ -87,6 +92,7 @@ steps:
       - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
         when: {not: {event: {kind: silence.created, at: alertmanager-2}}}
         say: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then press “Continue”.
+        demo: false
     checks:
       - id: made
         title: Where the silence arrives
@@ -121,6 +127,8 @@ steps:
     title: Predict
     text: >-
       The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
+    demo:
+      lead: The app is about to fail, and both Alertmanagers will receive its alert.
     kind: predict
     solve:
       - answer: {id: guess, value: first}
@@ -303,6 +311,8 @@ steps:
     text: >-
       Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
     takeaway: If a silence lasts much longer than its alert, “resolved” never arrives.
+    demo:
+      lead: Suppose that an alert is silenced for two hours, and the app is back after ten minutes.
     kind: explain
     solve:
       - answer: {id: open, value: person}

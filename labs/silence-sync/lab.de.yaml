@@ -147,11 +147,17 @@ texts:
     de: alertmanager-2 hat nicht rechtzeitig benachrichtigt. Klick auf „Schritt wiederholen“.
   - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
     de: "Du hast auf einem Alertmanager eine Silence angelegt und sie auf dem anderen beendet. Beide Änderungen kamen per Gossip an. Darum kannst du jeden Alertmanager eines Clusters benutzen.\n\nIst die Verbindung zwischen ihnen unterbrochen, führt jede Seite ihre eigene Liste. Sobald die Verbindung wieder steht, gleicht der nächste volle Austausch die Listen an. Standardmäßig gibt es alle 60 Sekunden einen."
-  - en: "You created the silence once. Both Alertmanagers have it."
-    de: "Du hast die Silence einmal angelegt. Beide Alertmanager haben sie."
+  - en: "The silence was created once. Both Alertmanagers have it."
+    de: "Die Silence wurde einmal angelegt. Beide Alertmanager haben sie."
   - en: "Alertmanagers copy every silence to each other by gossip."
     de: "Alertmanager kopieren jede Silence per Gossip zueinander."
   - en: "Any Alertmanager can change a silence. The newest change wins."
     de: "Jeder Alertmanager kann eine Silence ändern. Die neueste Änderung gilt."
   - en: "A silence that ends on one Alertmanager ends on its peers, too."
     de: "Endet eine Silence auf einem Alertmanager, endet sie auch auf seinen Peers."
+  - en: Two Alertmanagers form a cluster. They share their silences by gossip.
+    de: Zwei Alertmanager bilden einen Cluster. Sie teilen ihre Silences per Gossip.
+  - en: Any Alertmanager of a cluster can create or end a silence for all of them.
+    de: Jeder Alertmanager eines Clusters kann eine Silence für alle anlegen oder beenden.
+  - en: alertmanager-2 sends the new silence to its peer. This is called gossip.
+    de: alertmanager-2 schickt die neue Silence an seinen Peer. Das nennt man Gossip.

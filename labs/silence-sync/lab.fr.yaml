@@ -147,11 +147,17 @@ texts:
     fr: alertmanager-2 n'a pas notifié à temps. Cliquez sur « Recommencer cette étape ».
   - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
     fr: "Vous avez créé un silence sur un Alertmanager et l'avez terminé sur l'autre. Le gossip a transmis les deux modifications. Vous pouvez donc utiliser n'importe quel Alertmanager d'un cluster.\n\nSi la liaison entre eux est coupée, chaque côté garde sa propre liste. Une fois la liaison rétablie, le prochain échange complet les rend identiques. Par défaut, il a lieu toutes les 60 secondes."
-  - en: "You created the silence once. Both Alertmanagers have it."
-    fr: "Vous avez créé le silence une fois. Les deux Alertmanagers l'ont."
+  - en: "The silence was created once. Both Alertmanagers have it."
+    fr: "Le silence a été créé une seule fois. Les deux Alertmanagers l'ont."
   - en: "Alertmanagers copy every silence to each other by gossip."
     fr: "Les Alertmanagers se copient chaque silence par gossip."
   - en: "Any Alertmanager can change a silence. The newest change wins."
     fr: "Chaque Alertmanager peut modifier un silence. La dernière modification l'emporte."
   - en: "A silence that ends on one Alertmanager ends on its peers, too."
     fr: "Un silence terminé sur un Alertmanager se termine aussi sur ses pairs."
+  - en: Two Alertmanagers form a cluster. They share their silences by gossip.
+    fr: Deux Alertmanagers forment un cluster. Ils partagent leurs silences par gossip.
+  - en: Any Alertmanager of a cluster can create or end a silence for all of them.
+    fr: Chaque Alertmanager d'un cluster peut créer ou terminer un silence pour tous.
+  - en: alertmanager-2 sends the new silence to its peer. This is called gossip.
+    fr: alertmanager-2 envoie le nouveau silence à son pair. C'est le gossip.

@@ -54,15 +54,21 @@ invariants:
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
     say: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
 
+demo:
+  intro: Two Alertmanagers form a cluster. They share their silences by gossip.
+  summary: Any Alertmanager of a cluster can create or end a silence for all of them.
+
 narration:
   - on: {kind: decision, at: alertmanager-1, reason: silenced}
     once: false
     say: alertmanager-1 received the alert, but its silence covered it. So it did not notify.
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: active}}
     say: alertmanager-1 has the silence now.
+    demo: false
   - on: {kind: silence.merged, at: alertmanager-2, match: {state: expired}}
     when: {event: {kind: silence.expired, at: alertmanager-1, by: api}}
     say: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.
+    demo: false
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: expired}}
     when: {event: {kind: silence.expired, at: alertmanager-2, by: api}}
     say: alertmanager-1 knows that the silence has expired. alertmanager-2 told it by gossip.
@@ -78,7 +84,7 @@ steps:
       1. Click **alertmanager-2** in the picture.
       2. Open *Silences* and click *New silence…*
       3. Click *Create*, then watch **alertmanager-1**.
-    takeaway: You created the silence once. Both Alertmanagers have it.
+    takeaway: The silence was created once. Both Alertmanagers have it.
     try: curl -sS http://127.0.0.1:9093/api/v2/silences
     kind: do
     production: >-
@@ -113,6 +119,7 @@ steps:
       - on: {kind: gossip.send, at: alertmanager-2, to: alertmanager-1, match: {message: silence}}
         when: {event: {kind: silence.created, at: alertmanager-2}}
         say: A packet is on its way in the picture, which shows gossip in slow motion. Press “Continue” to follow it.
+        demo: alertmanager-2 sends the new silence to its peer. This is called gossip.
     hints:
       - {after: 60s, say: "Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages."}
       - {after: 2 attempts, say: "Use one matcher only: `alertname=\"InstanceDown\"`. The silence has to start now.", cost: 5}
@@ -132,6 +139,8 @@ steps:
     production: amtool --alertmanager.url=http://alertmanager-1:9093 silence query
     solve:
       - ui.open: alertmanager-1/silences
+      - play: {}
+      - wait: {workshop: 11s, classroom: 2500ms}
       - answer: {id: how, value: gossip}
     checks:
       - id: c3

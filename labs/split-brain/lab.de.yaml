@@ -149,3 +149,9 @@ texts:
     de: Hilft ein längerer Peer-Timeout?
   - en: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     de: Diesmal betrug ihr Abstand {{apart}}. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.
+  - en: Both Alertmanagers receive every alert. Only gossip keeps the second one from notifying, too.
+    de: Beide Alertmanager erhalten jeden Alarm. Nur Gossip hält den zweiten davon ab, auch zu benachrichtigen.
+  - en: In a network split, each side notifies. Alertmanager prefers a duplicate to a lost alert.
+    de: Bei einer Netztrennung benachrichtigt jede Seite. Alertmanager nimmt lieber ein Duplikat als einen verlorenen Alarm.
+  - en: The link between the Alertmanagers will be cut, and an app will fail. The second one waits {{turn}}.
+    de: Die Verbindung der Alertmanager wird getrennt, und eine App fällt aus. Der zweite wartet {{turn}}.

@@ -149,3 +149,9 @@ texts:
     fr: Un délai des pairs plus long aide-t-il ?
   - en: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     fr: Cette fois, leur écart était de {{apart}}. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.
+  - en: Both Alertmanagers receive every alert. Only gossip keeps the second one from notifying, too.
+    fr: Les deux Alertmanagers reçoivent chaque alerte. Seul le gossip empêche le second de notifier aussi.
+  - en: In a network split, each side notifies. Alertmanager prefers a duplicate to a lost alert.
+    fr: Lors d'une coupure du réseau, chaque côté notifie. Alertmanager préfère un doublon à une alerte perdue.
+  - en: The link between the Alertmanagers will be cut, and an app will fail. The second one waits {{turn}}.
+    fr: La liaison entre les Alertmanagers va être coupée, et une application va tomber. Le second attend {{turn}}.

@@ -63,16 +63,23 @@ ready:
     prom.query: {at: prometheus-1, expr: 'count(up == 1)', op: "==", value: 2}
     eventually: {within: 60s}
 
+demo:
+  intro: Both Alertmanagers receive every alert. Only gossip keeps the second one from notifying, too.
+  summary: In a network split, each side notifies. Alertmanager prefers a duplicate to a lost alert.
+
 narration:
   - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: The link is cut. Each Alertmanager still believes that its peer is there.
+    demo: false
   - on: {kind: member.failed}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: An Alertmanager has given up on its peer.
+    demo: false
   - on: {kind: member.joined}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: The Alertmanagers have found each other again. They exchange their silences and notification logs.
+    demo: false
 
 steps:
   - id: predict
@@ -81,6 +88,8 @@ steps:
       Both Alertmanagers receive every alert. The one at position 0 notifies first. The other one waits {{turn}} and notifies only if its peer has not.
 
       In the next step you cut the link between them and stop an app right away. What will the webhook receive?
+    demo:
+      lead: The link between the Alertmanagers will be cut, and an app will fail. The second one waits {{turn}}.
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
@@ -116,6 +125,7 @@ steps:
       - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
         when: {node: {name: app-1, state: running}}
         say: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
+        demo: false
     checks:
       - id: c1
         title: What the webhook receives

@@ -199,5 +199,15 @@ texts:
     de: Der Neustart eines Servers im Rückstand kann eine dauerhafte Lücke im Speicher hinterlassen.
   - en: After a restart, remote write skips the older samples in the WAL.
     de: Nach einem Neustart überspringt Remote Write die älteren Messwerte im WAL.
-  - en: Let remote write catch up before you restart a server.
-    de: Lass Remote Write aufholen, bevor du einen Server neu startest.
+  - en: A restart is safe for the store only after remote write has caught up.
+    de: Ein Neustart ist für den Store erst sicher, wenn Remote Write aufgeholt hat.
+  - en: Two Prometheus servers send their samples to a store by remote write. The store is about to fail.
+    de: Zwei Prometheus-Server senden ihre Samples per Remote Write an einen Store. Gleich fällt der Store aus.
+  - en: Remote write catches up after an outage of the store, unless Prometheus restarts in between.
+    de: Remote Write holt nach einem Ausfall des Stores auf, außer Prometheus startet dazwischen neu.
+  - en: Nobody has noticed the outage. An alert needs one of these three metrics.
+    de: Niemand hat den Ausfall bemerkt. Ein Alarm braucht eine dieser drei Metriken.
+  - en: The store lacks the samples from before the restart of prometheus-1.
+    de: Dem Store fehlen die Samples aus der Zeit vor dem Neustart von prometheus-1.
+  - en: Suppose that the store has been down for ten minutes, and needs another hour. Both servers are due for an upgrade.
+    de: Angenommen, der Store ist seit zehn Minuten ausgefallen und braucht noch eine Stunde. Für beide Server steht ein Upgrade an.

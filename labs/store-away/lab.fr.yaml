@@ -199,5 +199,15 @@ texts:
     fr: Redémarrer un serveur en retard peut laisser un trou définitif dans le stockage.
   - en: After a restart, remote write skips the older samples in the WAL.
     fr: Après un redémarrage, le remote write saute les anciens échantillons du WAL.
-  - en: Let remote write catch up before you restart a server.
-    fr: Laissez le remote write rattraper son retard avant de redémarrer un serveur.
+  - en: A restart is safe for the store only after remote write has caught up.
+    fr: Un redémarrage n'est sûr pour le stockage qu'une fois le remote write à jour.
+  - en: Two Prometheus servers send their samples to a store by remote write. The store is about to fail.
+    fr: Deux serveurs Prometheus envoient leurs échantillons à un stockage par remote write. Le stockage va tomber.
+  - en: Remote write catches up after an outage of the store, unless Prometheus restarts in between.
+    fr: Le remote write rattrape une panne du stockage, sauf si Prometheus redémarre entre-temps.
+  - en: Nobody has noticed the outage. An alert needs one of these three metrics.
+    fr: Personne n'a remarqué la panne. Une alerte a besoin de l'une de ces trois métriques.
+  - en: The store lacks the samples from before the restart of prometheus-1.
+    fr: Il manque au stockage les échantillons d'avant le redémarrage de prometheus-1.
+  - en: Suppose that the store has been down for ten minutes, and needs another hour. Both servers are due for an upgrade.
+    fr: Supposons que le stockage soit en panne depuis dix minutes, et pour une heure encore. Les deux serveurs doivent être mis à niveau.

@@ -48,6 +48,10 @@ ready:
       - prom.query: {at: store, expr: 'count_over_time(up{job="app"}[1m])', op: ">=", value: 3}
     eventually: {within: 60s}
 
+demo:
+  intro: Two Prometheus servers send their samples to a store by remote write. The store is about to fail.
+  summary: Remote write catches up after an outage of the store, unless Prometheus restarts in between.
+
 narration:
   - on: {kind: node.stopping, node_kind: prometheus}
     when: {node: {name: store, state: away}}
@@ -105,6 +109,8 @@ steps:
       - Pending samples are those in its send queue, which has a fixed size.
       - The lag is the time of its newest sample minus that of the newest sample it has sent.
     takeaway: The remote-write lag reveals an outage that the count of failed samples misses.
+    demo:
+      lead: Nobody has noticed the outage. An alert needs one of these three metrics.
     kind: observe
     evidence: charts
     production: promtool query instant http://prometheus-1:9090 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right prometheus_remote_storage_queue_highest_sent_timestamp_seconds'
@@ -159,6 +165,8 @@ steps:
     title: Count what is missing
     text: A recording rule on each server counts its own samples of the app. The chart subtracts the number that the store has.
     takeaway: A server that keeps running catches up after a short outage of the store.
+    demo:
+      ask: false
     kind: observe
     charts:
       - &missing {title: Samples that the store lacks, at: store, expr: 'clamp_min(app:samples:count - count_over_time(up[6h]), 0)'}
@@ -188,6 +196,8 @@ steps:
 
       Use only **Stop**, **Kill** and **Start**. In the end, all nodes have to run again.
     takeaway: Restarting a server that is behind can leave a permanent gap in the store.
+    demo:
+      show: samples
     kind: do
     charts: [*missing]
     solve:
@@ -235,6 +245,8 @@ steps:
     title: Explain the loss
     text: Compare what **prometheus-1** and the store have for the time before the server ended. Then look for errors in the *Log* of the store.
     takeaway: After a restart, remote write skips the older samples in the WAL.
+    demo:
+      lead: The store lacks the samples from before the restart of prometheus-1.
     kind: explain
     charts:
       - {title: Age on prometheus-1, at: prometheus-1, expr: 'time() - timestamp(up{job="app"})'}
@@ -263,7 +275,9 @@ steps:
   - id: plan
     title: Plan an upgrade
     text: The store has been down for ten minutes, and needs another hour. Today you wanted to upgrade both servers.
-    takeaway: Let remote write catch up before you restart a server.
+    takeaway: A restart is safe for the store only after remote write has caught up.
+    demo:
+      lead: Suppose that the store has been down for ten minutes, and needs another hour. Both servers are due for an upgrade.
     kind: explain
     solve:
       - answer: {id: plan, value: wait}

@@ -211,3 +211,17 @@ texts:
     de: Kommt Gossip rechtzeitig an, sendet nur ein Alertmanager jede Benachrichtigung.
   - en: Pings and state exchanges over TCP can hide that UDP is blocked.
     de: Pings und Zustandsaustausch per TCP können verbergen, dass UDP blockiert ist.
+  - en: A new NetworkPolicy limits the traffic to the Alertmanagers. Both still see each other as peers.
+    de: Eine neue NetworkPolicy begrenzt den Verkehr zu den Alertmanagern. Beide sehen einander weiter als Peers.
+  - en: Gossip needs UDP as well as TCP. With TCP alone, the cluster looks healthy and sends duplicates.
+    de: Gossip braucht UDP ebenso wie TCP. Nur mit TCP wirkt der Cluster gesund und sendet Duplikate.
+  - en: We will send five different alerts, each to both Alertmanagers.
+    de: Wir senden gleich fünf verschiedene Alarme, jeden an beide Alertmanager.
+  - en: We sent five different alerts, each to both Alertmanagers.
+    de: Wir haben fünf verschiedene Alarme gesendet, jeden an beide Alertmanager.
+  - en: We allowed UDP to port 9094 in the policy.
+    de: Wir haben in der Policy UDP zu Port 9094 erlaubt.
+  - en: We sent five new alerts.
+    de: Wir haben fünf neue Alarme gesendet.
+  - en: For a whole day, no UDP packet passed between the Alertmanagers.
+    de: Einen ganzen Tag lang kam kein UDP-Paket zwischen den Alertmanagern durch.

@@ -211,3 +211,17 @@ texts:
     fr: Quand le gossip arrive à temps, un seul Alertmanager envoie chaque notification.
   - en: Pings and state exchanges over TCP can hide that UDP is blocked.
     fr: Les pings et les échanges d'état par TCP peuvent cacher qu'UDP est bloqué.
+  - en: A new NetworkPolicy limits the traffic to the Alertmanagers. Both still see each other as peers.
+    fr: Une nouvelle NetworkPolicy limite le trafic vers les Alertmanagers. Ils se voient toujours comme pairs.
+  - en: Gossip needs UDP as well as TCP. With TCP alone, the cluster looks healthy and sends duplicates.
+    fr: Le gossip a besoin d'UDP autant que de TCP. Avec TCP seul, le cluster semble sain et envoie des doublons.
+  - en: We will send five different alerts, each to both Alertmanagers.
+    fr: Nous allons envoyer cinq alertes différentes, chacune aux deux Alertmanagers.
+  - en: We sent five different alerts, each to both Alertmanagers.
+    fr: Nous avons envoyé cinq alertes différentes, chacune aux deux Alertmanagers.
+  - en: We allowed UDP to port 9094 in the policy.
+    fr: Nous avons autorisé UDP vers le port 9094 dans la politique.
+  - en: We sent five new alerts.
+    fr: Nous avons envoyé cinq nouvelles alertes.
+  - en: For a whole day, no UDP packet passed between the Alertmanagers.
+    fr: Pendant toute une journée, aucun paquet UDP n'est passé entre les Alertmanagers.

@@ -67,6 +67,10 @@ ready:
     am.cluster: &cluster {at: [alertmanager-0, alertmanager-1], members: 2, status: ready}
     eventually: {within: 30s}
 
+demo:
+  intro: A new NetworkPolicy limits the traffic to the Alertmanagers. Both still see each other as peers.
+  summary: Gossip needs UDP as well as TCP. With TCP alone, the cluster looks healthy and sends duplicates.
+
 steps:
   - id: predict
     page: cluster
@@ -76,6 +80,8 @@ steps:
       **kubernetes** is the control plane, here a small model of the real one. Yesterday a colleague added a NetworkPolicy, so the Alertmanagers accept only the traffic that it lists.
 
       Click an Alertmanager and open *Cluster*. Does the pair look healthy? You will send five different alerts, each to both Alertmanagers.
+    demo:
+      lead: We will send five different alerts, each to both Alertmanagers.
     kind: predict
     solve:
       - answer: {id: guess, value: some}
@@ -99,6 +105,8 @@ steps:
     title: Send five alerts
     text: Press *Send five alerts*, and watch the webhook. The alerts follow each other after {{turn}}.
     takeaway: A cluster that looks healthy can still send duplicate notifications.
+    demo:
+      lead: We sent five different alerts, each to both Alertmanagers.
     kind: do
     anchor: {kind: alert.received, at: alertmanager-0, match: {alertname: Test1}}
     play:
@@ -181,6 +189,8 @@ steps:
 
       The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use.
     takeaway: Alertmanager peers need port 9094 open for both TCP and UDP.
+    demo:
+      lead: We allowed UDP to port 9094 in the policy.
     kind: repair
     production: kubectl apply -f policy.yaml && kubectl describe networkpolicy
     solve:
@@ -261,6 +271,8 @@ steps:
     title: Test your policy
     text: One good notification would prove little, because some were fine before. Press *Send five alerts* again.
     takeaway: When gossip arrives in time, only one Alertmanager sends each notification.
+    demo:
+      lead: We sent five new alerts.
     kind: do
     production: curl -fsS http://alertmanager-1:9093/metrics | grep alertmanager_cluster_pings_seconds_count
     anchor: {kind: alert.received, at: alertmanager-0, match: {alertname: Proof1}}
@@ -303,6 +315,8 @@ steps:
     title: Why was it so hard to see?
     text: For a whole day, no UDP packet passed between the Alertmanagers. Think about what still worked.
     takeaway: Pings and state exchanges over TCP can hide that UDP is blocked.
+    demo:
+      lead: For a whole day, no UDP packet passed between the Alertmanagers.
     kind: explain
     solve:
       - answer: {id: healthy, value: fallback}

@@ -229,3 +229,15 @@ texts:
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever Alertmanager was killed.
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
+  - en: Prometheus sends its alerts to a load balancer, which passes each request to one Alertmanager.
+    de: Prometheus schickt seine Alarme an einen Load Balancer, der jede Anfrage an einen Alertmanager weitergibt.
+  - en: Alerts must reach every Alertmanager directly, never through a load balancer.
+    de: Alarme müssen jeden Alertmanager direkt erreichen, nie über einen Load Balancer.
+  - en: An app is about to fail. How many get its alert right away?
+    de: Gleich fällt eine App aus. Wie viele erhalten ihren Alarm sofort?
+  - en: The group waited {{group_wait}}, and then the webhook had to wait another {{turn}}.
+    de: Die Gruppe wartete {{group_wait}}, und dann musste der Webhook weitere {{turn}} warten.
+  - en: We replaced the load balancer in prometheus.yml with the addresses of both Alertmanagers.
+    de: Wir haben in prometheus.yml den Load Balancer durch die Adressen beider Alertmanager ersetzt.
+  - en: People want one address for the web pages of both Alertmanagers.
+    de: Die Leute wollen eine Adresse für die Webseiten beider Alertmanager.

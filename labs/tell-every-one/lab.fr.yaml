@@ -229,3 +229,15 @@ texts:
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever Alertmanager was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
+  - en: Prometheus sends its alerts to a load balancer, which passes each request to one Alertmanager.
+    fr: Prometheus envoie ses alertes à un répartiteur de charge, qui transmet chaque requête à un seul Alertmanager.
+  - en: Alerts must reach every Alertmanager directly, never through a load balancer.
+    fr: Les alertes doivent atteindre chaque Alertmanager directement, jamais par un répartiteur de charge.
+  - en: An app is about to fail. How many get its alert right away?
+    fr: Une application va tomber. Combien reçoivent son alerte tout de suite ?
+  - en: The group waited {{group_wait}}, and then the webhook had to wait another {{turn}}.
+    fr: Le groupe a attendu {{group_wait}}, puis le webhook a dû attendre {{turn}} de plus.
+  - en: We replaced the load balancer in prometheus.yml with the addresses of both Alertmanagers.
+    fr: Nous avons remplacé le répartiteur dans prometheus.yml par les adresses des deux Alertmanagers.
+  - en: People want one address for the web pages of both Alertmanagers.
+    fr: On veut une seule adresse pour les pages web des deux Alertmanagers.

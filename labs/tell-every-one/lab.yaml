@@ -68,11 +68,16 @@ ready:
     prom.query: {at: prometheus-1, expr: 'count(up == 1)', op: "==", value: 3}
     eventually: {within: 60s}
 
+demo:
+  intro: Prometheus sends its alerts to a load balancer, which passes each request to one Alertmanager.
+  summary: Alerts must reach every Alertmanager directly, never through a load balancer.
+
 narration:
   - on: {kind: request.forwarded, at: balancer}
     say: The load balancer has passed the alert to one Alertmanager. The other one has not received it.
   - on: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
     say: prometheus-1 has read its configuration. It now sends each alert to every address in its list.
+    demo: false
 
 steps:
   - id: predict
@@ -81,6 +86,8 @@ steps:
       Somebody has put a load balancer in front of the two Alertmanagers, so that one of them always answers.
 
       prometheus-1 sends its alerts to **balancer**. The balancer passes each request to one Alertmanager, and takes turns. Now an app fails. How many Alertmanagers receive the alert right away?
+    demo:
+      lead: An app is about to fail. How many get its alert right away?
     kind: predict
     solve:
       - answer: {id: know, value: "1"}
@@ -136,6 +143,8 @@ steps:
     text: |-
       In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
     takeaway: Position 1 waits for position 0, even if that one lacks the alert.
+    demo:
+      lead: The group waited {{group_wait}}, and then the webhook had to wait another {{turn}}.
     kind: explain
     solve:
       - answer: {id: late, value: position}
@@ -223,6 +232,7 @@ steps:
             - node: {name: holder, state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}}
         say: Only {{holder}} has the new alert about app-2, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
+        demo: false
 
   - id: repair
     title: Give Prometheus both addresses
@@ -233,6 +243,8 @@ steps:
       2. In `prometheus.yml`, look below `alerting`. Replace `balancer` by the two Alertmanagers, one on each line. The port stays the same.
       3. Click *Reload*.
     takeaway: Prometheus must send every alert directly to every Alertmanager.
+    demo:
+      lead: We replaced the load balancer in prometheus.yml with the addresses of both Alertmanagers.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -332,6 +344,8 @@ steps:
     text: |-
       People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.
     takeaway: A load balancer is fine for silences, because gossip shares them.
+    demo:
+      lead: People want one address for the web pages of both Alertmanagers.
     kind: explain
     solve:
       - answer: {id: window, value: shared}

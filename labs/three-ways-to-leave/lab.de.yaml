@@ -273,3 +273,11 @@ texts:
       Dieses Lab verlangsamt die Ausfallerkennung. Standardmäßig bemerkt der Peer einen Absturz nach etwa 6 Sekunden. Nur eine Benachrichtigung, die in dieser Zeit fällig ist, kommt zu spät.
   - en: What alertmanager-1 sends
     de: Was alertmanager-1 sendet
+  - en: alertmanager-1 is the first to notify. What if it stops, crashes or freezes just before it does?
+    de: alertmanager-1 benachrichtigt als Erster. Was, wenn er kurz davor stoppt, abstürzt oder einfriert?
+  - en: A lost Alertmanager can delay or duplicate a notification, but its peer still sends it.
+    de: Ein ausgefallener Alertmanager kann eine Benachrichtigung verzögern oder verdoppeln, doch sein Peer sendet sie.
+  - en: Both Alertmanagers will have an alert when alertmanager-1 is taken away. How many arrive?
+    de: Beide Alertmanager werden einen Alarm haben, wenn alertmanager-1 ausfällt. Wie viele kommen an?
+  - en: After the stop, alertmanager-2 notified at once. After the crash, it waited another {{turn}}.
+    de: Nach dem Stopp benachrichtigte alertmanager-2 sofort. Nach dem Absturz wartete er weitere {{turn}}.

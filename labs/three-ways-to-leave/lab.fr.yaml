@@ -273,3 +273,11 @@ texts:
       Ce lab ralentit la détection des pannes. Par défaut, le pair remarque un plantage après environ 6 secondes. Seule une notification due pendant ce temps arrive en retard.
   - en: What alertmanager-1 sends
     fr: Ce qu'envoie alertmanager-1
+  - en: alertmanager-1 is the first to notify. What if it stops, crashes or freezes just before it does?
+    fr: alertmanager-1 notifie le premier. Et s'il s'arrête, plante ou se fige juste avant ?
+  - en: A lost Alertmanager can delay or duplicate a notification, but its peer still sends it.
+    fr: Un Alertmanager perdu peut retarder ou doubler une notification, mais son pair l'envoie quand même.
+  - en: Both Alertmanagers will have an alert when alertmanager-1 is taken away. How many arrive?
+    fr: Les deux Alertmanagers auront une alerte quand alertmanager-1 disparaîtra. Combien en arrive-t-il ?
+  - en: After the stop, alertmanager-2 notified at once. After the crash, it waited another {{turn}}.
+    fr: Après l'arrêt, alertmanager-2 a notifié aussitôt. Après le plantage, il a attendu {{turn}} de plus.

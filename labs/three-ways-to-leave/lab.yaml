@@ -84,6 +84,10 @@ invariants:
                 - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
     say: "You are too late: alertmanager-1 has already notified the webhook. Press “Try this step again”, and act while the lab is paused."
 
+demo:
+  intro: alertmanager-1 is the first to notify. What if it stops, crashes or freezes just before it does?
+  summary: A lost Alertmanager can delay or duplicate a notification, but its peer still sends it.
+
 narration:
   - on: {kind: node.stopped, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
@@ -91,9 +95,11 @@ narration:
   - on: {kind: node.killed, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
     say: alertmanager-1 has crashed. Watch alertmanager-2.
+    demo: false
   - on: {kind: node.paused, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
     say: alertmanager-1 is frozen. Watch alertmanager-2.
+    demo: false
   - on: {kind: member.failed, at: alertmanager-2, match: {member: alertmanager-1}}
     once: false
     say: alertmanager-2 has noticed that alertmanager-1 does not answer. It moves to position 0.
@@ -109,9 +115,11 @@ narration:
         - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
         - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-2}
     say: Both Alertmanagers have notified the webhook about app-3.
+    demo: false
   - on: {kind: cluster.settled, at: alertmanager-1}
     once: false
     say: alertmanager-1 is ready again.
+    demo: false
 
 steps:
   - id: predict
@@ -124,6 +132,8 @@ steps:
       - **Pause** freezes it, and later it continues.
 
       How many notifications will the webhook receive each time?
+    demo:
+      lead: Both Alertmanagers will have an alert when alertmanager-1 is taken away. How many arrive?
     kind: predict
     solve:
       - answer: {id: stopped, value: "1"}
@@ -198,6 +208,7 @@ steps:
             - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}}
         say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
+        demo: false
     hints:
       - {after: 30s, say: "Click **alertmanager-1** in the picture to see its actions. Choose **Stop**, not **Kill** or **Pause**."}
 
@@ -270,6 +281,7 @@ steps:
             - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}}
         say: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then press “Continue”.
+        demo: false
 
   - id: break-3
     title: Prepare the pause
@@ -338,6 +350,7 @@ steps:
             - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}}}
         say: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then press “Continue”.
+        demo: false
 
   - id: wake
     title: Resume alertmanager-1
@@ -383,6 +396,7 @@ steps:
       - on: {kind: scrape.failed} # comes soon after the step is shown, also when it is tried again
         when: {node: {name: alertmanager-1, state: paused}}
         say: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
+        demo: false
 
   - id: why
     title: Compare the stop and the crash
@@ -392,6 +406,8 @@ steps:
       - After the stop, it then notified at once.
       - After the crash, it waited another {{turn}}.
     takeaway: Until the peer notices a crash, it still lets position 0 go first.
+    demo:
+      lead: After the stop, alertmanager-2 notified at once. After the crash, it waited another {{turn}}.
     kind: explain
     solve:
       - answer: {id: why, value: turn}

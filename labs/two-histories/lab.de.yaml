@@ -247,9 +247,27 @@ texts:
     de: Ein neu gestarteter Prometheus holt nichts nach. Verpasste Messwerte fehlen weiter.
   - en: A chart can look healthy although its server missed an outage.
     de: Ein Diagramm kann gut aussehen, obwohl sein Server einen Ausfall verpasst hat.
-  - en: To find a gap, count the samples instead of reading their values.
-    de: Um eine Lücke zu finden, zähle die Messwerte, statt ihre Werte zu lesen.
+  - en: The number of samples reveals a gap that their values hide.
+    de: Die Zahl der Samples zeigt eine Lücke, die ihre Werte verbergen.
   - en: By default, a query looks back up to 5 minutes for a sample.
     de: Standardmäßig sucht eine Abfrage bis zu 5 Minuten zurück nach einem Messwert.
   - en: A load balancer switches between the two histories. It does not merge them.
     de: Ein Load Balancer wechselt zwischen den beiden Verläufen. Er vereint sie nicht.
+  - en: Two Prometheus servers have the same configuration, and both scrape one app.
+    de: Zwei Prometheus-Server haben dieselbe Konfiguration, und beide scrapen eine App.
+  - en: Each Prometheus has a history of its own, and never fills its gaps from the other.
+    de: Jeder Prometheus hat seine eigene Geschichte und füllt seine Lücken nie aus dem anderen.
+  - en: prometheus-1 will be stopped for a while, and then start again.
+    de: prometheus-1 wird eine Weile gestoppt und startet dann wieder.
+  - en: Next, we draw the metric “up” from the samples of prometheus-1.
+    de: Als Nächstes zeichnen wir die Metrik „up“ aus den Samples von prometheus-1.
+  - en: “up” of the app on prometheus-2
+    de: „up“ der App auf prometheus-2
+  - en: “up” of the app on prometheus-1
+    de: „up“ der App auf prometheus-1
+  - en: Samples within 3 seconds on prometheus-1
+    de: Samples in 3 Sekunden auf prometheus-1
+  - en: prometheus-1 has no samples for its outage. Still, its chart of “up” goes on there.
+    de: prometheus-1 hat für seinen Ausfall keine Samples. Trotzdem läuft sein Diagramm von „up“ dort weiter.
+  - en: A dashboard uses a load balancer, which sends each query to the next server.
+    de: Ein Dashboard nutzt einen Load Balancer, der jede Abfrage an den nächsten Server schickt.

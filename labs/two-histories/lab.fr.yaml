@@ -247,9 +247,27 @@ texts:
     fr: Un Prometheus redémarré ne rattrape rien. Les échantillons manqués restent absents.
   - en: A chart can look healthy although its server missed an outage.
     fr: Un graphique peut sembler normal alors que son serveur a manqué une panne.
-  - en: To find a gap, count the samples instead of reading their values.
-    fr: Pour trouver un trou, comptez les échantillons au lieu de lire leurs valeurs.
+  - en: The number of samples reveals a gap that their values hide.
+    fr: Le nombre d'échantillons révèle un trou que leurs valeurs cachent.
   - en: By default, a query looks back up to 5 minutes for a sample.
     fr: Par défaut, une requête cherche un échantillon jusqu'à 5 minutes en arrière.
   - en: A load balancer switches between the two histories. It does not merge them.
     fr: Un répartiteur alterne entre les deux historiques. Il ne les fusionne pas.
+  - en: Two Prometheus servers have the same configuration, and both scrape one app.
+    fr: Deux serveurs Prometheus ont la même configuration, et tous deux collectent une application.
+  - en: Each Prometheus has a history of its own, and never fills its gaps from the other.
+    fr: Chaque Prometheus a son propre historique et ne comble jamais ses trous grâce à l'autre.
+  - en: prometheus-1 will be stopped for a while, and then start again.
+    fr: prometheus-1 va être arrêté un moment, puis redémarrer.
+  - en: Next, we draw the metric “up” from the samples of prometheus-1.
+    fr: Nous allons tracer la métrique « up » à partir des échantillons de prometheus-1.
+  - en: “up” of the app on prometheus-2
+    fr: « up » de l'application sur prometheus-2
+  - en: “up” of the app on prometheus-1
+    fr: « up » de l'application sur prometheus-1
+  - en: Samples within 3 seconds on prometheus-1
+    fr: Échantillons en 3 secondes sur prometheus-1
+  - en: prometheus-1 has no samples for its outage. Still, its chart of “up” goes on there.
+    fr: prometheus-1 n'a pas d'échantillons pour sa panne. Pourtant, sa courbe de « up » y continue.
+  - en: A dashboard uses a load balancer, which sends each query to the next server.
+    fr: Un tableau de bord passe par un répartiteur, qui envoie chaque requête au serveur suivant.

@@ -43,12 +43,17 @@ ready:
       - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
     eventually: {within: 40s}
 
+demo:
+  intro: Two Prometheus servers have the same configuration, and both scrape one app.
+  summary: Each Prometheus has a history of its own, and never fills its gaps from the other.
+
 narration:
   - on: {kind: target.down, at: prometheus-2}
     when: {node: {name: prometheus-1, state: stopped}}
     say: prometheus-2 records that the app is down.
   - on: {kind: node.started, at: prometheus-1}
     say: prometheus-1 loads the samples that it had stored.
+    demo: false
 
 steps:
   - id: rate
@@ -57,6 +62,7 @@ steps:
     takeaway: Two Prometheus servers do not share the work. They double the scrapes.
     kind: observe
     solve:
+      - wait: 5s
       - answer: {id: rate, value: twice}
     checks:
       - id: c1
@@ -82,6 +88,8 @@ steps:
       Each dot in a strip is a sample that this server has stored.
 
       Soon **prometheus-1** will be stopped for a while, and **prometheus-2** will keep scraping. Then prometheus-1 starts again.
+    demo:
+      lead: prometheus-1 will be stopped for a while, and then start again.
     kind: predict
     solve:
       - answer: {id: strip, value: hole}
@@ -188,6 +196,8 @@ steps:
       On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
 
       Next, you draw the metric `up` from the samples of **prometheus-1**.
+    demo:
+      lead: Next, we draw the metric “up” from the samples of prometheus-1.
     kind: predict
     solve:
       - answer: {id: chart, value: one}
@@ -211,6 +221,11 @@ steps:
       2. Set the field *last* to `{{range}}`. Type the metric name `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
     takeaway: A chart can look healthy although its server missed an outage.
+    demo:
+      ask: false
+      charts:
+        - {title: “up” of the app on prometheus-2, at: prometheus-2, expr: 'up{job="app"}'}
+        - {title: “up” of the app on prometheus-1, at: prometheus-1, expr: 'up{job="app"}'}
     kind: observe
     production: promtool query instant http://prometheus-1:9090 'min_over_time(up{job="app"}[{{range}}])'
     solve:
@@ -264,7 +279,11 @@ steps:
       - `up == 0`
       - `min_over_time(up[5m])`
       - `count_over_time(up[{{short}}])`
-    takeaway: To find a gap, count the samples instead of reading their values.
+    takeaway: The number of samples reveals a gap that their values hide.
+    demo:
+      ask: false
+      charts:
+        - {title: Samples within 3 seconds on prometheus-1, at: prometheus-1, expr: 'count_over_time(up{job="app"}[3s])'}
     kind: observe
     solve:
       - answer: {id: reveal, value: count}
@@ -288,6 +307,8 @@ steps:
     title: Explain the line
     text: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
     takeaway: By default, a query looks back up to 5 minutes for a sample.
+    demo:
+      lead: prometheus-1 has no samples for its outage. Still, its chart of “up” goes on there.
     kind: explain
     solve:
       - answer: {id: source, value: last}
@@ -315,6 +336,8 @@ steps:
     title: One dashboard for both
     text: A colleague puts a load balancer in front of both servers. It sends each query to the next server in turn. A dashboard uses its address.
     takeaway: A load balancer switches between the two histories. It does not merge them.
+    demo:
+      lead: A dashboard uses a load balancer, which sends each query to the next server.
     kind: explain
     solve:
       - answer: {id: dashboard, value: changing}

@@ -193,3 +193,11 @@ texts:
     de: Der Webhook bekam nicht erst „resolved“ und dann „firing“.
   - en: “Firing” came again, because prometheus-2 resent its alert. prometheus-1 resends “resolved” for 15 minutes, so the two can keep alternating.
     de: „Firing“ kam wieder, weil prometheus-2 seinen Alarm erneut gesendet hat. prometheus-1 wiederholt „resolved“ 15 Minuten lang, also kann beides immer wieder wechseln.
+  - en: Two Prometheus servers watch one app. Each reaches it over a link of its own.
+    de: Zwei Prometheus-Server überwachen eine App. Jeder erreicht sie über eine eigene Verbindung.
+  - en: Alertmanager believes the latest report, so two servers that disagree make an alert flap.
+    de: Alertmanager glaubt der neuesten Meldung, darum lassen zwei uneinige Server einen Alarm flattern.
+  - en: The link of prometheus-1 will be restored. That of prometheus-2 stays cut.
+    de: Die Verbindung von prometheus-1 wird wiederhergestellt. Die von prometheus-2 bleibt getrennt.
+  - en: An alert keeps changing between “firing” and “resolved”, although nothing else changes.
+    de: Ein Alarm wechselt ständig zwischen „firing“ und „resolved“, obwohl sich sonst nichts ändert.

@@ -193,3 +193,11 @@ texts:
     fr: Le webhook n'a pas reçu « resolved » puis « firing ».
   - en: “Firing” came again, because prometheus-2 resent its alert. prometheus-1 resends “resolved” for 15 minutes, so the two can keep alternating.
     fr: « Firing » est revenu, car prometheus-2 a renvoyé son alerte. prometheus-1 renvoie « resolved » pendant 15 minutes, les deux peuvent donc continuer à alterner.
+  - en: Two Prometheus servers watch one app. Each reaches it over a link of its own.
+    fr: Deux serveurs Prometheus surveillent une application. Chacun l'atteint par sa propre liaison.
+  - en: Alertmanager believes the latest report, so two servers that disagree make an alert flap.
+    fr: "Alertmanager croit le dernier rapport : deux serveurs en désaccord font donc osciller une alerte."
+  - en: The link of prometheus-1 will be restored. That of prometheus-2 stays cut.
+    fr: La liaison de prometheus-1 va être rétablie. Celle de prometheus-2 reste coupée.
+  - en: An alert keeps changing between “firing” and “resolved”, although nothing else changes.
+    fr: Une alerte passe sans cesse de « firing » à « resolved », alors que rien d'autre ne change.

@@ -72,6 +72,10 @@ ready:
     prom.target: {at: [prometheus-1, prometheus-2], instance: "app:8080", health: up}
     eventually: {within: 40s}
 
+demo:
+  intro: Two Prometheus servers watch one app. Each reaches it over a link of its own.
+  summary: Alertmanager believes the latest report, so two servers that disagree make an alert flap.
+
 narration:
   - on: {kind: alert.resolved, at: prometheus-1}
     when:
@@ -161,6 +165,8 @@ steps:
   - id: predict
     title: Predict
     text: Next, you restore the link of **prometheus-1**. The link of **prometheus-2** stays cut.
+    demo:
+      lead: The link of prometheus-1 will be restored. That of prometheus-2 stays cut.
     kind: predict
     solve:
       - answer: {id: guess, value: resolved}
@@ -239,6 +245,9 @@ steps:
       2. Enter `up{job="app"}`.
       3. Do the same on **prometheus-2**.
     takeaway: The metric “up” shows only whether this server can scrape the app.
+    demo:
+      ask: false
+      show: samples
     kind: observe
     production: >-
       for a in prometheus-1:9090 prometheus-2:9090; do curl -gfsS "http://$a/api/v1/query?query=up{job='app'}"; echo; done
@@ -321,6 +330,8 @@ steps:
     title: Next time
     text: Imagine that you are on call. You receive “firing”, “resolved”, and “firing” again, although nothing has changed.
     takeaway: A flapping alert can mean that your Prometheus servers disagree.
+    demo:
+      lead: An alert keeps changing between “firing” and “resolved”, although nothing else changes.
     kind: explain
     solve:
       - answer: {id: sign, value: alerts}

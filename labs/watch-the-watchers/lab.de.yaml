@@ -279,8 +279,8 @@ texts:
     de: Ist ein Programm ausgefallen, schlägt sein Scrape fehl, und „up“ wird 0.
   - en: Once you repair the cause, the alerts resolve by themselves.
     de: Sobald du die Ursache behebst, enden die Alarme von selbst.
-  - en: To detect a split cluster, count the members that each Alertmanager sees.
-    de: Um einen geteilten Cluster zu erkennen, zähle die Mitglieder, die jeder Alertmanager sieht.
+  - en: The number of members that each Alertmanager sees reveals a split cluster.
+    de: Die Zahl der Mitglieder, die jeder Alertmanager sieht, verrät einen gespaltenen Cluster.
   - en: Alertmanagers do not compare their configurations. Your rule has to do that.
     de: Alertmanager vergleichen ihre Konfigurationen nicht. Das muss deine Regel tun.
   - en: A Prometheus can look healthy while it knows only one Alertmanager.
@@ -301,3 +301,17 @@ texts:
     de: Öffne *Konfiguration* von **prometheus-1**. Lösche in `prometheus.yml` die Zeile mit `alertmanager-2:9093` unter `alerting` und drücke *Neu laden*.
   - en: The file of prometheus-1 has no Alertmanager left. Keep one address below alerting, and reload.
     de: Die Datei von prometheus-1 nennt keinen Alertmanager mehr. Behalte eine Adresse unter alerting und lade neu.
+  - en: Half of a pair can fail without anybody noticing. Four rules make the pair watch itself.
+    de: Die Hälfte eines Paars kann ausfallen, ohne dass es jemand merkt. Vier Regeln lassen das Paar sich selbst überwachen.
+  - en: A pair stays redundant only if rules on both servers report each failure of its parts.
+    de: Ein Paar bleibt nur redundant, wenn Regeln auf beiden Servern jeden Ausfall seiner Teile melden.
+  - en: We gave prometheus-1 four rules about the pair itself.
+    de: Wir haben prometheus-1 vier Regeln über das Paar selbst gegeben.
+  - en: We copied the four rules to prometheus-2.
+    de: Wir haben die vier Regeln auf prometheus-2 kopiert.
+  - en: The link between the Alertmanagers will be cut. All four programs keep running.
+    de: Die Verbindung der Alertmanager wird getrennt. Alle vier Programme laufen weiter.
+  - en: We restored the link, and changed repeat_interval on alertmanager-2 only.
+    de: Wir haben die Verbindung wiederhergestellt und repeat_interval nur auf alertmanager-2 geändert.
+  - en: We removed one Alertmanager from the configuration of prometheus-1.
+    de: Wir haben einen Alertmanager aus der Konfiguration von prometheus-1 entfernt.

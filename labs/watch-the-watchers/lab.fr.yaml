@@ -279,8 +279,8 @@ texts:
     fr: Quand un programme est en panne, sa collecte échoue et « up » passe à 0.
   - en: Once you repair the cause, the alerts resolve by themselves.
     fr: Une fois la cause réparée, les alertes se résolvent d'elles-mêmes.
-  - en: To detect a split cluster, count the members that each Alertmanager sees.
-    fr: Pour détecter un cluster divisé, comptez les membres que voit chaque Alertmanager.
+  - en: The number of members that each Alertmanager sees reveals a split cluster.
+    fr: Le nombre de membres que voit chaque Alertmanager révèle un cluster scindé.
   - en: Alertmanagers do not compare their configurations. Your rule has to do that.
     fr: Les Alertmanagers ne comparent pas leurs configurations. C'est à votre règle de le faire.
   - en: A Prometheus can look healthy while it knows only one Alertmanager.
@@ -301,3 +301,17 @@ texts:
     fr: Ouvrez *Configuration* de **prometheus-1**. Dans `prometheus.yml`, supprimez la ligne avec `alertmanager-2:9093` sous `alerting` et appuyez sur *Recharger*.
   - en: The file of prometheus-1 has no Alertmanager left. Keep one address below alerting, and reload.
     fr: Le fichier de prometheus-1 n'a plus aucun Alertmanager. Gardez une adresse sous alerting et rechargez.
+  - en: Half of a pair can fail without anybody noticing. Four rules make the pair watch itself.
+    fr: La moitié d'une paire peut tomber sans que personne le remarque. Quatre règles font que la paire se surveille elle-même.
+  - en: A pair stays redundant only if rules on both servers report each failure of its parts.
+    fr: Une paire ne reste redondante que si des règles sur les deux serveurs signalent chaque panne de ses éléments.
+  - en: We gave prometheus-1 four rules about the pair itself.
+    fr: Nous avons donné à prometheus-1 quatre règles sur la paire elle-même.
+  - en: We copied the four rules to prometheus-2.
+    fr: Nous avons copié les quatre règles sur prometheus-2.
+  - en: The link between the Alertmanagers will be cut. All four programs keep running.
+    fr: La liaison entre les Alertmanagers va être coupée. Les quatre programmes continuent de tourner.
+  - en: We restored the link, and changed repeat_interval on alertmanager-2 only.
+    fr: Nous avons rétabli la liaison et changé repeat_interval sur alertmanager-2 seulement.
+  - en: We removed one Alertmanager from the configuration of prometheus-1.
+    fr: Nous avons retiré un Alertmanager de la configuration de prometheus-1.

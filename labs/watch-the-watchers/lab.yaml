@@ -65,10 +65,15 @@ ready:
     prom.query: {at: [prometheus-1, prometheus-2], expr: 'count(up{job="ha"} == 1)', op: "==", value: 4}
     eventually: {within: 60s}
 
+demo:
+  intro: Half of a pair can fail without anybody noticing. Four rules make the pair watch itself.
+  summary: A pair stays redundant only if rules on both servers report each failure of its parts.
+
 narration:
   - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
     when: {node: {name: [alertmanager-1, alertmanager-2, prometheus-1, prometheus-2], state: running}}
     say: All four programs still answer. Only the two Alertmanagers cannot reach each other.
+    demo: false
   - on: {kind: alert.firing, match: {alertname: ClusterTooSmall}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: Each Alertmanager publishes how many members it sees. The alert fired because this number was too small.
@@ -87,6 +92,8 @@ steps:
 
       **app** is stopped on purpose. Your rules must not fire for it.
     takeaway: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
+    demo:
+      lead: We gave prometheus-1 four rules about the pair itself.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -223,6 +230,8 @@ steps:
       2. Select **prometheus-2**, and replace its `rules.yml` with your copy.
       3. Press *Reload*.
     takeaway: Prometheus servers do not share their rules. Each loads its own file.
+    demo:
+      lead: We copied the four rules to prometheus-2.
     kind: repair
     production: scp rules.yml prometheus-2:/etc/prometheus/ && ssh prometheus-2 systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-2, match: {ok: "true"}}
@@ -335,6 +344,8 @@ steps:
     title: Predict
     text: >-
       Next, you cut the link between the two Alertmanagers. All four programs keep running, and both Prometheus servers can still scrape them.
+    demo:
+      lead: The link between the Alertmanagers will be cut. All four programs keep running.
     kind: predict
     solve:
       - answer: {id: guess, value: ClusterTooSmall}
@@ -354,7 +365,7 @@ steps:
   - id: cut
     title: The cluster is split
     text: "Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers."
-    takeaway: To detect a split cluster, count the members that each Alertmanager sees.
+    takeaway: The number of members that each Alertmanager sees reveals a split cluster.
     kind: do
     production: >-
       nft 'table inet cut { chain in { type filter hook input priority 0; th dport 9094 drop; }; chain out { type filter hook output priority 0; th dport 9094 drop; }; }'
@@ -396,6 +407,8 @@ steps:
 
       Now play a colleague who updates **alertmanager-2** and forgets the other Alertmanager. Your goal: `ConfigsDiffer` fires on both Prometheus servers.
     takeaway: Alertmanagers do not compare their configurations. Your rule has to do that.
+    demo:
+      lead: We restored the link, and changed repeat_interval on alertmanager-2 only.
     kind: do
     production: curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
@@ -443,6 +456,8 @@ steps:
 
       You can leave the file of alertmanager-2 as it is.
     takeaway: A Prometheus can look healthy while it knows only one Alertmanager.
+    demo:
+      lead: We removed one Alertmanager from the configuration of prometheus-1.
     kind: do
     production: systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}

@@ -237,3 +237,15 @@ texts:
     de: '{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Der Absturz des Absenders kann einen Heartbeat verspäten, denn sein Peer wartet einen Peer-Timeout. Der Absturz des anderen ändert nichts.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
     de: Ein Alertmanager, der normal stoppt, sagt es seinem Peer, also ist das kein Absturz. Klick auf „Schritt wiederholen“ und nimm „Abschießen“.
+  - en: Monitoring cannot report its own failure. So it sends a heartbeat, and a service outside notices when that stops.
+    de: Monitoring kann seinen eigenen Ausfall nicht melden. Darum sendet es einen Heartbeat, und ein Dienst außerhalb bemerkt, wenn er ausbleibt.
+  - en: A heartbeat survives single failures. When it stops or is resolved, the monitoring is down.
+    de: Ein Heartbeat übersteht einzelne Ausfälle. Bleibt er aus oder wird er „resolved“, ist das Monitoring ausgefallen.
+  - en: A heartbeat is due every {{beat}}.
+    de: Alle {{beat}} ist ein Heartbeat fällig.
+  - en: Alertmanager keeps an alert firing for {{life}} after it last arrived.
+    de: Alertmanager hält einen Alarm noch {{life}} nach seinem letzten Eintreffen aktiv.
+  - en: The last notification says that the alert Watchdog is resolved.
+    de: Die letzte Benachrichtigung meldet den Alarm Watchdog als „resolved“.
+  - en: The service outside expects a heartbeat every {{beat}}.
+    de: Der Dienst außerhalb erwartet alle {{beat}} einen Heartbeat.

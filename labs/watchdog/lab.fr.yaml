@@ -237,3 +237,15 @@ texts:
     fr: '{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Le plantage de l''expéditeur peut retarder un signal, car son pair attend un peer timeout. Celui de l''autre ne change rien.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.
     fr: Un Alertmanager qui s'arrête normalement prévient son pair, ce n'est donc pas un plantage. Cliquez sur « Recommencer cette étape » et utilisez « Tuer ».
+  - en: Monitoring cannot report its own failure. So it sends a heartbeat, and a service outside notices when that stops.
+    fr: La supervision ne peut pas signaler sa propre panne. Elle envoie donc un battement, et un service extérieur remarque son arrêt.
+  - en: A heartbeat survives single failures. When it stops or is resolved, the monitoring is down.
+    fr: Un battement survit aux pannes isolées. S'il s'arrête ou est résolu, la supervision est en panne.
+  - en: A heartbeat is due every {{beat}}.
+    fr: Un battement est attendu toutes les {{beat}}.
+  - en: Alertmanager keeps an alert firing for {{life}} after it last arrived.
+    fr: Alertmanager garde une alerte active pendant {{life}} après sa dernière arrivée.
+  - en: The last notification says that the alert Watchdog is resolved.
+    fr: La dernière notification dit que l'alerte Watchdog est résolue.
+  - en: The service outside expects a heartbeat every {{beat}}.
+    fr: Le service extérieur attend un battement toutes les {{beat}}.

@@ -66,12 +66,18 @@ ready:
     am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: Watchdog}}
     eventually: {within: 60s}
 
+demo:
+  intro: Monitoring cannot report its own failure. So it sends a heartbeat, and a service outside notices when that stops.
+  summary: A heartbeat survives single failures. When it stops or is resolved, the monitoring is down.
+
 narration:
   - on: {kind: notification.received, match: {status: firing}}
     say: A heartbeat has arrived.
+    demo: false
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
     say: The webhook has received “resolved” instead of a heartbeat.
+    demo: false
 
 steps:
   - id: count
@@ -84,6 +90,9 @@ steps:
       2. Click an Alertmanager and open *Configuration*.
       3. Find that time in the file.
     takeaway: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.
+    demo:
+      lead: A heartbeat is due every {{beat}}.
+      ask: false
     kind: observe
     solve:
       - answer: {id: rhythm, value: interval}
@@ -111,6 +120,8 @@ steps:
       - Prometheus resends a firing alert at the first evaluation after a delay of {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
       - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
+    demo:
+      lead: Alertmanager keeps an alert firing for {{life}} after it last arrived.
     kind: predict
     solve:
       - answer: {id: senders, value: resolved}
@@ -214,6 +225,8 @@ steps:
     text: |-
       The last notification says that the alert `Watchdog` is resolved.
     takeaway: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
+    demo:
+      lead: The last notification says that the alert Watchdog is resolved.
     kind: explain
     solve:
       - answer: {id: meaning, value: unsaid}
@@ -331,6 +344,8 @@ steps:
     title: Choose the limit
     text: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
     takeaway: A limit of about three intervals tolerates one crash and still warns early.
+    demo:
+      lead: The service outside expects a heartbeat every {{beat}}.
     kind: explain
     solve:
       - answer: {id: limit, value: enough}

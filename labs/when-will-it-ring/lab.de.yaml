@@ -149,3 +149,11 @@ texts:
       1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.
       2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.
       3. Danach ändert sich nichts. Eine Erinnerung ist {{repeat}} nach der letzten Benachrichtigung fällig und wartet auf einen Flush.
+  - en: Two apps will fail, and their alerts share one group. Three timers decide when the webhook is notified.
+    de: Zwei Apps werden ausfallen, und ihre Alarme teilen eine Gruppe. Drei Timer bestimmen, wann der Webhook benachrichtigt wird.
+  - en: "Alertmanager notifies only when it flushes a group: after group_wait, then every group_interval."
+    de: "Alertmanager benachrichtigt nur, wenn er eine Gruppe leert: nach group_wait, dann nach jedem group_interval."
+  - en: An alert fires after about {{noticed}}. group_wait is {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fails at the first notification.
+    de: Ein Alarm feuert nach etwa {{noticed}}. group_wait ist {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fällt bei der ersten Benachrichtigung aus.
+  - en: repeat_interval is {{repeat}}, but the reminder came later.
+    de: repeat_interval ist {{repeat}}, doch die Erinnerung kam später.

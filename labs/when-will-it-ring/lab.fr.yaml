@@ -149,3 +149,11 @@ texts:
       1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
       2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
       3. Ensuite, rien ne change. Un rappel est dû {{repeat}} après la dernière notification, et attend un flush.
+  - en: Two apps will fail, and their alerts share one group. Three timers decide when the webhook is notified.
+    fr: Deux applications vont tomber, et leurs alertes partagent un groupe. Trois minuteries décident quand le webhook est notifié.
+  - en: "Alertmanager notifies only when it flushes a group: after group_wait, then every group_interval."
+    fr: "Alertmanager ne notifie que lorsqu'il vide un groupe : après group_wait, puis à chaque group_interval."
+  - en: An alert fires after about {{noticed}}. group_wait is {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fails at the first notification.
+    fr: Une alerte se déclenche après environ {{noticed}}. group_wait vaut {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 tombe à la première notification.
+  - en: repeat_interval is {{repeat}}, but the reminder came later.
+    fr: repeat_interval vaut {{repeat}}, mais le rappel est arrivé plus tard.

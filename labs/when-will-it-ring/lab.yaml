@@ -68,6 +68,10 @@ invariants:
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
     say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
 
+demo:
+  intro: Two apps will fail, and their alerts share one group. Three timers decide when the webhook is notified.
+  summary: "Alertmanager notifies only when it flushes a group: after group_wait, then every group_interval."
+
 narration:
   - on: {kind: alert.pending}
     say: The alert is pending. It fires when the app has been down for long enough.
@@ -86,6 +90,8 @@ steps:
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
       3. After that nothing changes. A reminder comes at the first flush that is {{repeat}} or more after the last notification.
+    demo:
+      lead: An alert fires after about {{noticed}}. group_wait is {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fails at the first notification.
     kind: predict
     solve:
       - answer: {id: first, value: "{{first_after}}"}
@@ -159,6 +165,7 @@ steps:
       - on: {kind: gossip.send} # comes at once, and once more when the step is tried again
         when: {node: {name: app-2, state: running}}
         say: The first notification has arrived. Stop app-2 now, then press “Continue”.
+        demo: false
     hints:
       - {after: 20s, say: "Click **app-2** in the picture, then **Stop**. Under *Decisions*, an Alertmanager shows when it flushed the group."}
     slider:
@@ -204,6 +211,8 @@ steps:
     title: The time of the reminder
     text: Alertmanager should remind you after {{repeat}}, but the reminder came later.
     takeaway: A reminder that is due still waits for the next flush.
+    demo:
+      lead: repeat_interval is {{repeat}}, but the reminder came later.
     kind: explain
     solve:
       - answer: {id: why, value: flush}

@@ -153,6 +153,30 @@
         <source>waits for the next flush</source>
         <translation>wartet auf den nächsten Flush</translation>
     </message>
+    <message>
+        <source>sent “resolved”</source>
+        <translation>„resolved“ gesendet</translation>
+    </message>
+    <message>
+        <source>start delay</source>
+        <translation>Startverzögerung</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <translation>Gruppe wartet</translation>
+    </message>
+    <message>
+        <source>waits its turn</source>
+        <translation>wartet, bis er dran ist</translation>
+    </message>
+    <message>
+        <source>has sent it</source>
+        <translation>hat ihn gesendet</translation>
+    </message>
+    <message>
+        <source>has the alert</source>
+        <translation>hat den Alarm</translation>
+    </message>
 </context>
 <context>
     <name>AlertTexts</name>
@@ -9521,6 +9545,224 @@
         <source>port %1 for other nodes</source>
         <translation>Port %1 für andere Knoten</translation>
     </message>
+    <message>
+        <source>cut</source>
+        <comment>a link</comment>
+        <translation>getrennt</translation>
+    </message>
+    <message>
+        <source>“%1” plays itself, in simulated time.</source>
+        <translation>„%1“ spielt sich selbst ab, in simulierter Zeit.</translation>
+    </message>
+    <message>
+        <source>“%1” plays itself, on real sockets of this machine.</source>
+        <translation>„%1“ spielt sich selbst ab, auf echten Sockets dieses Rechners.</translation>
+    </message>
+    <message>
+        <source>A cluster without steps has no scenes of its own.</source>
+        <translation>Ein Cluster ohne Schritte hat keine eigenen Szenen.</translation>
+    </message>
+    <message>
+        <source>The lab did not get ready. It is still waiting until %1.</source>
+        <translation>Das Lab wurde nicht bereit. Es wartet noch auf: %1.</translation>
+    </message>
+    <message>
+        <source>In the step “%1”, the check “%2” has failed. %3</source>
+        <translation>Im Schritt „%1“ ist die Prüfung „%2“ fehlgeschlagen. %3</translation>
+    </message>
+    <message>
+        <source>The step “%1” could not be completed. %2</source>
+        <translation>Der Schritt „%1“ konnte nicht abgeschlossen werden. %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>new notification|new notifications</source>
+        <translation>
+            <numerusform>neue Benachrichtigung</numerusform>
+            <numerusform>neue Benachrichtigungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>notification|notifications</source>
+        <comment>below their number</comment>
+        <translation>
+            <numerusform>Benachrichtigung</numerusform>
+            <numerusform>Benachrichtigungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n scrape fails|%n scrapes fail</source>
+        <translation>
+            <numerusform>%n Scrape scheitert</numerusform>
+            <numerusform>%n Scrapes scheitern</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>scrapes %n target|scrapes %n targets</source>
+        <translation>
+            <numerusform>scrapt %n Target</numerusform>
+            <numerusform>scrapt %n Targets</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>sent the alert %1 to %2</source>
+        <translation>den Alarm %1 an %2 gesendet</translation>
+    </message>
+    <message>
+        <source>cut the link between %1 and %2</source>
+        <translation>die Verbindung zwischen %1 und %2 getrennt</translation>
+    </message>
+    <message>
+        <source>restored the link between %1 and %2</source>
+        <translation>die Verbindung zwischen %1 und %2 wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>restarted %1</source>
+        <translation>%1 neu gestartet</translation>
+    </message>
+    <message>
+        <source>made %1 more changes</source>
+        <translation>%1 weitere Änderungen gemacht</translation>
+    </message>
+    <message>
+        <source>We %1.</source>
+        <comment>stopped prometheus-1</comment>
+        <translation>Wir haben %1.</translation>
+    </message>
+    <message>
+        <source>This step has already been begun.</source>
+        <translation>Dieser Schritt wurde schon begonnen.</translation>
+    </message>
+    <message>
+        <source>The demo goes on with step %1 of %2.</source>
+        <translation>Die Demo geht mit Schritt %1 von %2 weiter.</translation>
+    </message>
+    <message>
+        <source>Click a node or a link to cause a fault. Space runs to the next event.</source>
+        <translation>Klick auf einen Knoten oder eine Verbindung, um eine Störung auszulösen. Die Leertaste läuft bis zum nächsten Ereignis.</translation>
+    </message>
+    <message>
+        <source>This is the end of the demo.</source>
+        <translation>Das ist das Ende der Demo.</translation>
+    </message>
+    <message>
+        <source>End</source>
+        <comment>of a demo</comment>
+        <translation>Beenden</translation>
+    </message>
+    <message>
+        <source>Next, the demo goes on without this step.</source>
+        <translation>Als Nächstes geht die Demo ohne diesen Schritt weiter.</translation>
+    </message>
+    <message>
+        <source>Next, the clock goes back to the start of step %1.</source>
+        <translation>Als Nächstes springt die Uhr zurück an den Anfang von Schritt %1.</translation>
+    </message>
+    <message>
+        <source>Trouble</source>
+        <translation>Problem</translation>
+    </message>
+    <message>
+        <source>Nothing new has happened for %1.</source>
+        <translation>Seit %1 ist nichts Neues passiert.</translation>
+    </message>
+    <message>
+        <source>This step has not gone as planned.</source>
+        <translation>Dieser Schritt ist nicht wie geplant verlaufen.</translation>
+    </message>
+    <message>
+        <source>%1 could not scrape %2.</source>
+        <translation>%1 konnte %2 nicht scrapen.</translation>
+    </message>
+    <message>
+        <source>The alert %3 is pending on %1.</source>
+        <translation>Der Alarm %3 ist auf %1 „pending“.</translation>
+    </message>
+    <message>
+        <source>The alert %3 is firing on %1.</source>
+        <translation>Der Alarm %3 feuert auf %1.</translation>
+    </message>
+    <message>
+        <source>The alert %3 has ended on %1.</source>
+        <translation>Der Alarm %3 ist auf %1 beendet.</translation>
+    </message>
+    <message>
+        <source>No Alertmanager has accepted the alerts of %1.</source>
+        <translation>Kein Alertmanager hat die Alarme von %1 angenommen.</translation>
+    </message>
+    <message>
+        <source>%2 has notified %1 that %3 is firing.</source>
+        <translation>%2 hat %1 benachrichtigt, dass %3 feuert.</translation>
+    </message>
+    <message>
+        <source>%2 has notified %1 that %3 is resolved.</source>
+        <translation>%2 hat %1 benachrichtigt, dass %3 „resolved“ ist.</translation>
+    </message>
+    <message>
+        <source>%1 could not deliver a notification to %2.</source>
+        <translation>%1 konnte %2 eine Benachrichtigung nicht zustellen.</translation>
+    </message>
+    <message>
+        <source>%1 does not repeat the notification that its peer has sent.</source>
+        <translation>%1 wiederholt die Benachrichtigung nicht, die sein Peer gesendet hat.</translation>
+    </message>
+    <message>
+        <source>A silence has kept %1 from notifying.</source>
+        <translation>Eine Silence hat %1 vom Benachrichtigen abgehalten.</translation>
+    </message>
+    <message>
+        <source>An inhibition has kept %1 from notifying.</source>
+        <translation>Eine Inhibition hat %1 vom Benachrichtigen abgehalten.</translation>
+    </message>
+    <message>
+        <source>%1 has received a silence by gossip.</source>
+        <translation>%1 hat per Gossip eine Silence erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 has learned by gossip that a silence has ended.</source>
+        <translation>%1 hat per Gossip erfahren, dass eine Silence beendet ist.</translation>
+    </message>
+    <message>
+        <source>%1 has given up on its peer %2.</source>
+        <translation>%1 hat seinen Peer %2 aufgegeben.</translation>
+    </message>
+    <message>
+        <source>%1 knows that its peer %2 has left.</source>
+        <translation>%1 weiß, dass sein Peer %2 gegangen ist.</translation>
+    </message>
+    <message>
+        <source>%1 has found its peer %2.</source>
+        <translation>%1 hat seinen Peer %2 gefunden.</translation>
+    </message>
+    <message>
+        <source>%1 could not send its samples to %2.</source>
+        <translation>%1 konnte seine Samples nicht an %2 senden.</translation>
+    </message>
+    <message>
+        <source>%1 sends its samples to %2 again.</source>
+        <translation>%1 sendet seine Samples wieder an %2.</translation>
+    </message>
+    <message>
+        <source>Round %1 of %2: %3</source>
+        <translation>Runde %1 von %2: %3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a prediction and its outcome</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <comment>of a prediction</comment>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>The demo has paused the lab.</source>
+        <translation>Die Demo hat das Lab angehalten.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10352,8 +10594,8 @@
         <translation>Die Seite in %1 ist unvollständig: %2 fehlt oder ist beschädigt.</translation>
     </message>
     <message>
-        <source>This installation has no page for browsers. A release has it as an archive.</source>
-        <translation>Diese Installation hat keine Seite für Browser. Ein Release enthält sie als Archiv.</translation>
+        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. A release has it as an archive.</source>
+        <translation>Diese Installation hat keine Web-App. Im Quellordner baut der Befehl web/build.sh sie. Ein Release enthält sie als Archiv.</translation>
     </message>
 </context>
 <context>
@@ -10922,6 +11164,69 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
+    <name>SceneCardText</name>
+    <message>
+        <source>starting</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>stoppt</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>abgestürzt</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>eingefroren</translation>
+    </message>
+    <message>
+        <source>did not start</source>
+        <translation>nicht gestartet</translation>
+    </message>
+    <message>
+        <source>silence ended</source>
+        <translation>Silence beendet</translation>
+    </message>
+    <message>
+        <source>has the silence</source>
+        <translation>hat die Silence</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>nicht bereit</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>Position %1</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>has found a peer</source>
+        <translation>hat einen Peer gefunden</translation>
+    </message>
+    <message>
+        <source>has lost a peer</source>
+        <translation>hat einen Peer verloren</translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 members</source>
+        <translation>sieht %1 von %2 Mitgliedern</translation>
+    </message>
+    <message>
+        <source>no silence</source>
+        <translation>keine Silence</translation>
+    </message>
+</context>
+<context>
     <name>ScrapeCost</name>
     <message>
         <source>%1 B/s</source>
@@ -11238,6 +11543,33 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
+    <name>SlidesText</name>
+    <message>
+        <source>Could not save the slides: %1</source>
+        <translation>Die Folien konnten nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Saved %1 slides as %2.</source>
+        <translation>%1 Folien als %2 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Save as slides</source>
+        <translation>Als Folien speichern</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>The lab plays its demo for the slides…</source>
+        <translation>Das Lab spielt seine Demo für die Folien ab…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+</context>
+<context>
     <name>SpreadFigure</name>
     <message>
         <source>%1 to %2</source>
@@ -11537,6 +11869,11 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>log entry: all resolved</source>
         <translation>Protokolleintrag: alles resolved</translation>
+    </message>
+    <message>
+        <source>%1 on disk</source>
+        <comment>a number of silences</comment>
+        <translation>%1 auf Platte</translation>
     </message>
 </context>
 <context>
@@ -15906,6 +16243,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Redo</source>
         <translation>Wiederholen</translation>
     </message>
+    <message>
+        <source>Save as sli&amp;des…</source>
+        <translation>Als Fol&amp;ien speichern…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -16206,32 +16547,12 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>gezeigt</translation>
     </message>
     <message>
-        <source>The cluster is starting…</source>
-        <translation>Der Cluster startet…</translation>
-    </message>
-    <message>
         <source>Show again</source>
         <translation>Wieder zeigen</translation>
     </message>
     <message>
         <source>Black screen</source>
         <translation>Bild schwarz</translation>
-    </message>
-    <message>
-        <source>Next moment</source>
-        <translation>Nächster Moment</translation>
-    </message>
-    <message>
-        <source>next</source>
-        <translation>als Nächstes</translation>
-    </message>
-    <message>
-        <source>then</source>
-        <translation>dann</translation>
-    </message>
-    <message>
-        <source>%1   step %2 of %3, moment %4</source>
-        <translation>%1   Schritt %2 von %3, Moment %4</translation>
     </message>
     <message>
         <source>A hint</source>
@@ -16264,10 +16585,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>What the projector shows</source>
         <translation>Was der Projektor zeigt</translation>
-    </message>
-    <message>
-        <source>Moments of this step</source>
-        <translation>Momente dieses Schritts</translation>
     </message>
     <message>
         <source>Back</source>
@@ -16310,10 +16627,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Größere Notizen</translation>
     </message>
     <message>
-        <source>In the next moment</source>
-        <translation>Im nächsten Moment</translation>
-    </message>
-    <message>
         <source>End presentation</source>
         <translation>Präsentation beenden</translation>
     </message>
@@ -16350,24 +16663,40 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Schreib auf, was du fragen und worauf du hinweisen willst. Markdown geht auch, etwa **fett** und Listen.</translation>
     </message>
     <message>
-        <source>The projector does not show your notes. N: notes, S: side by side, T: light or dark, + and −: text size</source>
-        <translation>Der Projektor zeigt deine Notizen nicht. N: Notizen, S: nebeneinander, T: hell oder dunkel, + und −: Textgröße</translation>
+        <source>one screen: the audience sees these notes</source>
+        <translation>ein Bildschirm: Das Publikum sieht diese Notizen</translation>
     </message>
     <message>
-        <source>What belongs to the moment</source>
-        <translation>Was zum Moment gehört</translation>
+        <source>What belongs to the scene</source>
+        <translation>Was zur Szene gehört</translation>
     </message>
     <message>
-        <source>This is the last moment. Esc ends the presentation.</source>
-        <translation>Das ist der letzte Moment. Esc beendet die Präsentation.</translation>
+        <source>Next scene</source>
+        <translation>Nächste Szene</translation>
     </message>
     <message>
-        <source>The answer</source>
-        <translation>Die Antwort</translation>
+        <source>Step %1 of %2: %3</source>
+        <translation>Schritt %1 von %2: %3</translation>
     </message>
     <message>
-        <source>The lab goes on with this step until something happens</source>
-        <translation>Das Lab macht mit diesem Schritt weiter, bis etwas passiert</translation>
+        <source>This is the last scene. Esc ends the presentation.</source>
+        <translation>Das ist die letzte Szene. Esc beendet die Präsentation.</translation>
+    </message>
+    <message>
+        <source>The lab runs until something happens.</source>
+        <translation>Das Lab läuft, bis etwas passiert.</translation>
+    </message>
+    <message>
+        <source>Scenes of this step</source>
+        <translation>Szenen dieses Schritts</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Als Nächstes</translation>
+    </message>
+    <message>
+        <source>N: notes, S: side by side, T: light or dark, + and −: size</source>
+        <translation>N: Notizen, S: nebeneinander, T: hell oder dunkel, + und −: Größe</translation>
     </message>
 </context>
 <context>
@@ -16839,10 +17168,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::PredictionView</name>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>not yet</source>
         <translation>noch nicht</translation>
     </message>
@@ -16870,40 +17195,20 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::Presenter</name>
     <message>
-        <source>End</source>
-        <translation>Beenden</translation>
+        <source>The cluster is starting…</source>
+        <translation>Der Cluster startet…</translation>
     </message>
     <message>
-        <source>The lab starts this step again</source>
-        <translation>Das Lab beginnt diesen Schritt noch einmal</translation>
+        <source>The lab starts again, and repeats the earlier steps.</source>
+        <translation>Das Lab startet neu und wiederholt die früheren Schritte.</translation>
     </message>
     <message>
-        <source>Time runs faster until something happens</source>
-        <translation>Die Zeit läuft schneller, bis etwas passiert</translation>
+        <source>Time runs faster until something happens.</source>
+        <translation>Die Zeit läuft schneller, bis etwas passiert.</translation>
     </message>
     <message>
-        <source>The lab is running. Space: faster</source>
-        <translation>Das Lab läuft. Leertaste: schneller</translation>
-    </message>
-    <message>
-        <source>The lab is running. Space: the lab does this step</source>
-        <translation>Das Lab läuft. Leertaste: das Lab löst diesen Schritt</translation>
-    </message>
-    <message>
-        <source>Space goes on to the next step.</source>
-        <translation>Mit der Leertaste geht es zum nächsten Schritt.</translation>
-    </message>
-    <message>
-        <source>Space starts this step again, and the lab does it.</source>
-        <translation>Mit der Leertaste beginnt der Schritt noch einmal, und das Lab löst ihn.</translation>
-    </message>
-    <message>
-        <source>This step cannot succeed any more.</source>
-        <translation>Dieser Schritt kann nicht mehr gelingen.</translation>
-    </message>
-    <message>
-        <source>Trouble</source>
-        <translation>Problem</translation>
+        <source>Time is running.</source>
+        <translation>Die Zeit läuft.</translation>
     </message>
 </context>
 <context>
@@ -16954,33 +17259,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::ProjectorQuestionView</name>
-    <message>
-        <source>1 vote</source>
-        <translation>1 Stimme</translation>
-    </message>
-    <message>
-        <source>%1 votes</source>
-        <translation>%1 Stimmen</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::ProjectorView</name>
     <message>
         <source>HA Lab: projector</source>
         <translation>HA Lab: Projektor</translation>
-    </message>
-    <message>
-        <source>The cluster is starting…</source>
-        <translation>Der Cluster startet…</translation>
-    </message>
-    <message>
-        <source>Click a node or a link to cause a fault.</source>
-        <translation>Klicke auf einen Knoten oder eine Verbindung, um eine Störung auszulösen.</translation>
-    </message>
-    <message>
-        <source>Space runs to the next event.</source>
-        <translation>Die Leertaste läuft bis zum nächsten Ereignis.</translation>
     </message>
 </context>
 <context>
@@ -17727,10 +18009,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Warten auf das Bild…</translation>
     </message>
     <message>
-        <source>%1, paused</source>
-        <translation>%1, angehalten</translation>
-    </message>
-    <message>
         <source>Seat %1, %2</source>
         <translation>Platz %1, %2</translation>
     </message>
@@ -17743,8 +18021,16 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Dort ist kein Lab geöffnet.</translation>
     </message>
     <message>
-        <source>This student&apos;s lab at %1. “You” means the student. You cannot change anything here.</source>
-        <translation>Das Lab dieser Person bei %1. „Du“ meint sie, nicht dich. Hier kannst du nichts ändern.</translation>
+        <source>This student&apos;s lab is paused after %1.</source>
+        <translation>Das Lab dieser Person ist nach %1 angehalten.</translation>
+    </message>
+    <message>
+        <source>This student&apos;s lab has run for %1.</source>
+        <translation>Das Lab dieser Person läuft seit %1.</translation>
+    </message>
+    <message>
+        <source>“You” means the student. You cannot change anything here.</source>
+        <translation>„Du“ meint diese Person. Du kannst hier nichts ändern.</translation>
     </message>
 </context>
 <context>
@@ -18677,6 +18963,10 @@ Zum Ansehen klicken</translation>
         <source>Send it again</source>
         <translation>Erneut senden</translation>
     </message>
+    <message>
+        <source>First open the exercise that you want to save as slides.</source>
+        <translation>Öffne zuerst die Übung, die du als Folien speichern willst.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::TimeBar</name>
@@ -18927,6 +19217,11 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Open %1 in your browser</source>
         <translation>%1 in deinem Browser öffnen</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <comment>a link</comment>
+        <translation>getrennt</translation>
     </message>
 </context>
 <context>

@@ -342,6 +342,35 @@
             <numerusform>You took too many actions. This challenge allows only %n actions.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>new notification|new notifications</source>
+        <translation>
+            <numerusform>new notification</numerusform>
+            <numerusform>new notifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>notification|notifications</source>
+        <comment>below their number</comment>
+        <translation>
+            <numerusform>notification</numerusform>
+            <numerusform>notifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n scrape fails|%n scrapes fail</source>
+        <translation>
+            <numerusform>%n scrape fails</numerusform>
+            <numerusform>%n scrapes fail</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>scrapes %n target|scrapes %n targets</source>
+        <translation>
+            <numerusform>scrapes %n target</numerusform>
+            <numerusform>scrapes %n targets</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -153,6 +153,30 @@
         <source>waits for the next flush</source>
         <translation>attend le prochain flush</translation>
     </message>
+    <message>
+        <source>sent “resolved”</source>
+        <translation>«&#xa0;resolved&#xa0;» envoyé</translation>
+    </message>
+    <message>
+        <source>start delay</source>
+        <translation>délai de démarrage</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <translation>le groupe attend</translation>
+    </message>
+    <message>
+        <source>waits its turn</source>
+        <translation>attend son tour</translation>
+    </message>
+    <message>
+        <source>has sent it</source>
+        <translation>l&apos;a envoyée</translation>
+    </message>
+    <message>
+        <source>has the alert</source>
+        <translation>a l&apos;alerte</translation>
+    </message>
 </context>
 <context>
     <name>AlertTexts</name>
@@ -9521,6 +9545,224 @@
         <source>port %1 for other nodes</source>
         <translation>port %1 pour les autres nœuds</translation>
     </message>
+    <message>
+        <source>cut</source>
+        <comment>a link</comment>
+        <translation>coupée</translation>
+    </message>
+    <message>
+        <source>“%1” plays itself, in simulated time.</source>
+        <translation>«&#xa0;%1&#xa0;» se joue tout seul, en temps simulé.</translation>
+    </message>
+    <message>
+        <source>“%1” plays itself, on real sockets of this machine.</source>
+        <translation>«&#xa0;%1&#xa0;» se joue tout seul, sur de vrais sockets de cette machine.</translation>
+    </message>
+    <message>
+        <source>A cluster without steps has no scenes of its own.</source>
+        <translation>Un cluster sans étapes n&apos;a pas de scènes à lui.</translation>
+    </message>
+    <message>
+        <source>The lab did not get ready. It is still waiting until %1.</source>
+        <translation>Le lab n&apos;est pas devenu prêt. Il attend encore ceci&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>In the step “%1”, the check “%2” has failed. %3</source>
+        <translation>À l&apos;étape «&#xa0;%1&#xa0;», la vérification «&#xa0;%2&#xa0;» a échoué. %3</translation>
+    </message>
+    <message>
+        <source>The step “%1” could not be completed. %2</source>
+        <translation>L&apos;étape «&#xa0;%1&#xa0;» n&apos;a pas pu être terminée. %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>new notification|new notifications</source>
+        <translation>
+            <numerusform>nouvelle notification</numerusform>
+            <numerusform>nouvelles notifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>notification|notifications</source>
+        <comment>below their number</comment>
+        <translation>
+            <numerusform>notification</numerusform>
+            <numerusform>notifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n scrape fails|%n scrapes fail</source>
+        <translation>
+            <numerusform>%n collecte échoue</numerusform>
+            <numerusform>%n collectes échouent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>scrapes %n target|scrapes %n targets</source>
+        <translation>
+            <numerusform>collecte %n cible</numerusform>
+            <numerusform>collecte %n cibles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>sent the alert %1 to %2</source>
+        <translation>envoyé l&apos;alerte %1 à %2</translation>
+    </message>
+    <message>
+        <source>cut the link between %1 and %2</source>
+        <translation>coupé la liaison entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>restored the link between %1 and %2</source>
+        <translation>rétabli la liaison entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>restarted %1</source>
+        <translation>redémarré %1</translation>
+    </message>
+    <message>
+        <source>made %1 more changes</source>
+        <translation>fait %1 autres modifications</translation>
+    </message>
+    <message>
+        <source>We %1.</source>
+        <comment>stopped prometheus-1</comment>
+        <translation>Nous avons %1.</translation>
+    </message>
+    <message>
+        <source>This step has already been begun.</source>
+        <translation>Cette étape a déjà été commencée.</translation>
+    </message>
+    <message>
+        <source>The demo goes on with step %1 of %2.</source>
+        <translation>La démo continue à l&apos;étape %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>Click a node or a link to cause a fault. Space runs to the next event.</source>
+        <translation>Cliquez sur un nœud ou une liaison pour provoquer une panne. Espace avance jusqu&apos;au prochain événement.</translation>
+    </message>
+    <message>
+        <source>This is the end of the demo.</source>
+        <translation>C&apos;est la fin de la démo.</translation>
+    </message>
+    <message>
+        <source>End</source>
+        <comment>of a demo</comment>
+        <translation>Terminer</translation>
+    </message>
+    <message>
+        <source>Next, the demo goes on without this step.</source>
+        <translation>Ensuite, la démo continue sans cette étape.</translation>
+    </message>
+    <message>
+        <source>Next, the clock goes back to the start of step %1.</source>
+        <translation>Ensuite, l&apos;horloge revient au début de l&apos;étape %1.</translation>
+    </message>
+    <message>
+        <source>Trouble</source>
+        <translation>Problème</translation>
+    </message>
+    <message>
+        <source>Nothing new has happened for %1.</source>
+        <translation>Rien de nouveau depuis %1.</translation>
+    </message>
+    <message>
+        <source>This step has not gone as planned.</source>
+        <translation>Cette étape ne s&apos;est pas déroulée comme prévu.</translation>
+    </message>
+    <message>
+        <source>%1 could not scrape %2.</source>
+        <translation>%1 n&apos;a pas pu collecter %2.</translation>
+    </message>
+    <message>
+        <source>The alert %3 is pending on %1.</source>
+        <translation>L&apos;alerte %3 est «&#xa0;pending&#xa0;» sur %1.</translation>
+    </message>
+    <message>
+        <source>The alert %3 is firing on %1.</source>
+        <translation>L&apos;alerte %3 est active sur %1.</translation>
+    </message>
+    <message>
+        <source>The alert %3 has ended on %1.</source>
+        <translation>L&apos;alerte %3 est terminée sur %1.</translation>
+    </message>
+    <message>
+        <source>No Alertmanager has accepted the alerts of %1.</source>
+        <translation>Aucun Alertmanager n&apos;a accepté les alertes de %1.</translation>
+    </message>
+    <message>
+        <source>%2 has notified %1 that %3 is firing.</source>
+        <translation>%2 a notifié à %1 que %3 est active.</translation>
+    </message>
+    <message>
+        <source>%2 has notified %1 that %3 is resolved.</source>
+        <translation>%2 a notifié à %1 que %3 est résolue.</translation>
+    </message>
+    <message>
+        <source>%1 could not deliver a notification to %2.</source>
+        <translation>%1 n&apos;a pas pu livrer une notification à %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not repeat the notification that its peer has sent.</source>
+        <translation>%1 ne répète pas la notification que son pair a envoyée.</translation>
+    </message>
+    <message>
+        <source>A silence has kept %1 from notifying.</source>
+        <translation>Un silence a empêché %1 de notifier.</translation>
+    </message>
+    <message>
+        <source>An inhibition has kept %1 from notifying.</source>
+        <translation>Une inhibition a empêché %1 de notifier.</translation>
+    </message>
+    <message>
+        <source>%1 has received a silence by gossip.</source>
+        <translation>%1 a reçu un silence par gossip.</translation>
+    </message>
+    <message>
+        <source>%1 has learned by gossip that a silence has ended.</source>
+        <translation>%1 a appris par gossip qu&apos;un silence est terminé.</translation>
+    </message>
+    <message>
+        <source>%1 has given up on its peer %2.</source>
+        <translation>%1 a renoncé à son pair %2.</translation>
+    </message>
+    <message>
+        <source>%1 knows that its peer %2 has left.</source>
+        <translation>%1 sait que son pair %2 est parti.</translation>
+    </message>
+    <message>
+        <source>%1 has found its peer %2.</source>
+        <translation>%1 a trouvé son pair %2.</translation>
+    </message>
+    <message>
+        <source>%1 could not send its samples to %2.</source>
+        <translation>%1 n&apos;a pas pu envoyer ses échantillons à %2.</translation>
+    </message>
+    <message>
+        <source>%1 sends its samples to %2 again.</source>
+        <translation>%1 envoie de nouveau ses échantillons à %2.</translation>
+    </message>
+    <message>
+        <source>Round %1 of %2: %3</source>
+        <translation>Manche %1 sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a prediction and its outcome</comment>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <comment>of a prediction</comment>
+        <translation>Résultat</translation>
+    </message>
+    <message>
+        <source>The demo has paused the lab.</source>
+        <translation>La démo a mis le lab en pause.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10352,8 +10594,8 @@
         <translation>La page dans %1 est incomplète : %2 manque ou est endommagé.</translation>
     </message>
     <message>
-        <source>This installation has no page for browsers. A release has it as an archive.</source>
-        <translation>Cette installation n’a pas de page pour les navigateurs. Chaque version publiée la fournit sous forme d’archive.</translation>
+        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. A release has it as an archive.</source>
+        <translation>Cette installation n&apos;a pas d&apos;application web. Dans le dossier des sources, la commande web/build.sh la construit. Une version publiée la fournit en archive.</translation>
     </message>
 </context>
 <context>
@@ -10922,6 +11164,69 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
+    <name>SceneCardText</name>
+    <message>
+        <source>starting</source>
+        <translation>démarre</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>s&apos;arrête</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>arrêté</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>planté</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>figé</translation>
+    </message>
+    <message>
+        <source>did not start</source>
+        <translation>n&apos;a pas démarré</translation>
+    </message>
+    <message>
+        <source>silence ended</source>
+        <translation>silence terminé</translation>
+    </message>
+    <message>
+        <source>has the silence</source>
+        <translation>a le silence</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>pas prêt</translation>
+    </message>
+    <message>
+        <source>position %1</source>
+        <translation>position %1</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>en marche</translation>
+    </message>
+    <message>
+        <source>has found a peer</source>
+        <translation>a trouvé un pair</translation>
+    </message>
+    <message>
+        <source>has lost a peer</source>
+        <translation>a perdu un pair</translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 members</source>
+        <translation>voit %1 membres sur %2</translation>
+    </message>
+    <message>
+        <source>no silence</source>
+        <translation>aucun silence</translation>
+    </message>
+</context>
+<context>
     <name>ScrapeCost</name>
     <message>
         <source>%1 B/s</source>
@@ -11238,6 +11543,33 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
+    <name>SlidesText</name>
+    <message>
+        <source>Could not save the slides: %1</source>
+        <translation>Impossible d&apos;enregistrer les diapositives&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Saved %1 slides as %2.</source>
+        <translation>%1 diapositives enregistrées dans %2.</translation>
+    </message>
+    <message>
+        <source>Save as slides</source>
+        <translation>Enregistrer en diapositives</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>The lab plays its demo for the slides…</source>
+        <translation>Le lab joue sa démo pour les diapositives…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+</context>
+<context>
     <name>SpreadFigure</name>
     <message>
         <source>%1 to %2</source>
@@ -11537,6 +11869,11 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>log entry: all resolved</source>
         <translation>entrée du journal&#xa0;: tout est resolved</translation>
+    </message>
+    <message>
+        <source>%1 on disk</source>
+        <comment>a number of silences</comment>
+        <translation>%1 sur disque</translation>
     </message>
 </context>
 <context>
@@ -15906,6 +16243,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Redo</source>
         <translation>Rétablir</translation>
     </message>
+    <message>
+        <source>Save as sli&amp;des…</source>
+        <translation>Enregistrer en &amp;diapositives…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -16206,32 +16547,12 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>montré</translation>
     </message>
     <message>
-        <source>The cluster is starting…</source>
-        <translation>Le cluster démarre…</translation>
-    </message>
-    <message>
         <source>Show again</source>
         <translation>Réafficher</translation>
     </message>
     <message>
         <source>Black screen</source>
         <translation>Écran noir</translation>
-    </message>
-    <message>
-        <source>Next moment</source>
-        <translation>Moment suivant</translation>
-    </message>
-    <message>
-        <source>next</source>
-        <translation>à suivre</translation>
-    </message>
-    <message>
-        <source>then</source>
-        <translation>puis</translation>
-    </message>
-    <message>
-        <source>%1   step %2 of %3, moment %4</source>
-        <translation>%1   étape %2 sur %3, moment %4</translation>
     </message>
     <message>
         <source>A hint</source>
@@ -16264,10 +16585,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>What the projector shows</source>
         <translation>Ce que montre le projecteur</translation>
-    </message>
-    <message>
-        <source>Moments of this step</source>
-        <translation>Moments de cette étape</translation>
     </message>
     <message>
         <source>Back</source>
@@ -16310,10 +16627,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Notes plus grandes</translation>
     </message>
     <message>
-        <source>In the next moment</source>
-        <translation>Au moment suivant</translation>
-    </message>
-    <message>
         <source>End presentation</source>
         <translation>Terminer la présentation</translation>
     </message>
@@ -16350,24 +16663,40 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Notez vos questions et ce que vous voulez montrer. Vous pouvez utiliser Markdown, comme **gras** et les listes.</translation>
     </message>
     <message>
-        <source>The projector does not show your notes. N: notes, S: side by side, T: light or dark, + and −: text size</source>
-        <translation>Le projecteur n&apos;affiche pas vos notes. N : notes, S : côte à côte, T : clair ou sombre, + et − : taille du texte</translation>
+        <source>one screen: the audience sees these notes</source>
+        <translation>un seul écran&#xa0;: le public voit ces notes</translation>
     </message>
     <message>
-        <source>What belongs to the moment</source>
-        <translation>Ce qui va avec ce moment</translation>
+        <source>What belongs to the scene</source>
+        <translation>Ce qui va avec la scène</translation>
     </message>
     <message>
-        <source>This is the last moment. Esc ends the presentation.</source>
-        <translation>C’est le dernier moment. Échap termine la présentation.</translation>
+        <source>Next scene</source>
+        <translation>Scène suivante</translation>
     </message>
     <message>
-        <source>The answer</source>
-        <translation>La réponse</translation>
+        <source>Step %1 of %2: %3</source>
+        <translation>Étape %1 sur %2 : %3</translation>
     </message>
     <message>
-        <source>The lab goes on with this step until something happens</source>
-        <translation>Le lab poursuit cette étape jusqu’au prochain événement</translation>
+        <source>This is the last scene. Esc ends the presentation.</source>
+        <translation>C&apos;est la dernière scène. Échap termine la présentation.</translation>
+    </message>
+    <message>
+        <source>The lab runs until something happens.</source>
+        <translation>Le lab tourne jusqu&apos;à ce qu&apos;il se passe quelque chose.</translation>
+    </message>
+    <message>
+        <source>Scenes of this step</source>
+        <translation>Scènes de cette étape</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Ensuite</translation>
+    </message>
+    <message>
+        <source>N: notes, S: side by side, T: light or dark, + and −: size</source>
+        <translation>N&#xa0;: notes, S&#xa0;: côte à côte, T&#xa0;: clair ou sombre, + et −&#xa0;: taille</translation>
     </message>
 </context>
 <context>
@@ -16839,10 +17168,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::PredictionView</name>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>not yet</source>
         <translation>pas encore</translation>
     </message>
@@ -16870,40 +17195,20 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::Presenter</name>
     <message>
-        <source>End</source>
-        <translation>Terminer</translation>
+        <source>The cluster is starting…</source>
+        <translation>Le cluster démarre…</translation>
     </message>
     <message>
-        <source>The lab starts this step again</source>
-        <translation>Le lab recommence cette étape</translation>
+        <source>The lab starts again, and repeats the earlier steps.</source>
+        <translation>Le lab redémarre et répète les étapes précédentes.</translation>
     </message>
     <message>
-        <source>Time runs faster until something happens</source>
-        <translation>Le temps s’accélère jusqu’au prochain événement</translation>
+        <source>Time runs faster until something happens.</source>
+        <translation>Le temps s&apos;accélère jusqu&apos;à ce qu&apos;il se passe quelque chose.</translation>
     </message>
     <message>
-        <source>The lab is running. Space: faster</source>
-        <translation>Le lab tourne. Espace : plus vite</translation>
-    </message>
-    <message>
-        <source>The lab is running. Space: the lab does this step</source>
-        <translation>Le lab tourne. Espace : le lab fait cette étape</translation>
-    </message>
-    <message>
-        <source>Space goes on to the next step.</source>
-        <translation>Espace passe à l’étape suivante.</translation>
-    </message>
-    <message>
-        <source>Space starts this step again, and the lab does it.</source>
-        <translation>Espace recommence cette étape, et le lab la fait.</translation>
-    </message>
-    <message>
-        <source>This step cannot succeed any more.</source>
-        <translation>Cette étape ne peut plus réussir.</translation>
-    </message>
-    <message>
-        <source>Trouble</source>
-        <translation>Problème</translation>
+        <source>Time is running.</source>
+        <translation>Le temps s&apos;écoule.</translation>
     </message>
 </context>
 <context>
@@ -16954,33 +17259,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::ProjectorQuestionView</name>
-    <message>
-        <source>1 vote</source>
-        <translation>1 vote</translation>
-    </message>
-    <message>
-        <source>%1 votes</source>
-        <translation>%1 votes</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::ProjectorView</name>
     <message>
         <source>HA Lab: projector</source>
         <translation>HA Lab : projecteur</translation>
-    </message>
-    <message>
-        <source>The cluster is starting…</source>
-        <translation>Le cluster démarre…</translation>
-    </message>
-    <message>
-        <source>Click a node or a link to cause a fault.</source>
-        <translation>Cliquez sur un nœud ou un lien pour provoquer une panne.</translation>
-    </message>
-    <message>
-        <source>Space runs to the next event.</source>
-        <translation>Espace avance jusqu&apos;au prochain événement.</translation>
     </message>
 </context>
 <context>
@@ -17727,10 +18009,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>En attente de l&apos;image…</translation>
     </message>
     <message>
-        <source>%1, paused</source>
-        <translation>%1, en pause</translation>
-    </message>
-    <message>
         <source>Seat %1, %2</source>
         <translation>Place %1, %2</translation>
     </message>
@@ -17743,8 +18021,16 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Cet étudiant n&apos;a aucun lab ouvert.</translation>
     </message>
     <message>
-        <source>This student&apos;s lab at %1. “You” means the student. You cannot change anything here.</source>
-        <translation>Le lab de cet étudiant à %1. « Vous » désigne l&apos;étudiant. Vous ne pouvez rien modifier ici.</translation>
+        <source>This student&apos;s lab is paused after %1.</source>
+        <translation>Le lab de cette personne est en pause après %1.</translation>
+    </message>
+    <message>
+        <source>This student&apos;s lab has run for %1.</source>
+        <translation>Le lab de cette personne tourne depuis %1.</translation>
+    </message>
+    <message>
+        <source>“You” means the student. You cannot change anything here.</source>
+        <translation>«&#xa0;Vous&#xa0;» désigne cette personne. Vous ne pouvez rien modifier ici.</translation>
     </message>
 </context>
 <context>
@@ -18677,6 +18963,10 @@ Cliquez pour revoir</translation>
         <source>Send it again</source>
         <translation>Le renvoyer</translation>
     </message>
+    <message>
+        <source>First open the exercise that you want to save as slides.</source>
+        <translation>Ouvrez d&apos;abord l&apos;exercice à enregistrer en diapositives.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::TimeBar</name>
@@ -18927,6 +19217,11 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Open %1 in your browser</source>
         <translation>Ouvrir %1 dans votre navigateur</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <comment>a link</comment>
+        <translation>coupée</translation>
     </message>
 </context>
 <context>

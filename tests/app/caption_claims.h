@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <utility>
 
 namespace halab::test {
 
@@ -20,21 +21,27 @@ public:
     /// Returns what is false or unfilled in the lab's present texts. Lets a few milliseconds of lab time pass.
     QStringList findProblems(lab::Session& session)
     {
+        const auto guide = session.snapshot().guide;
+        auto problems = findUnfilledTexts(guide);
+        const auto caption = QString::fromStdString(guide.narration);
+        if (isFalse(session, caption) && session.snapshot().guide.narration == guide.narration)
+            problems << "false: " + caption;
+        return problems;
+    }
+
+    /// Returns true if the nodes contradict `caption`. Lets a few milliseconds of lab time pass.
+    bool isFalse(lab::Session& session, const QString& caption)
+    {
         m_session = &session;
         m_snapshot = session.snapshot();
-        auto problems = findUnfilledTexts(m_snapshot.guide);
-        const auto caption = QString::fromStdString(m_snapshot.guide.narration);
-        for (const auto& claim : claims()) {
+        return std::ranges::any_of(claims(), [&](const Claim& claim) {
             const auto match = QRegularExpression(claim.pattern).match(caption);
             if (!match.hasMatch())
-                continue;
+                return false;
             ++m_judgedCount;
             m_isUnanswered = false;
-            const bool holds = claim.holds(match.captured(1).toStdString());
-            if (!holds && !m_isUnanswered && session.snapshot().guide.narration == m_snapshot.guide.narration)
-                problems << "false: " + caption;
-        }
-        return problems;
+            return !claim.holds(match.captured(1).toStdString()) && !m_isUnanswered;
+        });
     }
 
     int judgedCount() const { return m_judgedCount; }
@@ -112,6 +119,11 @@ private:
         return count(ask(alertmanager, "/api/v2/silences"),
                    [&](const json::Value& silence) { return silence["status"]["state"].text() == state; }) > 0;
     }
+    std::string lastStatusAt(const std::string& receiver)
+    {
+        const auto list = ask(receiver, "/api/notifications");
+        return list.size() == 0 ? std::string() : list.at(list.size() - 1)["status"].text();
+    }
     std::size_t memberCount(const std::string& node) { return ask(node, "/api/v2/status")["cluster"]["peers"].size(); }
 
     std::vector<Claim> claims()
@@ -120,6 +132,24 @@ private:
         using enum lab::NodeState;
         using Name = const std::string&;
         return {
+            // The captions that follow a presenter's own fault.
+            {"is pending on (\\S+)\\.$", [this](Name node) { return hasAlert(node, "pending"); }},
+            {"is firing on (\\S+)\\.$", [this](Name node) { return hasAlert(node, "firing"); }},
+            {"has notified (\\S+) that \\S+ is firing", [this](Name node) { return lastStatusAt(node) == "firing"; }},
+            {"has notified (\\S+) that \\S+ is resolved",
+                [this](Name node) { return lastStatusAt(node) == "resolved"; }},
+            {"^(\\S+) does not repeat the notification", [this](Name node) { return isUp(node); }},
+            {"^A silence has kept (\\S+) from", [this](Name node) { return hasSilence(node, "active"); }},
+            {"^(\\S+) has received a silence by gossip", [this](Name node) { return hasSilence(node, "active"); }},
+            {"^(\\S+) has found its peer", [this](Name node) { return memberCount(node) > 1; }},
+            {"^(\\S+) (?:has given up on its peer \\S|knows that its peer)",
+                [this](Name node) {
+                    return std::cmp_less(
+                        memberCount(node), std::ranges::count(m_snapshot.nodes, Alertmanager, &lab::NodeView::kind));
+                }},
+            {"^We killed (\\S+)\\.$", [this](Name node) { return isIn(node, Killed); }},
+            {"^We paused (\\S+)\\.$", [this](Name node) { return isIn(node, Paused); }},
+            // The lab's own.
             {"^The alert is (pending|firing)",
                 [this](Name state) { return anyNode(Prometheus, [&](Name node) { return hasAlert(node, state); }); }},
             {"It has not sent an alert yet",
@@ -130,7 +160,7 @@ private:
             {"(\\S+) knows that the silence has expired", [this](Name node) { return hasSilence(node, "expired"); }},
             {"are one cluster now|have found each other again|still believes that its peer is there",
                 [this](Name) { return !anyNode(Alertmanager, [&](Name node) { return memberCount(node) < 2; }); }},
-            {"has given up on its peer",
+            {"An Alertmanager has given up on its peer",
                 [this](Name) { return anyNode(Alertmanager, [&](Name node) { return memberCount(node) == 1; }); }},
             {"so they stay in one cluster", [this](Name) { return memberCount("alertmanager-2") > 1; }},
             {"(\\S+) is frozen", [this](Name node) { return isIn(node, Paused); }},

@@ -1,7 +1,7 @@
 // Tests that the badges and tokens on a node's card are withdrawn when they stop being true.
 
-#include "gui/views/topology/action_history.h"
-#include "gui/views/topology/remote_write_history.h"
+#include "common/node_state/action_history.h"
+#include "common/node_state/remote_write_history.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -14,8 +14,6 @@
 #include "gui/teach/classroom/now_and_next.h"
 #include "gui/teach/classroom/student_session.h"
 #include "gui/teach/classroom/web_build_notice.h"
-#include "gui/teach/present/moment_texts.h"
-#include "gui/teach/present/projector_question_view.h"
 #include "support/real_time.h"
 #include "support/teachers_lab.h"
 
@@ -427,20 +425,6 @@ private Q_SLOTS:
         lab.window().controller().setPaused(false);
         QVERIFY2(teacher.getsSolvedUpTo(QStringLiteral("finished")), teacher.story());
         QVERIFY(!LabProgress::load(lab.window().labOpener().openLabId()).finished);
-    }
-
-    void numericVoteLabelsAreCompact()
-    {
-        const lab::GuideQuestionView question{
-            .id = "s", .prompt = "How many seconds?", .choices = {}, .answer = {}, .isTime = true};
-        const auto votes = votesMoment(questionMoment({}, 0, {}, question), question,
-            {{QStringLiteral("1"), 1}, {QStringLiteral("2"), 12}, {QStringLiteral("30"), 4}});
-        QCOMPARE(votes.question.displayText(votes.question.choices.back()), QStringLiteral("30 s"));
-        ProjectorQuestionView view;
-        view.resize(1400, 500);
-        view.showQuestion(votes.question);
-        QVERIFY(view.layout().rows.front().box.right() < view.width() / 8.0);
-        test::saveScreenshot(view, QStringLiteral("class-votes"));
     }
 };
 

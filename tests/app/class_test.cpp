@@ -269,7 +269,7 @@ private Q_SLOTS:
     void watchedLabRoundTripsWithSanitizedNames()
     {
         const auto sample = test::sampleSnapshot();
-        const auto sent = previewFromSnapshot(*sample, true);
+        const auto sent = previewFromSnapshot(*sample, sample->guide.currentStep, true);
         QCOMPARE(sent.elapsedSeconds, 113);
         QCOMPARE(sent.checks.size(), std::size_t{4});
         auto received = snapshotFromPreview(sent);
@@ -278,7 +278,9 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < nodes.size(); ++i) {
             QCOMPARE(received->nodes[i].name, nodes[i].name);
             QVERIFY(received->nodes[i].kind == nodes[i].kind && received->nodes[i].state == nodes[i].state);
+            QCOMPARE(received->nodes[i].members, nodes[i].members); // without them, no gossip link is drawn
         }
+        QCOMPARE(snapshotFromPreview({.nodes = {{.position = 0}, {.position = 1}}})->nodes.front().members, 2);
         QCOMPARE(received->links.size(), sample->links.size());
         received =
             snapshotFromPreview({.nodes = {{.name = "a\xE2\x80\xAE\nb", .kind = "of a later version", .state = "?"}}});

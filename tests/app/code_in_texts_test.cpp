@@ -1,10 +1,10 @@
 // Tests the rendering of code in lab texts. Code blocks keep their line breaks. An identifier is split across lines
 // only if it is too long for one line.
 
+#include "common/plain_text.h"
 #include "exercise/code_blocks.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/markup.h"
-#include "gui/teach/present/lesson_moment.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

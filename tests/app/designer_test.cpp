@@ -10,6 +10,7 @@
 #include "gui/shell/node_commands.h"
 #include "gui/shell/teaching.h"
 #include "gui/teach/present/presentation_windows.h"
+#include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
@@ -139,8 +140,10 @@ private Q_SLOTS:
         QVERIFY(menu);
         menu->actions().front()->trigger();
         menu->close();
+        const auto& presenter = m_lab->window().teaching().stage()->presenter();
         QVERIFY(m_student->waitFor(
-            [&] { return view->plan().cardOf("alertmanager-1")->state == lab::NodeState::Stopped; }));
+            [&] { return presenter.shown() && presenter.shown()->scene.caption == "We stopped alertmanager-1."; }));
+        QVERIFY(view->plan().cardOf("alertmanager-1")->state != lab::NodeState::Running);
     }
 
     void firedAlertNeedsAPrometheus()

@@ -8,12 +8,11 @@
 
 #include "app/lab_window.h"
 #include "app/painted_texts.h"
+#include "common/node_state/state_history.h"
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/teach/present/sentence_view.h"
 #include "gui/views/sequence/step_story_panel.h"
-#include "gui/views/topology/state_history.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
@@ -122,15 +121,11 @@ private Q_SLOTS:
         auto& projector = lab.window().teaching().stage()->projector();
         projector.showNormal();
         projector.resize(1440, 900);
-        const auto& moments = presenter.moments();
-        QVERIFY(student.waitFor([&] { return moments.shown() != nullptr; }));
-        const auto isPast = [&](const LessonMoment& moment) {
-            return moment.step > key || moment.kind == LessonMoment::Kind::End;
-        };
-        while (!isPast(*moments.shown())) {
-            const int index = moments.shownIndex();
+        QVERIFY(student.waitFor([&] { return presenter.shown() != nullptr; }));
+        while (presenter.shown()->scene.step <= key && !presenter.isOver()) {
+            const int index = presenter.shownIndex();
             presenter.next();
-            QVERIFY2(student.waitFor([&] { return moments.shownIndex() > index; }), student.story());
+            QVERIFY2(student.waitFor([&] { return presenter.shownIndex() > index; }), student.story());
         }
         presenter.back();
         projector.setPair(ProjectorContent{.overview = ProjectorContent::Overview::Topology});
@@ -140,8 +135,7 @@ private Q_SLOTS:
             student.rest();
         };
         refresh(projector);
-        const int top = projector.topologyView()->parentWidget()->y();
-        save(projector, {0, top, projector.width(), projector.findChild<SentenceView*>()->y() - top}, "projector");
+        save(projector, projector.topologyView()->geometry(), "projector");
 
         Theme::instance().apply(Theme::Mode::Light);
         refresh(*lab.page().bottomPane());

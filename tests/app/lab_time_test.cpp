@@ -2,8 +2,8 @@
 
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
+#include "common/lab_time.h"
 #include "gui/inspector/pages/answer_cards.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "support/registry.h"
 
 using namespace halab;

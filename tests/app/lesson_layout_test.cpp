@@ -163,11 +163,12 @@ private Q_SLOTS:
     void firstLessonNeedsNoScrolling()
     {
         Fixture fixture({1280, 600}, "silence-sync", "create");
-        fixture.lab.window().controller().solveUntil(lab::RunUntil::Nothing);
+        fixture.lab.window().controller().solveStep();
         QVERIFY2(fixture.student.waitFor([&] { return fixture.student.find("nextStep") != nullptr; }),
             fixture.student.story());
         fixture.student.rest();
         fixture.lab.picture("layout-first-lesson");
+        QCOMPARE(fixture.lab.window().controller().openedStep(), 0); // what a teacher is told
         const auto* card = fixture.student.find("step:create");
         QCOMPARE(card->visibleRegion().boundingRect(), card->rect());
     }

@@ -1,18 +1,15 @@
-// Tests presenting a lesson in the simulated world. In every exercise, Space alone must reach the end, and the text
-// must be large enough for the back of a room. HALAB_LESSONS="ghost watchdog" (or "all") saves a screenshot of each
-// LessonMoment (pause point).
+// Tests presenting a lesson in the simulated world, with the window's Presenter. demo_test.cpp tests the scenes
+// themselves.
 
 #include "app/lab_window.h"
-#include "gui/teach/present/lesson_notes.h"
+#include "gui/teach/present/caption_panel.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
-#include "gui/teach/present/projector_question_view.h"
 #include "gui/teach/present/projector_view.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
 
-#include <QFile>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -24,170 +21,91 @@ using namespace halab::app;
 class LessonTest : public QObject {
     Q_OBJECT
 
+    using Kind = lab::Scene::Kind;
+
     /// A running lab with its Presenter and projector view.
     struct LessonFixture {
         LabController controller;
-        Presenter presenter{controller};
+        StateHistory history;
+        QMetaObject::Connection adding = connect(&controller, &LabController::eventsArrived, &controller,
+            [this](const lab::EventBatch& events) { history.add(*events); });
+        QMetaObject::Connection clearing =
+            connect(&controller, &LabController::opened, &controller, [this] { history.clear(); });
+        Presenter presenter{controller, history};
         ProjectorView projector{controller, presenter};
         QString lab;
-        int screenshotCount = 0;
-        int presses = 0;
-        int indexAtLastPress = -1; ///< index of the LessonMoment (pause point) shown at the last key press
-        /// texts of the upcoming pause points, as listed in the teacher's notes at the last key press
-        QStringList announcedTexts;
+        Qt::Key key;
+        int presses = 0, indexAtLastPress = -1;
 
-        LessonFixture(const QString& name, double speed, const char* timing = "classroom")
+        explicit LessonFixture(const QString& name, double speed = 1, Qt::Key nextKey = Qt::Key_Space)
             : lab(name)
+            , key(nextKey)
         {
-            projector.resize(1920, 1080);
-            projector.setUpdatesEnabled(qEnvironmentVariableIsSet("HALAB_LESSONS")); // paint only for screenshots
+            projector.resize(1280, 720);
+            projector.setUpdatesEnabled(false);
             projector.show();
             controller.open({.labFolder = (test::LabWindow::labs() + u'/' + name).toStdString(),
                 .runtime = "simulated",
-                .timing = timing,
+                .timing = "classroom",
                 .speed = speed});
         }
 
-        const LessonMoment* currentMoment() const { return presenter.moments().shown(); }
-        static bool waitFor(const std::function<bool()>& condition) { return test::waitFor(condition); }
-        bool waitForFirstMoment() const
+        const lab::Scene& scene() const { return presenter.shown()->scene; }
+        bool hasAdvanced() const { return presenter.shownIndex() > indexAtLastPress; }
+        bool waitForScene() const
         {
-            return waitFor([this] { return currentMoment() != nullptr; });
+            return test::waitFor([this] { return hasAdvanced(); });
         }
-        /// Presses Space without waiting for the lesson to reach its next pause point.
-        void pressSpace()
+        void press()
         {
             ++presses;
-            indexAtLastPress = presenter.moments().shownIndex();
-            announcedTexts = presenter.upcomingTexts();
-            QTest::keyClick(&projector, Qt::Key_Space);
+            indexAtLastPress = presenter.shownIndex();
+            QTest::keyClick(&projector, key);
         }
-        bool hasAdvanced() const { return currentMoment() && presenter.moments().shownIndex() > indexAtLastPress; }
-        /// Presses Space and waits for the lesson to reach its next pause point. Returns false on timeout.
         bool advance()
         {
-            pressSpace();
-            return waitFor([this] { return hasAdvanced(); });
+            press();
+            return waitForScene();
         }
-        /// Presses Space to advance the teacher's presentation until it pauses at a LessonMoment that satisfies
-        /// `matches`. Returns false if the presentation ends or stalls first.
-        bool advanceTo(const std::function<bool(const LessonMoment&)>& matches)
+        /// Advances to the first scene that satisfies `matches`. Returns false if the demo ends or stalls first.
+        bool advanceTo(const std::function<bool(const lab::Scene&)>& matches)
         {
             constexpr int pressesMax = 150;
-            while (presses < pressesMax && currentMoment() && !matches(*currentMoment()))
-                if (presenter.isOver() || !advance())
+            while (waitForScene() && !matches(scene()))
+                if (presses >= pressesMax || presenter.isOver() || !advance())
                     return false;
-            return currentMoment() && matches(*currentMoment());
+            return hasAdvanced();
         }
-        bool advanceTo(LessonMoment::Kind kind)
+        bool advanceTo(Kind kind)
         {
-            return advanceTo([kind](const LessonMoment& moment) { return moment.kind == kind; });
+            return advanceTo([kind](const lab::Scene& shown) { return shown.kind == kind; });
+        }
+        /// Performs a command as the teacher, and waits for its scene.
+        bool improvise(const char* fault, const std::string& node)
+        {
+            presenter.goTo(int(presenter.frames().size()) - 1);
+            indexAtLastPress = presenter.shownIndex();
+            controller.perform({.fault = fault, .node = node, .otherNode = {}});
+            return waitForScene();
+        }
+        int countScenes(Kind kind) const
+        {
+            return int(
+                std::ranges::count(presenter.frames(), kind, [](const SceneFrame& frame) { return frame.scene.kind; }));
         }
 
-        /// Returns the texts of all the lesson's pause points and its check results, for use as a failure message.
+        /// Returns the texts of all scenes, for use as a failure message.
         const char* diagnostics()
         {
-            QStringList lines{lab};
-            for (const auto& moment : presenter.moments().all())
-                lines << QStringLiteral("%1.%2 %3 | %4")
-                             .arg(moment.step)
-                             .arg(int(moment.kind))
-                             .arg(moment.text, moment.details);
-            const auto live = presenter.liveSnapshot();
-            for (const auto& step : live ? live->guide.steps : std::vector<lab::StepView>())
-                for (const auto& check : step.checks)
-                    lines << QString::fromStdString(step.id + '/' + check.id + ' ' +
-                        std::string(lab::verdictName(check.verdict)) + ' ' + check.text);
-            m_diagnostics = lines.join(u'\n').toUtf8();
-            return m_diagnostics.constData();
+            m_diagnostics = lab.toStdString();
+            for (const auto& frame : presenter.frames())
+                m_diagnostics += '\n' + frame.scene.lead + " | " + frame.scene.caption + " | " + frame.scene.details;
+            return m_diagnostics.c_str();
         }
 
     private:
-        QByteArray m_diagnostics; ///< owns the text returned by diagnostics()
+        std::string m_diagnostics; ///< owns the text returned by diagnostics()
     };
-
-    static qreal pixelSizeOf(const QFont& font)
-    {
-        return QFontMetricsF(font).height() / QFontMetricsF(Theme::font()).height() * Theme::letter();
-    }
-
-    /// Checks that the topology and the question are readable from the back of a room. Returns a description of the
-    /// first font that is too small, or an empty string. The minimum font size is 1/30 of the screen height, or 1/33
-    /// for the widest topology.
-    static QString findTooSmallText(const LessonFixture& lecture)
-    {
-        const auto* moment = lecture.currentMoment();
-        const auto* topology = lecture.projector.topologyView();
-        const auto& form = topology->cardStyle();
-        const auto columnCount = std::ranges::count_if(
-            topology->scene().layout.columns, [](const auto& column) { return column.right > column.left; });
-        const int divisor = columnCount >= 5 ? 33 : 30; // five columns leave less space
-        const double minPixels = lecture.projector.height() / double(divisor) - 0.5;
-        double smallestPixels = 1000;
-        for (const auto& font : {form.nameFont(), form.pillFont(), form.targetFont()})
-            smallestPixels = std::min(smallestPixels, pixelSizeOf(font) * topology->scale());
-        if (smallestPixels < minPixels)
-            return QStringLiteral("the picture has letters of %1 pixels").arg(smallestPixels);
-        if (const int pixels = lecture.projector.questionView()->layout().fontPixelSize;
-            !moment->question.id.isEmpty() && pixels < minPixels)
-            return QStringLiteral("the question has letters of %1 pixels").arg(pixels);
-        return {};
-    }
-
-    static void saveScreenshotIfRequested(LessonFixture& lecture)
-    {
-        const auto requestedLabs = qEnvironmentVariable("HALAB_LESSONS");
-        if (requestedLabs != u"all" && !requestedLabs.split(u' ').contains(lecture.lab))
-            return;
-        const auto name =
-            QStringLiteral("lesson-%1-%2").arg(lecture.lab).arg(++lecture.screenshotCount, 2, 10, QLatin1Char('0'));
-        test::saveScreenshot(lecture.projector, name);
-    }
-
-    /// Returns the section headings of the lab's notes.md.
-    static QStringList noteHeadingsOf(const QString& lab)
-    {
-        QFile file(test::LabWindow::labs() + u'/' + lab + QStringLiteral("/notes.md"));
-        return file.open(QIODevice::ReadOnly) ? LessonNotes::parseMarkdown(QString::fromUtf8(file.readAll())).keys()
-                                              : QStringList();
-    }
-
-    /// Verifies the lesson's current pause point. It must report no problem, and its text must match the preview in the
-    /// teacher's notes. At speed 1, also verifies that the projected text is large enough.
-    static void checkMoment(LessonFixture& lecture, double speed)
-    {
-        constexpr int pressesMax = 120;
-        QVERIFY2(lecture.presses <= pressesMax, lecture.diagnostics());
-        const auto& moment = *lecture.currentMoment();
-        QVERIFY2(moment.kind != LessonMoment::Kind::Problem, lecture.diagnostics());
-        QVERIFY2(lecture.announcedTexts.isEmpty() || lecture.announcedTexts.first() == moment.text,
-            qPrintable(lecture.lab + u'\n' + lecture.announcedTexts.value(0) + u'\n' + moment.text));
-        if (speed != 1)
-            return;
-        saveScreenshotIfRequested(lecture);
-        const auto problem = findTooSmallText(lecture);
-        QVERIFY2(problem.isEmpty(), qPrintable(lecture.lab + u'\n' + problem + u'\n' + moment.text));
-    }
-
-    /// Verifies that all steps passed, all questions were shown, and every section of the teacher's notes belongs to
-    /// one of the lesson's pause points.
-    static void checkEnd(LessonFixture& lecture)
-    {
-        const auto& steps = lecture.presenter.liveSnapshot()->guide.steps;
-        for (const auto& step : steps)
-            QVERIFY2(step.state == lab::StepState::Passed, lecture.diagnostics());
-        int questions = 0, asked = 0;
-        for (const auto& step : steps)
-            for (const auto& check : step.checks)
-                questions += int(check.questions.size());
-        for (const auto& moment : lecture.presenter.moments().all())
-            asked += int(moment.kind == LessonMoment::Kind::Question);
-        QVERIFY2(asked == questions, lecture.diagnostics());
-        for (const auto& heading : noteHeadingsOf(lecture.lab))
-            QVERIFY2(std::ranges::any_of(lecture.presenter.moments().all(),
-                         [&](const LessonMoment& moment) { return moment.key.simplified() == heading; }),
-                qPrintable(lecture.lab + u' ' + heading + QStringLiteral(": no moment has these notes")));
-    }
 
 private Q_SLOTS:
     void initTestCase()
@@ -200,123 +118,119 @@ private Q_SLOTS:
     void spaceAloneLeadsToTheEnd_data()
     {
         QTest::addColumn<QStringList>("labs");
-        QTest::addColumn<double>("speed");
+        QTest::addColumn<bool>("usesClicker");
         const auto machine = makeMachineHost();
         QStringList labIds;
         for (const auto& exercise : lab::listExercises(machine->host().disk(), test::LabWindow::labs().toStdString()))
             labIds << QString::fromStdString(exercise.folder).section(u'/', -1);
-        QTest::newRow("lose-one-prometheus") << QStringList{"lose-one-prometheus"} << 1.0; // for the quick tier
+        QTest::newRow("lose-one-prometheus") << QStringList{"lose-one-prometheus"} << false; // for the quick tier
         constexpr int batchSize = 8;
-        for (const int speed : {1, 4})
+        for (const bool usesClicker : {false, true})
             for (int first = 0; first < labIds.size(); first += batchSize)
-                QTest::addRow("from %s, speed %d", qPrintable(labIds[first]), speed)
-                    << labIds.mid(first, batchSize) << double(speed);
+                QTest::addRow("from %s, %s", qPrintable(labIds[first]), usesClicker ? "clicker" : "space")
+                    << labIds.mid(first, batchSize) << usesClicker;
     }
 
-    /// Pressing only the space bar must take each presented lesson to its end. Several lessons run concurrently,
-    /// because each spends most of its time waiting for message animations.
+    /// One key must take each demo to its end. Several run concurrently, because each often waits for its engine.
     void spaceAloneLeadsToTheEnd()
     {
         QFETCH(QStringList, labs);
-        QFETCH(double, speed);
+        QFETCH(bool, usesClicker);
         std::list<LessonFixture> lectures;
         for (const auto& lab : std::as_const(labs))
-            lectures.emplace_back(lab, speed);
-        while (!lectures.empty() && !QTest::currentTestFailed()) {
+            lectures.emplace_back(lab, usesClicker ? 4 : 1, usesClicker ? Qt::Key_PageDown : Qt::Key_Space);
+        while (!lectures.empty()) {
             auto advanced = lectures.end();
             const auto anyHasAdvanced = [&] {
                 return (advanced = std::ranges::find_if(lectures, &LessonFixture::hasAdvanced)) != lectures.end();
             };
             QVERIFY2(test::waitFor(anyHasAdvanced), lectures.front().diagnostics());
-            checkMoment(*advanced, speed);
-            if (advanced->presenter.isOver()) {
-                checkEnd(*advanced);
+            QVERIFY2(advanced->scene().kind != Kind::Interruption, advanced->diagnostics());
+            QVERIFY2(advanced->presenter.shownIndex() == advanced->indexAtLastPress + 1, advanced->diagnostics());
+            if (advanced->presenter.isOver())
                 lectures.erase(advanced);
-            } else {
-                advanced->pressSpace();
-            }
+            else
+                advanced->press();
         }
+    }
+
+    void chartSceneGetsItsSamples()
+    {
+        LessonFixture lecture(QStringLiteral("store-away"));
+        QVERIFY2(lecture.advanceTo(Kind::Chart), lecture.diagnostics());
+        QVERIFY(test::waitFor([&] { return lecture.presenter.shown()->chart.status == 200; }));
+        QVERIFY(lecture.presenter.shown()->chart.body.contains("values"));
     }
 
     /// The lab does not solve or restart a step that the teacher has begun manually.
     void acceptsStepPerformedByTeacher()
     {
-        LessonFixture lecture(QStringLiteral("lose-one-prometheus"), 1);
-        QVERIFY2(lecture.waitForFirstMoment(), lecture.diagnostics());
-        QVERIFY2(lecture.advanceTo([](const LessonMoment& moment) { return moment.step == 1; }), lecture.diagnostics());
-        bool hasRestarted = false;
-        connect(&lecture.controller, &LabController::restarting, this, [&] { hasRestarted = true; });
-        lecture.controller.perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
-        const auto isStopping = [&] {
-            const auto& nodes = lecture.presenter.liveSnapshot()->nodes;
-            const auto node = std::ranges::find(nodes, std::string("prometheus-2"), &lab::NodeView::name);
-            return node != nodes.end() && node->state != lab::NodeState::Running;
+        LessonFixture lecture(QStringLiteral("three-ways-to-leave"));
+        QVERIFY2(lecture.advanceTo(Kind::Takeaway), lecture.diagnostics());
+        QVERIFY2(lecture.improvise("stop", "alertmanager-1"), lecture.diagnostics());
+        QVERIFY2(lecture.advanceTo(Kind::Summary), lecture.diagnostics());
+        QVERIFY2(lecture.countScenes(Kind::Interruption) == 0, lecture.diagnostics());
+        QVERIFY(!lecture.presenter.liveSnapshot()->guide.steps[2].solved);
+    }
+
+    /// Without alertmanager-1, the lab's own captions would say that its peer sends nothing.
+    void describesOwnFaultAndAnnouncesTheReturn()
+    {
+        LessonFixture lecture(QStringLiteral("lose-one-prometheus"));
+        const auto isFiring = [](const lab::Scene& scene) { return scene.caption.starts_with("The alert is firing"); };
+        QVERIFY2(lecture.advanceTo(isFiring), lecture.diagnostics());
+        QVERIFY2(lecture.improvise("kill", "alertmanager-1"), lecture.diagnostics());
+        QCOMPARE(lecture.scene().caption, std::string("We killed alertmanager-1."));
+        const auto isTakenOver = [](const lab::Scene& scene) {
+            return scene.caption == "alertmanager-2 has notified webhook that InstanceDown is firing.";
         };
-        QVERIFY2(LessonFixture::waitFor(isStopping), lecture.diagnostics());
-        QVERIFY2(lecture.advanceTo(LessonMoment::Kind::End), lecture.diagnostics());
-        QVERIFY2(!hasRestarted && !lecture.presenter.liveSnapshot()->guide.steps[1].solved, lecture.diagnostics());
-    }
-
-    void reachesEndDespiteKilledNodes_data()
-    {
-        QTest::addColumn<QString>("lab");
-        QTest::addColumn<QString>("node");
-        QTest::newRow("alertmanager-1") << "three-ways-to-leave"
-                                        << "alertmanager-1";
-        QTest::newRow("an app too early") << "when-will-it-ring"
-                                          << "app-2";
-        QTest::newRow("the webhook") << "silence-in-a-split"
-                                     << "webhook";
-    }
-
-    /// The presentation must reach its end even if a node is killed at the start of each step.
-    void reachesEndDespiteKilledNodes()
-    {
-        QFETCH(QString, lab);
-        QFETCH(QString, node);
-        LessonFixture lecture(lab, 1);
-        QVERIFY2(lecture.waitForFirstMoment(), lecture.diagnostics());
-        constexpr int pressesMax = 200;
-        for (int presses = 0; !lecture.presenter.isOver(); ++presses) {
-            QVERIFY2(presses < pressesMax, lecture.diagnostics());
-            if (lecture.currentMoment()->kind == LessonMoment::Kind::Step)
-                lecture.controller.perform({.fault = "kill", .node = node.toStdString(), .otherNode = {}});
-            QVERIFY2(lecture.advance(), lecture.diagnostics());
-            QVERIFY(!lecture.currentMoment()->text.isEmpty());
-        }
+        QVERIFY2(lecture.advanceTo(isTakenOver), lecture.diagnostics());
+        lecture.projector.setUpdatesEnabled(true);
+        test::saveScreenshot(lecture.projector, QStringLiteral("present-improvised"));
+        QVERIFY2(lecture.advanceTo(Kind::Interruption), lecture.diagnostics());
+        QCOMPARE(lecture.scene().details, std::string("Next, the clock goes back to the start of step 2."));
+        test::saveScreenshot(lecture.projector, QStringLiteral("present-return"));
+        QVERIFY2(lecture.advanceTo(Kind::Summary), lecture.diagnostics());
+        const auto& frames = lecture.presenter.frames();
+        const auto clockOf = [&](qsizetype i) { return frames[i].snapshot->now - frames[i].snapshot->startedAt; };
+        for (qsizetype i = 1; i < frames.size(); ++i)
+            QCOMPARE(clockOf(i) < clockOf(i - 1), frames[i - 1].scene.kind == Kind::Interruption);
     }
 
     void showsVotesBeforeAnswer()
     {
-        LessonFixture lecture(QStringLiteral("silence-sync"), 1);
-        lecture.presenter.setVoteProvider([](const QString& lab, const QString& question) -> QMap<QString, int> {
-            if (lab != u"silence-sync" || question != u"how")
+        LessonFixture lecture(QStringLiteral("silence-sync"));
+        lecture.presenter.setVoteProvider([](const QString& question) -> QMap<QString, int> {
+            if (question != u"how")
                 return {};
             return {{QStringLiteral("disk"), 3}, {QStringLiteral("gossip"), 11}};
         });
         lecture.projector.setUpdatesEnabled(true);
-        QVERIFY2(
-            lecture.waitForFirstMoment() && lecture.advanceTo(LessonMoment::Kind::Question), lecture.diagnostics());
-        const auto asked = lecture.currentMoment()->question;
-        QCOMPARE(asked.choices.size(), 3);
-        const auto isRight = [](const PresentedQuestion::Choice& choice) { return choice.isCorrect; };
-        QVERIFY(!asked.hasVotes && std::ranges::none_of(asked.choices, isRight));
+        const auto choices = [&] {
+            QStringList out;
+            for (const auto& choice : sceneTextsOf(*lecture.presenter.shown()).choices)
+                out << QString::number(choice.votes) + (choice.isCorrect ? " correct" : "");
+            out.sort();
+            return out.join(", ");
+        };
+        QVERIFY2(lecture.advanceTo(Kind::Question), lecture.diagnostics());
+        QCOMPARE(choices(), "-1, -1, -1");
         QVERIFY2(lecture.advance(), lecture.diagnostics());
-        QCOMPARE(lecture.currentMoment()->kind, LessonMoment::Kind::Votes);
-        const auto voted = lecture.currentMoment()->question;
-        QVERIFY(voted.hasVotes && std::ranges::none_of(voted.choices, isRight));
-        int totalVotes = 0;
-        for (const auto& choice : voted.choices)
-            totalVotes += choice.votes;
-        QCOMPARE(totalVotes, 14);
+        QCOMPARE(choices(), "0, 11, 3");
+        QVERIFY(lecture.projector.topologyView()->isVisible());
         test::saveScreenshot(lecture.projector, QStringLiteral("present-votes"));
         QVERIFY2(lecture.advance(), lecture.diagnostics());
-        QCOMPARE(lecture.currentMoment()->kind, LessonMoment::Kind::Answer);
-        const auto& choices = lecture.currentMoment()->question.choices;
-        const auto right = std::ranges::find_if(choices, isRight);
-        QVERIFY(right != choices.end());
-        QCOMPARE(right->votes, 11);
-        test::saveScreenshot(lecture.projector, QStringLiteral("present-answer"));
+        QCOMPARE(choices(), "11 correct");
+    }
+
+    void listsTheMostFrequentNumbersInOrder()
+    {
+        SceneFrame frame{
+            {.scene = {.kind = Kind::Question, .question = {.id = "s", .isNumber = true, .isTime = true}}}};
+        frame.votes = {{QStringLiteral("30"), 4}, {QStringLiteral("4"), 12}};
+        const auto choices = sceneTextsOf(frame).choices;
+        QCOMPARE(choices.size(), 2);
+        QCOMPARE(choices[0].text + ", " + choices[1].text, "4 s, 30 s");
     }
 
     /// The keys must work as soon as the presentation opens, without a mouse click first.
@@ -330,19 +244,20 @@ private Q_SLOTS:
         teacher.key(Qt::Key_F5);
         auto* stage = lab.window().teaching().stage();
         QVERIFY(stage && QTest::qWaitForWindowActive(&stage->projector()));
-        const auto keyChangesMoment = [&](Qt::Key key) {
+        QVERIFY(teacher.waitFor([&] { return stage->presenter().shown() != nullptr; }));
+        const auto keyChangesScene = [&](Qt::Key key) {
             auto* focus = QApplication::focusWidget();
-            const int index = stage->presenter().moments().shownIndex();
+            const int index = stage->presenter().shownIndex();
             if (focus)
                 QTest::keyClick(focus, key);
-            return focus && teacher.waitFor([&] { return stage->presenter().moments().shownIndex() != index; });
+            return focus && teacher.waitFor([&] { return stage->presenter().shownIndex() != index; });
         };
-        QVERIFY(keyChangesMoment(Qt::Key_Space) && keyChangesMoment(Qt::Key_Left) && keyChangesMoment(Qt::Key_Right));
+        QVERIFY(keyChangesScene(Qt::Key_Space) && keyChangesScene(Qt::Key_Left) && keyChangesScene(Qt::Key_Right));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_N); // opens the notes, normally on a second screen
         QVERIFY(QTest::qWaitForWindowActive(&stage->notes()));
-        QVERIFY(keyChangesMoment(Qt::Key_Left) && keyChangesMoment(Qt::Key_Return));
+        QVERIFY(keyChangesScene(Qt::Key_Left) && keyChangesScene(Qt::Key_Return));
         QTest::mouseClick(stage->notes().findChild<QWidget*>(QStringLiteral("momentBack")), Qt::LeftButton);
-        QVERIFY(keyChangesMoment(Qt::Key_Space));
+        QVERIFY(keyChangesScene(Qt::Key_Space));
     }
 };
 

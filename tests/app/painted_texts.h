@@ -27,6 +27,7 @@ struct PaintedText {
     QString text;
     QRectF bounds;
     QRectF clipRect; ///< the painter's clip area (for drawText(), its target rectangle), or `bounds` if there is none
+    qreal fontPixels = 0; ///< the font size, after all scaling
 };
 
 /// A paint engine that records text and discards all other drawing.
@@ -63,7 +64,8 @@ public:
         const auto* activePainter = painter();
         const auto toWindow = activePainter->combinedTransform();
         const QRectF clipRect = activePainter->hasClipping() ? activePainter->clipBoundingRect() : bounds;
-        texts.append({text, toWindow.mapRect(bounds), toWindow.mapRect(clipRect)});
+        texts.append({text, toWindow.mapRect(bounds), toWindow.mapRect(clipRect),
+            QFontInfo(item.font()).pixelSize() * toWindow.m22()});
     }
 };
 

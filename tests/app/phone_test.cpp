@@ -206,7 +206,7 @@ private Q_SLOTS:
         QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("verify")), m_student->story());
         auto* panes = m_lab->page().panes();
         panes->showPage(QStringLiteral("picture"));
-        m_lab->window().controller().solveUntil(lab::RunUntil::Nothing);
+        m_lab->window().controller().solveStep();
         QVERIFY2(m_student->hurryUntil([&] { return m_student->snapshot()->guide.finished; }), m_student->story());
         QVERIFY(!panes->showsGuide() && resumeButton());
         takeScreenshot(QStringLiteral("finished"));

@@ -2,7 +2,7 @@
 
 #include "app/lab_window.h"
 #include "app/painted_texts.h"
-#include "gui/views/topology/state_history.h"
+#include "common/node_state/state_history.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/lab_panes.h"
 

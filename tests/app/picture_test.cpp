@@ -4,7 +4,7 @@
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
 #include "cluster/nodes/wiring.h"
-#include "gui/views/topology/state_history.h"
+#include "common/node_state/state_history.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "host/world.h"

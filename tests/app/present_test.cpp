@@ -1,8 +1,10 @@
-// Tests presenting a lab to a class: each key press shows one moment (slide), earlier moments can be revisited, and the
-// teacher has private notes.
+// Tests presenting a lab to a class: each key press shows one scene, earlier scenes can be revisited, and the teacher
+// has notes.
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
+#include "common/plain_text.h"
+#include "gui/teach/present/caption_panel.h"
 #include "gui/teach/present/lesson.h"
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/node_comparison_view.h"
@@ -11,9 +13,11 @@
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_content.h"
 #include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/save_slides.h"
 #include "support/registry.h"
 
 #include <QComboBox>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStandardPaths>
@@ -58,32 +62,6 @@ private Q_SLOTS:
         QFETCH(QString, rest);
         QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).first, first);
         QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).rest, rest);
-    }
-
-    /// A LessonMoment is a point at which a presentation pauses. Moments that are added together are shown one at a
-    /// time. An earlier moment keeps its own snapshot when the lab's state changes.
-    void queuesMomentsAndRetainsSnapshots()
-    {
-        LessonMomentList moments;
-        const auto snapshot = test::sampleSnapshot();
-        moments.add({.step = 0, .text = QStringLiteral("a")});
-        QCOMPARE(moments.shown()->text, QStringLiteral("a"));
-        moments.updateLabState(snapshot, {});
-        moments.expectMore();
-        moments.add({.step = 1, .text = QStringLiteral("b")});
-        moments.add({.step = 1, .text = QStringLiteral("c")});
-        QCOMPARE(moments.shown()->text, QStringLiteral("b"));
-        QVERIFY(!moments.isAtEnd());
-        const auto later = test::sampleSnapshot();
-        moments.updateLabState(later, {});
-        QCOMPARE(moments.all()[0].snapshot, snapshot);
-        QCOMPARE(moments.all()[2].snapshot, later);
-        QVERIFY(moments.forward());
-        QCOMPARE(moments.numberInStep(), 2);
-        QVERIFY(!moments.forward());
-        QVERIFY(moments.back() && moments.back());
-        QVERIFY(!moments.back());
-        QCOMPARE(moments.shown()->text, QStringLiteral("a"));
     }
 
     void notesRoundTripThroughMarkdown()
@@ -160,40 +138,52 @@ private Q_SLOTS:
         stage->notes().resize(1440, 900);
         projector.setWindowState(Qt::WindowNoState);
         projector.resize(1440, 900);
-        const auto text = [&] { return presenter.moments().shown() ? presenter.moments().shown()->text : QString(); };
+        const auto text = [&] { return presenter.shown() ? sceneTextsOf(*presenter.shown()).caption : QString(); };
         const auto press = [&](Qt::Key key) { QTest::keyClick(&projector, key); };
-        QVERIFY(text().startsWith(u"Two Prometheus servers watch each other"));
+        QVERIFY(teacher.waitFor([&] { return text().startsWith(u"Two Prometheus servers scrape"); }));
         QVERIFY2(lab.window().controller().isPaused(), "the lab waits for the teacher");
         const auto advancesTo = [&](const QString& expectedPrefix, Qt::Key key = Qt::Key_Space) {
-            const int index = presenter.moments().shownIndex();
+            const int index = presenter.shownIndex();
             press(key);
-            return teacher.waitFor([&] { return presenter.moments().shownIndex() > index; }) &&
-                text().startsWith(expectedPrefix);
+            return teacher.waitFor([&] { return presenter.shownIndex() > index; }) && text().startsWith(expectedPrefix);
         };
         QVERIFY2(advancesTo(QStringLiteral("How many notifications")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("How many seconds"), Qt::Key_PageDown), qPrintable(text()));
-        QVERIFY2(advancesTo(QStringLiteral("Click one Prometheus")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("A scrape has failed")), qPrintable(text()));
+        QCOMPARE(presenter.shown()->scene.lead, std::string("We stopped prometheus-2."));
         QVERIFY2(advancesTo(QStringLiteral("The alert is pending")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("The alert is firing")), qPrintable(text()));
-        QVERIFY(teacher.waitFor([&] { return !presenter.messages().empty(); }));
-        QVERIFY(projector.topologyView()->showsState());
-        QCOMPARE(projector.topologyView()->state().tokens.at("prometheus-1").at(0).status, "firing");
-        QVERIFY2(presenter.messages().back().isHeld, "it hangs in the air until the next press");
+        QVERIFY(teacher.waitFor([&] { return !presenter.visibleMessages().empty(); }));
+        const auto stateOfSurvivor = [&] {
+            return projector.topologyView()->state().tokens.at("prometheus-1").at(0).briefStatus;
+        };
+        QCOMPARE(stateOfSurvivor(), "firing");
+        QVERIFY2(presenter.visibleMessages().back().isHeld, "it hangs in the air until the next press");
         stage->notes().show();
+        QCOMPARE(
+            stage->notes().findChild<QLabel*>("notesPrivacy")->text(), "one screen: the audience sees these notes");
         saveScreenshots(*stage, QStringLiteral("present"));
+
+        const auto cardHeight = [&] { return projector.topologyView()->cardRect("prometheus-1").height(); };
+        const qreal normalHeight = cardHeight();
+        for (int i = 0; i < 3; ++i)
+            press(Qt::Key_Plus);
+        QVERIFY(cardHeight() > 1.2 * normalHeight);
+        test::saveScreenshot(projector, QStringLiteral("present-larger"));
+        press(Qt::Key_0);
 
         press(Qt::Key_PageUp);
         QVERIFY(text().startsWith(u"The alert is pending"));
+        QCOMPARE(stateOfSurvivor(), "pending");
         const auto isAlert = [](const MovingGlyph& message) { return message.layer == lab::LinkLayer::Alert; };
-        QVERIFY2(std::ranges::none_of(presenter.messages(), isAlert), "no alert was on its way then");
+        QVERIFY2(std::ranges::none_of(presenter.visibleMessages(), isAlert), "no alert was on its way then");
         press(Qt::Key_Space);
         QVERIFY(text().startsWith(u"The alert is firing"));
         QVERIFY(lab.window().controller().isPaused());
         press(Qt::Key_B);
         QVERIFY(presenter.isBlack());
         press(Qt::Key_Space);
-        QVERIFY2(!presenter.isBlack() && text().startsWith(u"The alert is firing"), "light, and the same moment");
+        QVERIFY2(!presenter.isBlack() && text().startsWith(u"The alert is firing"), "light, and the same scene");
 
         press(Qt::Key_S);
         QVERIFY(projector.pair() && projector.pair()->overview == ProjectorContent::Overview::Story);
@@ -209,15 +199,10 @@ private Q_SLOTS:
         while (projector.pair())
             press(Qt::Key_S);
 
-        // First the exercise's scripted pause, then the event itself.
         QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
-        QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
-        // The check is decided only after alertmanager-2 has decided, because until then a second notification could
-        // arrive.
-        QVERIFY2(advancesTo(QStringLiteral("alertmanager-2 sends nothing")), qPrintable(text()));
-        QVERIFY2(advancesTo(QStringLiteral("Exactly one notification")), qPrintable(text()));
-        QCOMPARE(presenter.moments().shown()->step, 1);
         QVERIFY2(advancesTo(QStringLiteral("Both Alertmanagers had the alert")), qPrintable(text()));
+        QCOMPARE(presenter.shown()->scene.step, 1);
+        test::saveScreenshot(projector, QStringLiteral("present-takeaway"));
         press(Qt::Key_Escape);
         QVERIFY2(!stage->notes().isVisible() && lab.window().teaching().stage(), "with one screen the notes go first");
         press(Qt::Key_Escape);
@@ -269,11 +254,25 @@ private Q_SLOTS:
         QVERIFY(stage);
         Q_EMIT stage->notes().stepRequested(1);
         QVERIFY2(teacher.waitFor([&] {
-            const auto* shown = stage->presenter().moments().shown();
-            return shown && shown->step == 1;
+            const auto* shown = stage->presenter().shown();
+            return shown && shown->scene.step == 1;
         }),
             teacher.story());
         QVERIFY(lab.window().controller().isPaused());
+    }
+
+    void savesSlidesInTheBackground()
+    {
+        test::LabWindow lab;
+        test::Student teacher(lab.window());
+        lab.open(QStringLiteral("silence-sync"));
+        const QTemporaryDir folder;
+        saveSlidesTo(folder.filePath("slides.pdf"), lab.window().controller().options(), &lab.window());
+        QVERIFY(lab.window().findChild<QWidget*>("slidesProgress")->isVisible());
+        QVERIFY(teacher.waitFor([&] { return lab.window().findChild<QMessageBox*>() != nullptr; }));
+        QCOMPARE(lab.window().findChild<QMessageBox*>()->text(), "Saved 9 slides as slides.pdf.");
+        QVERIFY(QFile::exists(folder.filePath("slides.pdf")));
+        QCOMPARE(Theme::instance().mode(), Theme::Mode::Light);
     }
 
     void savesEditedNotes()
@@ -285,14 +284,16 @@ private Q_SLOTS:
             teacher.story());
         teacher.key(Qt::Key_F5);
         auto& notes = lab.window().teaching().stage()->notes();
+        const auto& presenter = lab.window().teaching().stage()->presenter();
+        QVERIFY(teacher.waitFor([&] { return presenter.shown() != nullptr; }));
         notes.show();
         auto* edit = notes.findChild<QPushButton*>(QStringLiteral("editNotes"));
         auto* editor = notes.findChild<QPlainTextEdit*>(QStringLiteral("notesEditor"));
         edit->click();
         editor->setPlainText(QStringLiteral("Ask them: **who tells whom?**"));
         QTest::keyClick(editor, Qt::Key_Escape);
-        const auto key = lab.window().teaching().stage()->presenter().moments().shown()->key;
-        const auto id = lab.window().teaching().stage()->presenter().lesson().id;
+        const auto key = QString::fromStdString(presenter.shown()->scene.noteKeys.back());
+        const auto id = presenter.lesson().id;
         QCOMPARE(LessonNotes::load({}, id).noteFor(key), QStringLiteral("Ask them: **who tells whom?**"));
         edit->click();
         editor->clear();

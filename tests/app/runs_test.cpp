@@ -135,12 +135,11 @@ private Q_SLOTS:
         m_student->key(Qt::Key_F5); // a presentation can start from this point
         auto* stage = m_lab->window().teaching().stage();
         QVERIFY(stage);
-        const auto* shown = stage->presenter().moments().shown();
-        QVERIFY(shown);
-        QCOMPARE(shown->step, m_student->snapshot()->guide.currentStep);
-        const auto first = shown->text;
+        const auto& presenter = stage->presenter();
+        QVERIFY(m_student->waitFor([&] { return presenter.shown() != nullptr; }));
+        QCOMPARE(presenter.shown()->scene.step, m_student->snapshot()->guide.currentStep);
         QTest::keyClick(&stage->projector(), Qt::Key_Space);
-        QVERIFY(m_student->waitFor([&] { return stage->presenter().moments().shown()->text != first; }));
+        QVERIFY(m_student->waitFor([&] { return presenter.shownIndex() > 0; }));
         QTest::keyClick(&stage->projector(), Qt::Key_Escape);
     }
 

@@ -4,9 +4,9 @@
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
-#include "gui/views/topology/remote_write_history.h"
-#include "gui/views/topology/state_history.h"
-#include "gui/views/topology/state_texts.h"
+#include "common/node_state/remote_write_history.h"
+#include "common/node_state/state_history.h"
+#include "common/node_state/state_texts.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -203,7 +203,8 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
         student.clickNode(QStringLiteral("alertmanager-2"));
         auto& controller = lab.window().controller();
-        controller.solveUntil(lab::RunUntil::Notification);
+        controller.solveStep();
+        controller.runUntil(lab::RunUntil::Notification);
         QVERIFY2(student.waitFor([&] { return controller.isPaused(); }), student.story());
         bool hasWaited = false; // it takes a moment, and this thread may be late for it
         const QObject watcher;

@@ -160,13 +160,10 @@ class StepStageTest : public QObject {
         const QObject context;
         connect(&controller, &LabController::rawSnapshotReceived, &context,
             [&](const lab::SnapshotPtr& snapshot) { reached = snapshot->guide.currentStep; });
-        controller.solveUntil(lab::RunUntil::Moment);
-        while (true) {
+        do {
+            controller.continueDemo();
             QVERIFY2(student.waitFor([&] { return controller.isPaused(); }), student.story());
-            if (reached != step)
-                break;
-            controller.runUntil(lab::RunUntil::Moment);
-        }
+        } while (reached == step);
         if (controller.hasDelayedUpdates())
             controller.runUntil(lab::RunUntil::NextEvent); // only lets the messages arrive
         QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.currentStep != step; }), student.story());
@@ -201,6 +198,7 @@ private Q_SLOTS:
         lab.open(name);
         lab.window().controller().setSpeed(50); // shortens the animations
         lab.window().controller().setPaused(true);
+        lab.window().controller().setPresenting(true); // a demo pauses at the end of each step
         QStringList problems;
         while (student.snapshot()->guide.currentStep >= 0 && !QTest::currentTestFailed()) {
             const auto snapshot = student.snapshot();

@@ -149,57 +149,35 @@ private Q_SLOTS:
         QCOMPARE(lab.world().speed(), fastSpeed);
     }
 
-    void pausesAtEachNarration_data() { addRuntimeRows(); }
+    void demoPausesForEachScene_data() { addRuntimeRows(); }
 
-    /// With RunUntil::Moment, the lab pauses at every event for which the exercise has a narration text. A presenter
-    /// uses this to step through an exercise.
-    void pausesAtEachNarration()
-    {
-        QFETCH(QString, runtime);
-        auto session = halab::lab::Session::open({.labFolder = labFolder("lose-one-prometheus"),
-            .runtime = runtime.toStdString(),
-            .timing = "classroom",
-            .speed = fastSpeed,
-            .headless = true});
-        QVERIFY(session);
-        auto& lab = **session;
-        QVERIFY(lab.world().runUntil([&] { return lab.runner().isReady(); }, 60s));
-        QVERIFY(lt::act(lab, "stop", "prometheus-2"));
-        for (const char* prefix : {"A scrape has failed", "The alert is pending.", "The alert is firing.",
-                 "alertmanager-1 has notified the webhook."}) {
-            lab.run(fastSpeed, RunUntil::Moment);
-            (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
-            const auto pause = lab.snapshot().pause;
-            QVERIFY2(pause.text.starts_with(prefix), pause.text.c_str());
-            QVERIFY(!pause.byLab);
-            QVERIFY(pause.textTemplate.starts_with(prefix) || pause.textTemplate.starts_with("{{from}}"));
-        }
-    }
-
-    void lessonPausesAtStepEndAndBeforeAnswer_data() { addRuntimeRows(); }
-
-    /// In the mode RunUntil::Moment, the lab must pause without a message when a step ends. It must pause again before
-    /// the automatic solution answers a question.
-    void lessonPausesAtStepEndAndBeforeAnswer()
+    /// A demo pauses when it begins, at the end of a step, and before the solution answers a question.
+    void demoPausesForEachScene()
     {
         QFETCH(QString, runtime);
         const lt::LabFolder folder(lt::smallLab());
         TracedSession traced(folder.path(), runtime.toUtf8().constData());
         QVERIFY(traced.session && traced.waitUntilReady());
-        traced.session->run(1, RunUntil::Moment);
-        QVERIFY(traced.session->solveStep());
-        QVERIFY(traced.runUntil([&] { return traced.isPaused(); }));
-        auto pause = traced.session->snapshot().pause;
-        QVERIFY2(pause.text.empty() && pause.questionId.empty(), pause.text.c_str());
-        QCOMPARE(traced.session->runner().currentStep(), 1);
-        traced.session->run(1, RunUntil::Moment);
-        QVERIFY(traced.session->solveStep());
-        QVERIFY(traced.runUntil([&] { return traced.isPaused(); }));
-        pause = traced.session->snapshot().pause;
-        QCOMPARE(pause.questionId, std::string("what"));
-        QVERIFY(!traced.session->runner().isFinished());
-        traced.session->run(1, RunUntil::Moment);
-        QVERIFY(traced.runUntil([&] { return traced.session->runner().isFinished(); }));
+        auto& session = *traced.session;
+        session.setDemo(halab::lab::DemoStart());
+        const auto runToScene = [&] {
+            session.run(1, RunUntil::Scene);
+            if (session.takeDemoMove().kind == halab::lab::DemoMove::Kind::SolveStep)
+                (void)session.solveStep();
+            return traced.runUntil([&] { return traced.isPaused(); });
+        };
+        using Kind = halab::lab::Scene::Kind;
+        QVERIFY(traced.isPaused());
+        QCOMPARE(session.snapshot().scenes->back().kind, Kind::Opening);
+        while (session.runner().currentStep() == 0)
+            QVERIFY(runToScene());
+        QCOMPARE(session.snapshot().scenes->back().kind, Kind::Takeaway);
+        QVERIFY(runToScene());
+        QCOMPARE(session.snapshot().scenes->back().question.id, std::string("what"));
+        QVERIFY(!session.runner().isFinished());
+        while (!session.runner().isFinished())
+            QVERIFY(runToScene());
+        QCOMPARE(session.snapshot().scenes->back().kind, Kind::Summary);
     }
 
     /// Returns the YAML of smallLab() with a pause that triggers when the node "hook" stops.

@@ -71,8 +71,8 @@ save_image runs runs-two-light
 run_test recordings finishCardOffersReportAndRecording opensRecordingWithAllViews
 save_image recording recording-light
 run_test present stepsThroughLessonByKeyboard
-save_image projector present-light
-save_image ha-replicas present-light 1440x600+0+65
+save_image projector present-takeaway
+save_image ha-replicas present-light 1440x710+0+0
 run_test class displaysAndExportsSampleClass
 save_image class class-light 1100x590+0+265
 run_test course trackPrefillsDayPlan

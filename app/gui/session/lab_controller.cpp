@@ -153,7 +153,7 @@ void LabController::resetRunState()
     m_presentation.clear();
     m_presentation.setSpeed(m_options.speed);
     m_pause = {};
-    m_skippedStep = -1;
+    m_skippedStep = m_furthestShownStep = -1;
     m_isPaused = m_isAwaitingArrival = m_isRestoringRun = false;
     m_until = lab::RunUntil::Nothing;
 }
@@ -325,7 +325,7 @@ void LabController::stopSkipping()
 
 void LabController::setPaused(bool paused) { run(paused ? 0 : m_options.speed, lab::RunUntil::Nothing); }
 
-void LabController::run(double speed, lab::RunUntil until, bool isSolving)
+void LabController::run(double speed, lab::RunUntil until, bool continuesDemo)
 {
     if (!canControlTime()) {
         speed = 1;
@@ -339,24 +339,28 @@ void LabController::run(double speed, lab::RunUntil until, bool isSolving)
     m_pause.beforeStep = -1;
     if (m_isPaused) {
         m_pause.text.clear();
-        m_pause.questionId.clear();
         m_presentation.pause(now);
     } else {
         m_presentation.setSpeed(speed);
         m_presentation.resume(now);
     }
     ++m_pendingRunCommands;
-    callLater(m_worker, [this, speed, until, isSolving] {
+    callLater(m_worker, [this, speed, until, continuesDemo] {
         m_worker->run(speed, until);
         callLater(this, [this] { --m_pendingRunCommands; });
-        if (isSolving) // before any time has passed
-            m_worker->ask(&lab::LessonController::solveStep);
+        if (continuesDemo) // before any time has passed
+            m_worker->ask(&lab::LessonController::continueDemo);
     });
     Q_EMIT pauseChanged();
     updateViews();
 }
 
-void LabController::solveUntil(lab::RunUntil until) { run(m_options.speed, until, true); }
+void LabController::setPresenting(bool on)
+{
+    callLater(m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setPresenting(on); }); });
+}
+
+void LabController::continueDemo() { run(m_options.speed, lab::RunUntil::Scene, true); }
 
 void LabController::runUntil(lab::RunUntil until)
 {
@@ -398,8 +402,15 @@ void LabController::setWaitsForReader(bool on)
 /// function while it handles an update.
 void LabController::onStepShown(int step)
 {
+    m_furthestShownStep = std::max(m_furthestShownStep, step);
     if (waitsBeforeStep() && step >= m_pause.beforeStep)
         callLater(this, [this] { stopWaitingBeforeStep(); });
+}
+
+int LabController::openedStep() const
+{
+    const int current = m_snapshot ? m_snapshot->guide.currentStep : -1;
+    return m_furthestShownStep < 0 ? current : std::min(current, m_furthestShownStep);
 }
 
 void LabController::stopWaitingBeforeStep()
@@ -427,10 +438,8 @@ void LabController::handleEnginePause(const lab::Snapshot& snapshot)
     }
     m_pause = pause;
     m_until = lab::RunUntil::Nothing;
-    if (m_pendingRunCommands > 0) {
-        m_pause.questionId.clear();
+    if (m_pendingRunCommands > 0)
         return m_pause.text.clear();
-    }
     m_isPaused = true;
     constexpr qreal halfway = 0.5;
     const bool hasNoText = pause.text.empty();

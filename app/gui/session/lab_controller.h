@@ -82,8 +82,10 @@ public:
     /// message animations are holding back updates. The call then only completes those animations, and the lab stays
     /// paused.
     void runUntil(lab::RunUntil until);
-    /// Runs lab time until the given condition while the lab plays the solution of the current step.
-    void solveUntil(lab::RunUntil until);
+    /// Sets whether the lab pauses for the scenes of a demo (lab::Snapshot::scenes).
+    void setPresenting(bool on);
+    /// Lets the lab run to the next scene of the demo. See lab::LessonController::continueDemo().
+    void continueDemo();
     /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on);
     /// Sets whether the lab pauses before a time-sensitive step. The pause ends when the guide shows that step or the
@@ -93,6 +95,8 @@ public:
     /// Returns true if the lab is paused until the guide shows the next step. See setWaitsForReader().
     bool waitsBeforeStep() const { return m_isPaused && m_pause.beforeStep >= 0; }
     void onStepShown(int step); ///< Called by the guide when it displays `step` (zero-based).
+    /// Returns the current step, or the finished one before it if the student has not opened the current one yet.
+    int openedStep() const;
     /// Replays the animation of the last significant message in slow motion.
     void replayLastMessage();
     bool hasMessageToReplay() const { return m_presentation.hasMessageToReplay(); }
@@ -175,7 +179,7 @@ private:
     void updateViews();
     /// Runs lab time at `speed` (0 pauses) until the given condition. With `isSolving`, also plays the current step's
     /// solution.
-    void run(double speed, lab::RunUntil until, bool isSolving = false);
+    void run(double speed, lab::RunUntil until, bool continuesDemo = false);
     /// Resets the state for a new run and returns the run's generation number.
     quint64 beginOpening();
     void resetRunState();
@@ -205,6 +209,7 @@ private:
     lab::PauseView m_pause; ///< The most recent pause that the lab initiated.
     lab::RunUntil m_until = lab::RunUntil::Nothing; ///< Condition at which lab time will pause.
     bool m_isPaused = false;
+    int m_furthestShownStep = -1; ///< -1 if no guide has shown a step of this run.
     int m_skippedStep = -1; ///< The index of the step whose wait is being skipped, or -1.
     /// True while a run is restored by replaying it. A pause reported by the next snapshot is then outdated, and is
     /// ignored.

@@ -24,7 +24,6 @@
 #include "gui/shell/node_commands.h"
 #include "gui/shell/pane_navigator.h"
 #include "gui/shell/pause_bar.h"
-#include "gui/teach/present/prepared_run.h"
 #include "gui/views/accessibility/announcer.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/step_story_panel.h"
@@ -39,6 +38,7 @@
 #include "gui/workspace/runs/runs_page.h"
 #include "gui/workspace/runs/variations.h"
 #include "gui/workspace/runs/worlds.h"
+#include "lab/prepared_run.h"
 #include "share/link_lab.h"
 
 #include <QSettings>
@@ -330,7 +330,7 @@ void LabPage::startAt(int step)
     if (!m_snapshot || m_cluster->isCluster())
         return;
     auto options = m_controller.options();
-    options.resume = preparedRun(stepIdsOf(m_snapshot->guide), step, options.timing);
+    options.resume = lab::preparedRun(lab::stepIdsOf(m_snapshot->guide), step, options.timing);
     prepareForNewRun();
     m_controller.open(options);
 }

@@ -1,9 +1,9 @@
 // The part of LinkController that builds the choices of the "Copy a link" dialog for the current screen.
 
+#include "common/lab_time.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/operate/drill/drill_page.h"
 #include "gui/operate/sharing/link_dialog.h"

@@ -189,10 +189,10 @@ void MainMenu::fillClassMenu(QMenu& menu)
         ->setVisible(hasCapability(Capability::Sockets));
     menu.addAction(tr("&Join a class…"), &teaching, [&teaching] { teaching.joinClass(); });
     menu.addAction(tr("Save my &certificate…"), &teaching.day(), &CourseDay::saveCertificate);
-    if (!hasCapability(Capability::Windows))
-        return;
     menu.addSeparator();
-    menu.addAction(tr("&Present on a projector"), platformKeys(Qt::Key_F5), &teaching, &Teaching::present);
+    if (hasCapability(Capability::Windows))
+        menu.addAction(tr("&Present on a projector"), platformKeys(Qt::Key_F5), &teaching, &Teaching::present);
+    menu.addAction(tr("Save as sli&des…"), &teaching, &Teaching::saveSlides);
 }
 
 void MainMenu::fillHelpMenu(QMenu& menu)

@@ -26,15 +26,16 @@
 #include "gui/teach/classroom/task_lab.h"
 #include "gui/teach/classroom/teacher_strip.h"
 #include "gui/teach/present/notes_view.h"
-#include "gui/teach/present/prepared_run.h"
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/save_slides.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
+#include "lab/prepared_run.h"
 
 #include <QDateTime>
 #include <QGuiApplication>
@@ -142,12 +143,11 @@ void Teaching::present()
         return m_page->toggleWall();
     if (!m_pages.isInLab() || !m_controller.isOpen())
         return showMessageBox(m_pages.window(), tr("First open the exercise that you want to present."));
-    m_stage = new PresentationWindows(m_controller, *m_pages.window());
     const auto& events = m_pages.lab()->events()->model()->events();
-    m_stage->projector().setHistory(m_pages.lab()->rewind()->stateHistory(),
-        std::make_shared<const std::vector<Event>>(events.begin(), events.end()));
+    m_stage = new PresentationWindows(
+        m_controller, *m_pages.window(), m_pages.lab()->rewind()->stateHistory(), {events.begin(), events.end()});
     m_pages.lab()->nodeCommands()->attach(m_stage->projector().topologyView());
-    m_stage->presenter().setVoteProvider([this](const QString& /*lab*/, const QString& question) {
+    m_stage->presenter().setVoteProvider([this](const QString& question) {
         if (!m_classHost || !m_classHost->isOpen())
             return QMap<QString, int>();
         const auto lab = labInFolder(m_labs.list(), QString::fromStdString(m_controller.options().labFolder));
@@ -155,9 +155,9 @@ void Teaching::present()
     });
     m_pages.lab()->markPresented();
     connect(&m_controller, &LabController::snapshotChanged, m_stage, [this] { m_pages.lab()->markPresented(); });
-    connect(&m_stage->presenter(), &Presenter::momentChanged, this, [this] {
-        if (const auto* moment = m_stage ? m_stage->presenter().moments().shown() : nullptr)
-            m_pages.lab()->guide()->reviewStep(moment->step);
+    connect(&m_stage->presenter(), &Presenter::sceneChanged, this, [this] {
+        if (const auto* frame = m_stage ? m_stage->presenter().shown() : nullptr; frame && frame->scene.step >= 0)
+            m_pages.lab()->guide()->reviewStep(frame->scene.step);
     });
     connect(m_stage, &PresentationWindows::stepRequested, m_pages.lab(), &LabPage::startAt);
     connect(m_stage, &PresentationWindows::themeToggleRequested, this, toggleTheme);
@@ -165,6 +165,13 @@ void Teaching::present()
         std::exchange(m_stage, nullptr)->deleteLater();
         m_pages.window()->activateWindow();
     });
+}
+
+void Teaching::saveSlides()
+{
+    if (!m_pages.isInLab() || !m_controller.isOpen() || m_pages.lab()->cluster()->isCluster())
+        return showMessageBox(m_pages.window(), tr("First open the exercise that you want to save as slides."));
+    saveSlidesOfLab(m_controller.options(), m_pages.window());
 }
 
 /// Ends the presentation. Its windows are deleted immediately, because they are connected to the lab and would
@@ -417,7 +424,8 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
     for (const auto& exerciseStep : exercise->steps)
         steps.push_back(exerciseStep.id);
     m_labs.open(lab,
-        {.timing = QString::fromStdString(exercise->timing), .resume = preparedRun(steps, step, exercise->timing)});
+        {.timing = QString::fromStdString(exercise->timing),
+            .resume = lab::preparedRun(steps, step, exercise->timing)});
 }
 
 } // namespace halab::app

@@ -34,10 +34,12 @@ public:
     Teaching(LabController& controller, WindowPages& pages, LabOpener& labs);
     ~Teaching() override;
 
-    /// Presents the open lab on a projector, sentence by sentence (see gui/teach/present). If the teacher's class page
+    /// Presents the open lab on a projector, scene by scene (see gui/teach/present). If the teacher's class page
     /// is shown, instead toggles the projector view that the students see while they work.
     void present();
     void endPresentation();
+    /// Asks for a file, and writes the demo of the open exercise into it as a PDF.
+    void saveSlides();
     /// Returns the windows of the running presentation, or nullptr if no presentation is running.
     PresentationWindows* stage() const { return m_stage; }
 

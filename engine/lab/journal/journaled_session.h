@@ -40,6 +40,8 @@ public:
     void run(double speed, RunUntil until) override { m_session->run(speed, until); }
     void setLabPauses(bool on) override { m_session->setLabPauses(on); }
     void setWaitsForReader(bool on) override { m_session->setWaitsForReader(on); }
+    void setDemo(const std::optional<DemoStart>& start) override { m_session->setDemo(start); }
+    DemoMove takeDemoMove() override { return m_session->takeDemoMove(); }
     Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override;

@@ -2,6 +2,7 @@
 
 #include "cluster/nodes/faults.h"
 #include "exercise/exercise.h"
+#include "lab/prepared_run.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
@@ -152,6 +153,15 @@ Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode m
         out.journal.resume = captureSavedRun(run.snapshot().guide, journal.timing, journal.seed);
     if (mode == StepRestartMode::FromOwnEdits)
         addOwnEdits(journal, out.journal.resume);
+    return out;
+}
+
+Result<StepRestartPlan> planReturnToStep(JournaledSession& run, int step)
+{
+    StepRestartPlan out{.journal = run.journal(), .until = {}, .hints = {}};
+    out.journal.entries.clear();
+    out.journal.resume = preparedRun(stepIdsOf(run.runner().view()), step, out.journal.timing);
+    out.journal.resume.seed = out.journal.seed;
     return out;
 }
 

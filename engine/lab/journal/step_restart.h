@@ -40,6 +40,10 @@ std::vector<JournalEntry> currentRepairEdits(const JournaledSession& run);
 /// Returns the plan for restarting the current step, or an error if no step is in progress.
 Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode mode = StepRestartMode::ExactReplay);
 
+/// Returns the plan for reaching the start of the zero-based `step` with the lab's own solutions. That discards all
+/// inputs of the run, also those of earlier steps.
+Result<StepRestartPlan> planReturnToStep(JournaledSession& run, int step);
+
 /// Advances the newly opened `run` to the start of the exercise step that `plan` restarts. For a real-time run, returns
 /// immediately; the run reaches the step later.
 Status applyStepRestart(

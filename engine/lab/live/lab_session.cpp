@@ -150,8 +150,8 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     const auto resolve = [this](const std::string& text) { return resolveName(text, *this); };
     m_autopilot = std::make_unique<Autopilot>(*this, *m_runner, m_student->clock(), resolve, m_options.resume);
     m_autopilot->setBeforeAnswer([this](const std::string& question) {
-        m_nextQuestion = question;
-        stopBeforeAnswer();
+        if (m_demo && m_demo->onQuestion(question))
+            pauseForScene();
     });
     m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock(), m_fleet.get());
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
@@ -164,6 +164,7 @@ LabSession::~LabSession()
     m_soon.stop();
     m_world->trace().unsubscribe(m_subscription);
     m_stops.reset();
+    m_demo.reset();
     m_autopilot.reset();
     m_fired.reset();
     m_calls.clear();
@@ -208,6 +209,8 @@ void LabSession::noteEvent(const Event& event)
     m_stops->onEvent(event);
     if (canStop() && m_stops->shouldPauseAt(event))
         m_world->setSpeed(0);
+    if (m_demo && m_demo->onEvent(event, m_autopilot->isActing()))
+        pauseForScene();
     // A target that has just begun to fail has an event of its own. In virtual time each look is a part of the run.
     if (session_detail::isNoise(event.kind) || (event.kind == kind::scrapeFailed && !isVirtual()))
         return;
@@ -265,6 +268,7 @@ void LabSession::tick()
         m_view->keepPolling();
     judge();
     m_autopilot->tick();
+    pollDemo();
     // Hidden faults are drawn as soon as finding them is no longer the puzzle.
     const auto& steps = m_exercise.steps;
     const auto afterLastDiagnosis = steps.rend() - std::ranges::find(steps.rbegin(), steps.rend(), "diagnose", &Step::kind);
@@ -290,7 +294,18 @@ void LabSession::run(double speed, RunUntil until)
 {
     m_stops->setRunUntil(speed > 0 ? until : RunUntil::Nothing);
     m_world->setSpeed(m_autopilot->resumer().speedFor(speed));
-    stopBeforeAnswer();
+}
+
+void LabSession::setDemo(const std::optional<DemoStart>& start)
+{
+    m_demo = start ? std::make_unique<DemoDirector>(*m_runner, static_cast<Evidence&>(*this), *start) : nullptr;
+    pollDemo();
+}
+
+void LabSession::pollDemo()
+{
+    if (m_demo && !isResuming() && m_demo->poll(isSolving(), solveError()))
+        pauseForScene();
 }
 
 bool LabSession::canStop() const
@@ -298,12 +313,11 @@ bool LabSession::canStop() const
     return m_world->speed() > 0 && m_world->programs() == nullptr && m_autopilot->mode() != LabMode::Resuming;
 }
 
-/// Also where time stood still already when the lab came to the question.
-void LabSession::stopBeforeAnswer()
+void LabSession::pauseForScene()
 {
-    if (!canStop() || m_nextQuestion.empty() || !m_stops->shouldPauseBeforeQuestion(m_nextQuestion))
+    if (!canStop())
         return;
-    m_nextQuestion.clear();
+    m_stops->recordScenePause();
     m_world->setSpeed(0);
 }
 
@@ -337,6 +351,7 @@ Snapshot LabSession::snapshot()
     for (auto& link : out.links)
         if (link.wrongPort != 0 && !out.guide.awaitsDiagnosis())
             link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
+    out.scenes = m_demo ? m_demo->scenes(out.guide) : nullptr;
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
 }
@@ -515,7 +530,6 @@ void LabSession::opened(const std::string& what)
 
 void LabSession::answer(const std::string& questionId, const std::string& value)
 {
-    m_nextQuestion.clear();
     const auto* question = m_exercise.question(questionId);
     Fields fields{{"id", questionId}, {"value", question ? question->resolveChoice(value) : value}};
     if (question && question->choiceTexts.contains(question->resolveChoice(value)))

@@ -3,6 +3,7 @@
 // The Session (session.h) itself: joins world, fleet, poller, runner, autopilot and view.
 
 #include "host/http/client.h"
+#include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
 #include "check/lab_linter.h"
@@ -37,6 +38,8 @@ public:
     void run(double speed, RunUntil until) override;
     void setLabPauses(bool on) override { m_stops->setLabPauses(on); }
     void setWaitsForReader(bool on) override { m_stops->setWaitsForReader(on); }
+    void setDemo(const std::optional<DemoStart>& start) override;
+    DemoMove takeDemoMove() override { return m_demo ? m_demo->takeMove() : DemoMove(); }
     Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override { m_calls.erase(number); }
@@ -89,7 +92,8 @@ private:
     void previewNewSilence(Snapshot& out);
     void judge();
     bool canStop() const;
-    void stopBeforeAnswer();
+    void pollDemo();
+    void pauseForScene();
     void recordPicture();
     RecordedLab recordedLab() const;
     bool isVirtual() const { return m_student->clock().isVirtual(); }
@@ -120,7 +124,7 @@ private:
     std::unique_ptr<Recorder> m_recorder; ///< null: the run is not taken down
     std::unique_ptr<Runner> m_runner;
     std::unique_ptr<Autopilot> m_autopilot;
-    std::string m_nextQuestion; ///< that a solution answers next, and nobody was told of yet
+    std::unique_ptr<DemoDirector> m_demo; ///< nullptr unless the lab is being presented.
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
     std::unique_ptr<StopPoints> m_stops;
     std::unique_ptr<http::Client> m_client;

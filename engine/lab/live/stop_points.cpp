@@ -5,8 +5,6 @@
 #include "lab/words/event_text.h"
 
 #include <algorithm>
-#include <array>
-#include <string_view>
 
 namespace halab::lab {
 
@@ -37,28 +35,12 @@ bool StopPoints::isFirstGossipSend(const Event& event)
         !m_evidence.events().last(kind::nflogMerged, isCause);
 }
 
-/// Returns true if `event` is narrated, starts or passes a step, finishes the lab, or fails a check of the current
-/// step.
-bool StopPoints::isKeyMoment(const Event& event) const
+void StopPoints::recordScenePause()
 {
-    static constexpr std::array<std::string_view, 3> stepEventKinds{
-        kind::stepStarted, kind::stepPassed, kind::labFinished};
-    if (m_runner.narrationAt(event.id) != nullptr ||
-        std::ranges::find(stepEventKinds, event.kind) != stepEventKinds.end())
-        return true;
-    const auto* step = m_runner.step();
-    return event.kind == kind::checkChanged && event.fieldText("verdict") == verdictName(ExerciseVerdict::Fail) &&
-        step && step->id == event.fieldText("step");
-}
-
-bool StopPoints::shouldPauseBeforeQuestion(const std::string& question)
-{
-    if (m_runUntil != RunUntil::Moment || !m_pausedQuestions.insert(question).second)
-        return false;
     m_runUntil = RunUntil::Nothing;
     m_lastPauseCondition = nullptr;
-    m_lastPause = {.number = m_lastPause.number + 1, .event = m_latestEvent, .text = {}, .questionId = question};
-    return true;
+    m_lastPause = {
+        .number = m_lastPause.number + 1, .event = m_latestEvent, .text = I18n::tr("The demo has paused the lab.")};
 }
 
 bool StopPoints::shouldPauseBeforeStep()
@@ -77,13 +59,12 @@ bool StopPoints::matchesRunUntil(const Event& event)
     const bool isNewGossip = isFirstGossipSend(event); // also marks it as seen
     switch (m_runUntil) {
     case RunUntil::Nothing:
+    case RunUntil::Scene: // the DemoDirector decides
         return false;
     case RunUntil::Notification:
         return event.kind == kind::notificationSend;
     case RunUntil::Decision:
         return event.kind == kind::decision;
-    case RunUntil::Moment:
-        return isKeyMoment(event);
     case RunUntil::Check:
         return event.kind == kind::checkChanged && event.fieldText("verdict") != verdictName(ExerciseVerdict::Unknown);
     case RunUntil::NextEvent:
@@ -116,8 +97,7 @@ bool StopPoints::triggersLabPause(const Step& step, std::size_t index, const Eve
 
 bool StopPoints::shouldPauseAt(const Event& event)
 {
-    m_latestEvent = event.id;
-    std::string text, asWritten;
+    std::string text;
     PredicatePtr when;
     bool byLab = false;
     const auto* step = m_labPausesEnabled ? m_runner.step() : nullptr;
@@ -127,30 +107,24 @@ bool StopPoints::shouldPauseAt(const Event& event)
             continue;
         text = fillText(
             pause.say, {{"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}}, m_evidence);
-        asWritten = pause.say;
         when = pause.when;
         byLab = true;
     }
     const bool isRequested = matchesRunUntil(event);
     if (!isRequested && !byLab)
         return false;
-    const bool isMoment = m_runUntil == RunUntil::Moment && !byLab; // at the end of a step, the guide shows the result
-    if (const auto* narration = m_runner.narrationAt(event.id); narration && isMoment) {
-        text = m_runner.narration();
-        asWritten = narration->say;
-    }
     m_runUntil = RunUntil::Nothing;
     m_lastPauseCondition = when;
     m_lastPause = {.number = m_lastPause.number + 1,
         .event = event.id,
-        .text = text.empty() && !isMoment ? describeEvent(event) : text,
-        .textTemplate = asWritten,
+        .text = text.empty() ? describePause(event) : text,
         .byLab = byLab};
     return true;
 }
 
 void StopPoints::onEvent(const Event& event)
 {
+    m_latestEvent = event.id;
     if (const auto by = m_lastPauseCondition ? event.fieldText("by") : std::string(); by == "student" || by == "api")
         m_lastUserAction = event.id;
 }
@@ -159,24 +133,13 @@ PauseView StopPoints::lastPause() const
 {
     auto out = m_lastPause;
     if (m_lastPauseCondition && m_lastUserAction > m_lastPause.event &&
-        m_lastPauseCondition->evaluate({}, m_evidence).truth == Truth::False) {
+        m_lastPauseCondition->evaluate({}, m_evidence).truth == Truth::False)
         out.text = I18n::tr("The lab is still paused. Press “Continue”.");
-        out.textTemplate.clear();
-    }
     return out;
 }
 
-std::string StopPoints::describeEvent(const Event& event) const
+std::string StopPoints::describePause(const Event& event) const
 {
-    const auto to = event.fieldText("to");
-    if (event.kind == kind::gossipSend)
-        return formatText(event.fieldText("message") == "silence" ? I18n::tr("%1 sends a silence to %2")
-                                                                  : I18n::tr("%1 sends its notification log to %2"),
-            {event.node, to});
-    if (event.kind == kind::alertPost)
-        return formatText(I18n::tr("%1 sends %2 to %3"), {event.node, event.fieldText("alertname"), to});
-    if (event.kind == kind::notificationSend)
-        return formatText(I18n::tr("%1 notifies %2"), {event.node, to});
     if (event.kind == kind::checkChanged) {
         const auto* check = m_exercise.check(event.fieldText("check"));
         return formatText(event.fieldText("verdict") == verdictName(ExerciseVerdict::Pass)
@@ -184,7 +147,7 @@ std::string StopPoints::describeEvent(const Event& event) const
                 : I18n::tr("%1: no", "a check"),
             {check ? fillText(check->title, {}, m_evidence) : event.fieldText("check")});
     }
-    return prefixWithNode(event, formatNotableEvent(event));
+    return describeEvent(event);
 }
 
 } // namespace halab::lab

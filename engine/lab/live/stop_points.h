@@ -37,10 +37,8 @@ public:
     /// Returns true if the lab must pause at `event`, and records that pause. Call it for each event, in order, while
     /// the lab runs.
     bool shouldPauseAt(const Event& event);
-    /// Returns true if the lab must pause before the automatic solution answers `question`, and records that pause.
-    /// This lets a teacher ask the class first. Pauses at most once per question, and only while running to the
-    /// exercise's next pause point (RunUntil::Moment).
-    bool shouldPauseBeforeQuestion(const std::string& question);
+    /// Records that the lab pauses for a scene of a demo.
+    void recordScenePause();
     /// Tracks the user's actions. Call it for each event, also while the lab is paused.
     void onEvent(const Event& event);
     /// Returns the lab's latest pause, for display. A pause defined by the exercise may have a `when` condition. If the
@@ -51,9 +49,8 @@ public:
 private:
     bool matchesRunUntil(const Event& event);
     bool isFirstGossipSend(const Event& event);
-    bool isKeyMoment(const Event& event) const;
     bool triggersLabPause(const Step& step, std::size_t index, const Event& event);
-    std::string describeEvent(const Event& event) const;
+    std::string describePause(const Event& event) const;
 
     const Exercise& m_exercise;
     const Runner& m_runner;
@@ -67,7 +64,6 @@ private:
     std::map<std::pair<std::string, std::size_t>, Time> m_pauseTriggerTimes;
     /// The gossip messages already sent, each identified by the event that caused it and by its recipient.
     std::set<std::pair<EventId, std::string>> m_seenGossip;
-    std::set<std::string> m_pausedQuestions; ///< Questions before which the lab has already paused.
     EventId m_latestEvent = 0;
     PauseView m_lastPause;
     /// The `when` condition that the exercise defines for the latest pause, or nullptr if that pause has no condition.

@@ -180,13 +180,13 @@ void places(const Check& check, const yaml::Node& where, const Exercise& exercis
 
 /// Checks that the `at` key of each chart in `step` names a Prometheus or a remote-write store. Reports an error
 /// otherwise, because other nodes cannot answer queries.
-void charts(const Step& step, const yaml::Node& where, const Exercise& exercise, Reading& reading)
+void charts(const std::vector<StepChart>& list, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
-    for (std::size_t i = 0; i < step.charts.size(); ++i) {
-        const auto* node = exercise.node(step.charts[i].node);
+    for (std::size_t i = 0; i < list.size(); ++i) {
+        const auto* node = exercise.node(list[i].node);
         if (node == nullptr || !kindOf(node->kind).answersQueries)
             reading.complain(where.find("charts")->items[i],
-                "a chart must be “at” a Prometheus or a store, and “" + step.charts[i].node + "” is neither");
+                "a chart must be “at” a Prometheus or a store, and “" + list[i].node + "” is neither");
     }
 }
 
@@ -317,7 +317,9 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
         presses(step, where, reading);
         if (step.challenge)
             challenge(*step.challenge, where, exercise, reading);
-        charts(step, where, exercise, reading);
+        charts(step.charts, where, exercise, reading);
+        if (const auto* demo = where.find("demo"))
+            charts(step.demo.charts, *demo, exercise, reading);
         if (step.evidence == StepEvidence::Log && exercise.node(step.evidenceSubject) == nullptr)
             reading.complain(*where.find("evidence"),
                 "there is no node “" + step.evidenceSubject + "” whose log could be the evidence");

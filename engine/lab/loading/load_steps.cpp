@@ -136,23 +136,7 @@ void pauses(const yaml::Node& list, std::vector<Pause>& out, Reading& reading)
             pause.when = predicateAlone(*when, reading);
         fields.required("say");
         fields.text("say", pause.say);
-        fields.finish();
-    }
-}
-
-void charts(const yaml::Node& list, std::vector<StepChart>& out, Reading& reading)
-{
-    if (list.kind != yaml::Node::Kind::Sequence || list.items.size() > StepChart::countMax)
-        return reading.complain(list,
-            "“charts” must be a list of at most " + std::to_string(StepChart::countMax) + " charts: {title, at, expr}");
-    for (const auto& item : list.items) {
-        MapReader fields(item, "a chart", reading);
-        auto& chart = out.emplace_back();
-        for (const auto* key : {"title", "at", "expr"})
-            fields.required(key);
-        fields.text("title", chart.title);
-        fields.string("at", chart.node);
-        fields.string("expr", chart.expression);
+        pause.demoCaption = readDemoCaption(fields, reading);
         fields.finish();
     }
 }
@@ -211,6 +195,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     out.picture = picture(fields, reading);
     readEvidence(node, fields, out, reading);
     out.stage = readStage(fields);
+    out.demo = readStepDemo(fields, reading);
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
     const auto* several = fields.optional("rounds");
@@ -239,7 +224,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     if (const auto* list = fields.optional("pauses"))
         pauses(*list, out.pauses, reading);
     if (const auto* list = fields.optional("charts"))
-        charts(*list, out.charts, reading);
+        readCharts(*list, out.charts, reading);
     if (const auto* setting = fields.optional("slider"))
         out.slider = slider(*setting, reading);
     fields.notYet({"checkpoint", "cleanup"});
@@ -247,6 +232,23 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
 }
 
 } // namespace steps_detail
+
+void readCharts(const yaml::Node& list, std::vector<StepChart>& out, Reading& reading)
+{
+    if (list.kind != yaml::Node::Kind::Sequence || list.items.size() > StepChart::countMax)
+        return reading.complain(list,
+            "“charts” must be a list of at most " + std::to_string(StepChart::countMax) + " charts: {title, at, expr}");
+    for (const auto& item : list.items) {
+        MapReader fields(item, "a chart", reading);
+        auto& chart = out.emplace_back();
+        for (const auto* key : {"title", "at", "expr"})
+            fields.required(key);
+        fields.text("title", chart.title);
+        fields.string("at", chart.node);
+        fields.string("expr", chart.expression);
+        fields.finish();
+    }
+}
 
 void checks(const yaml::Node& list, const std::string& what, std::vector<Check>& out, Reading& reading)
 {
@@ -323,6 +325,7 @@ void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& rea
         if (const auto* when = fields.optional("when"))
             entry.when = predicateAlone(*when, reading);
         fields.boolean("once", entry.once);
+        entry.demoCaption = readDemoCaption(fields, reading);
         fields.notYet({"pause"});
         fields.finish();
     }

@@ -165,6 +165,7 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
     if (const auto* steps = fields.optional("steps"))
         loading::steps(*steps, out.steps, reading);
     out.picture = loading::picture(fields, reading).value_or(TopologyDisplayOptions{});
+    loading::readLabDemo(fields, out, reading);
     ending(fields, out, reading);
     const auto isSilence = [](const Action& one) { return one.kind == Action::Kind::SilenceCreate; };
     if (!isExercise && !std::all_of(out.setup.begin(), out.setup.end(), isSilence))

@@ -42,6 +42,11 @@ void challenge(MapReader& fields, Step& out, Reading& reading);
 /// The key “picture” of a step or of the exercise; none if it is not there.
 std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& reading);
 void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& reading);
+void readCharts(const yaml::Node& list, std::vector<StepChart>& out, Reading& reading);
+/// These read the key `demo` of the lab, of a step, and of a line of narration or a pause.
+void readLabDemo(MapReader& lab, Exercise& out, Reading& reading);
+StepDemo readStepDemo(MapReader& step, Reading& reading);
+std::optional<std::string> readDemoCaption(MapReader& line, Reading& reading);
 
 // cross_references.cpp: what only shows when all has been read. After other complaints it looks at names and points
 // alone.

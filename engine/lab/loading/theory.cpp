@@ -86,4 +86,14 @@ std::optional<ExpectedWindow> expectedSpan(const AlertingIntervals& intervals, c
     return std::nullopt;
 }
 
+Duration readyTimeLimit(const Exercise& exercise)
+{
+    Duration longest = std::chrono::seconds{30};
+    for (const auto& check : exercise.ready)
+        longest = std::max(longest, check.temporal.to);
+    for (const auto& action : exercise.setup)
+        longest += action.kind == Action::Kind::Wait ? action.duration : Duration{};
+    return longest * 2;
+}
+
 } // namespace halab::lab

@@ -13,6 +13,9 @@ namespace halab::lab {
 
 AlertingIntervals intervalsOf(const Exercise& exercise);
 
+/// Returns a generous limit for the time until the first step can begin.
+Duration readyTimeLimit(const Exercise& exercise);
+
 /// Whether the nodes' first configurations say nothing more about times after these.
 bool changeTheory(const std::vector<Action>& actions);
 

@@ -49,6 +49,8 @@ public:
     Status tryFork(std::size_t index);
     bool isSolving() const { return m_solver.isBusy() || m_queuedStep >= 0; }
     std::string solveError() const;
+    /// Returns true while a solution or the actions of a step's button are running.
+    bool isActing() const { return isSolving() || m_playSolver.isBusy(); }
 
 private:
     void beginSolving();

@@ -95,6 +95,8 @@ void LessonController::close()
 {
     m_solutionSupervisor = {};
     m_pendingRestart.reset();
+    if (m_demoStart)
+        m_demoStart.emplace();
     endRun();
 }
 
@@ -129,6 +131,7 @@ void LessonController::startRun(const SessionOptions& options, const FastForward
         m_run->run(options.speed, RunUntil::Nothing); // other runtimes are opened with their speed
     }
     m_run->setWaitsForReader(m_waitsForReader);
+    m_run->setDemo(m_demoStart);
     m_listener.onRunStarted();
 }
 
@@ -208,6 +211,38 @@ void LessonController::setWaitsForReader(bool on)
         m_run->setWaitsForReader(on);
 }
 
+void LessonController::setPresenting(bool on)
+{
+    m_demoStart = on ? std::optional(DemoStart()) : std::nullopt;
+    if (!m_run)
+        return;
+    m_solutionSupervisor = {}; // it would restart a step without telling the audience
+    const bool isStepBegun = m_run->runner().currentStep() >= 0 && !m_run->isResuming() &&
+        (m_run->isSolving() || journal::isCurrentStepDirty(*m_run));
+    m_run->setDemo(on ? std::optional(DemoStart{.isStepBegun = isStepBegun}) : std::nullopt);
+}
+
+void LessonController::continueDemo()
+{
+    const auto move = m_run ? m_run->takeDemoMove() : DemoMove();
+    switch (move.kind) {
+    case DemoMove::Kind::Wait:
+        break;
+    case DemoMove::Kind::SolveStep:
+        (void)m_run->solveStep(); // fails only if the step is already being solved
+        break;
+    case DemoMove::Kind::SkipStep:
+        skipStep();
+        if (m_run->runner().currentStep() > move.step)
+            continueDemo();
+        break;
+    case DemoMove::Kind::ReturnToStep:
+        m_demoStart = DemoStart{.repeatedStep = move.step};
+        m_pendingRestart = PendingRestart{.earlierStep = move.step};
+        break;
+    }
+}
+
 bool LessonController::needsNewRun()
 {
     if (!m_run) {
@@ -235,7 +270,8 @@ void LessonController::processRequests()
 
 void LessonController::restartRun(const PendingRestart& pending)
 {
-    const auto restartPlan = journal::planStepRestart(*m_run, pending.beginning);
+    const auto restartPlan = pending.earlierStep < 0 ? journal::planStepRestart(*m_run, pending.beginning)
+                                                     : journal::planReturnToStep(*m_run, pending.earlierStep);
     if (!restartPlan)
         return m_listener.onRequestRejected(restartPlan.error().toString());
     const auto options = journal::replayOptions(restartPlan->journal, m_options);

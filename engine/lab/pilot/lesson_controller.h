@@ -89,6 +89,12 @@ public:
     /// and later runs.
     void setWaitsForReader(bool on);
 
+    /// Sets whether this run and later runs pause for the scenes of a demo (Snapshot::scenes).
+    void setPresenting(bool on);
+    /// Does what leads to the demo's next scene. The caller lets lab time run first, with RunUntil::Scene. The lab may
+    /// pause without a new scene, and the caller then continues again.
+    void continueDemo();
+
     /// Returns true if a restart is pending that will replace the current run. First polls the automatic step solution,
     /// which may request such a restart. This lets the caller release the old run before calling processRequests().
     bool needsNewRun();
@@ -104,6 +110,7 @@ private:
         journal::StepRestartMode beginning = journal::StepRestartMode::ExactReplay;
         std::string notice = {}, error = {};
         std::vector<journal::JournalEntry> edits = {}; ///< Written to the nodes again, but not loaded.
+        int earlierStep = -1; ///< If not negative, the lab returns to this step with its own solutions instead.
     };
 
     void endRun();
@@ -122,6 +129,7 @@ private:
     std::optional<PendingRestart> m_pendingRestart;
     std::uint64_t m_endedRunCount = 0;
     bool m_waitsForReader = false;
+    std::optional<DemoStart> m_demoStart; ///< For the next run. std::nullopt unless the lab is being presented.
 };
 
 } // namespace halab::lab

@@ -485,6 +485,20 @@ std::string prefixWithNode(const Event& event, const std::string& text)
     return event.node + " " + text;
 }
 
+std::string describeEvent(const Event& event)
+{
+    const auto to = event.fieldText("to");
+    if (event.kind == kind::gossipSend)
+        return formatText(event.fieldText("message") == "silence" ? I18n::tr("%1 sends a silence to %2")
+                                                                  : I18n::tr("%1 sends its notification log to %2"),
+            {event.node, to});
+    if (event.kind == kind::alertPost)
+        return formatText(I18n::tr("%1 sends %2 to %3"), {event.node, event.fieldText("alertname"), to});
+    if (event.kind == kind::notificationSend)
+        return formatText(I18n::tr("%1 notifies %2"), {event.node, to});
+    return prefixWithNode(event, formatEventText(event));
+}
+
 std::string hostOf(std::string_view instance) { return std::string(instance.substr(0, instance.rfind(':'))); }
 
 std::string formatGroupLabels(std::string_view groupKey)

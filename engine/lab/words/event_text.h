@@ -53,6 +53,8 @@ std::string formatOutcomeBrief(std::string_view outcome);
 /// Prefixes `text`, a description of `event`, with the name of the event's node. Depending on the event's kind, the
 /// result is "<node> <text>", "<node>: <text>", or just `text` (see EventSubject).
 std::string prefixWithNode(const Event& event, const std::string& text);
+/// Describes `event` with its node, e.g. "alertmanager-1 notifies webhook". For a message, leaves out the details.
+std::string describeEvent(const Event& event);
 
 /// Strips the port: `app-1:8080` → `app-1`. In a lab, that is the node's name.
 std::string hostOf(std::string_view instance);

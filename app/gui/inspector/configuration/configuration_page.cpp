@@ -1,5 +1,6 @@
 #include "gui/inspector/configuration/configuration_page.h"
 
+#include "common/lab_time.h"
 #include "gui/inspector/configuration/error_explanation.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
@@ -9,7 +10,6 @@
 #include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"

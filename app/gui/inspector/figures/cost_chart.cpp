@@ -1,10 +1,10 @@
 #include "gui/inspector/figures/cost_chart.h"
 
+#include "common/lab_time.h"
 #include "gui/inspector/query/chart_scale.h"
 #include "gui/inspector/query/query_range.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/views/topology/state_painting.h"
 
 #include <QKeyEvent>

@@ -1,5 +1,6 @@
 #include "gui/inspector/figures/figures_page.h"
 
+#include "common/lab_time.h"
 #include "gui/inspector/figures/cost_chart.h"
 #include "gui/inspector/figures/figure_card.h"
 #include "gui/inspector/figures/figure_view.h"
@@ -8,7 +9,6 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/session/lab_access.h"
 #include "gui/views/topology/state_painting.h"
 #include "host/vocabulary.h"

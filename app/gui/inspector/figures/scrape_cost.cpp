@@ -1,7 +1,7 @@
 #include "gui/inspector/figures/scrape_cost.h"
 
 #include "base/i18n.h"
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 
 #include <QCoreApplication>
 #include <QLocale>

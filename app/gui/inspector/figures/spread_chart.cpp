@@ -1,9 +1,9 @@
 #include "gui/inspector/figures/spread_chart.h"
 
+#include "common/lab_time.h"
 #include "gui/inspector/query/chart_scale.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

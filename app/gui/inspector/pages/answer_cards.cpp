@@ -2,7 +2,7 @@
 
 #include "alertmanager/config/matcher_parser.h"
 #include "base/rfc3339.h"
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 #include "gui/kit/widgets/display_text.h"
 
 #include <QCoreApplication>

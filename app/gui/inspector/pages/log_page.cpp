@@ -1,8 +1,8 @@
 #include "gui/inspector/pages/log_page.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "host/vocabulary.h"
 
 #include <QPlainTextEdit>

@@ -1,7 +1,7 @@
 #include "gui/inspector/pages/sent_cards.h"
 
 #include "lab/words/event_text.h"
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

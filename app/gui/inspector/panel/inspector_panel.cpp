@@ -1,12 +1,12 @@
 #include "gui/inspector/panel/inspector_panel.h"
 
+#include "common/lab_time.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/pages/card_page.h"
 #include "gui/inspector/panel/inspector_header.h"
 #include "gui/inspector/query/query_page.h"
 #include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/session/lab_access.h"
 #include "gui/session/read_only.h"

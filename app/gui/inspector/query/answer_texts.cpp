@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "gui/inspector/expression/expression_words.h"
 #include "promql/ast.h"
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -44,10 +44,13 @@ QList<ChartTick> LabChart::labelTicks(const QList<double>& ticks, const std::fun
     return out;
 }
 
-void LabChart::setTextScale(qreal scale)
+QFont LabChart::labelFont() { return Theme::font(0.86); }
+
+void LabChart::paintAtCurrentSize(QPainter& painter)
 {
-    if (std::exchange(m_textScale, scale) != scale)
-        invalidate();
+    m_isStale = true; // a hidden widget gets no resize events
+    ensureUpToDate();
+    m_renderer->paint(painter);
 }
 
 void LabChart::invalidate()
@@ -63,7 +66,7 @@ void LabChart::ensureUpToDate()
         return;
     const auto& colors = Theme::instance().colors();
     ChartContents chart;
-    chart.font = Theme::font(0.86 * m_textScale);
+    chart.font = labelFont();
     chart.text = colors.muted;
     chart.gridColor = colors.hairline;
     chart.barOutline = colors.panel;

@@ -24,8 +24,9 @@ public:
     /// Replaces the platform's default renderer.
     void setRenderer(std::unique_ptr<ChartRenderer> renderer);
 
-    /// Multiplies the size of the axis labels, for the projector.
-    void setTextScale(qreal scale);
+    static QFont labelFont();
+    /// Paints the chart without its cache and overlay. The widget need not be visible.
+    void paintAtCurrentSize(QPainter& painter);
 
     QSize minimumSizeHint() const override;
     QSize sizeHint() const override;
@@ -59,7 +60,6 @@ private:
     std::unique_ptr<ChartRenderer> m_renderer;
     ChartAxis m_xAxis, m_yAxis; ///< The axes as of the chart's last rebuild.
     QPixmap m_cachedPixmap; ///< The chart without the overlay.
-    qreal m_textScale = 1;
     bool m_isStale = false;
 };
 

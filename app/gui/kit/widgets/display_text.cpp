@@ -1,7 +1,5 @@
 #include "gui/kit/widgets/display_text.h"
 
-#include "base/display_escape.h"
-
 #include <QApplication>
 #include <QClipboard>
 #include <QEvent>
@@ -35,10 +33,6 @@ public:
 /// fonts have. A fallback font would make the line taller.
 constexpr QChar zeroWidthSpace(0x200B), zeroWidthNoBreak(0xFEFF);
 
-QString sanitizeText(std::string_view text) { return QString::fromStdString(escapeForDisplay(text)); }
-QString sanitizeText(const QString& text) { return sanitizeText(std::string_view(text.toStdString())); }
-QString sanitizeLine(std::string_view text) { return QString::fromStdString(escapeLineForDisplay(text)); }
-QString sanitizeLine(const QString& text) { return sanitizeLine(std::string_view(text.toStdString())); }
 QString sanitizeLabel(const QString& text) { return sanitizeLine(text).replace(u'&', QStringLiteral("&&")); }
 
 /// Inserts invisible hints that let `text` wrap after a comma, /, = or _. Also keeps a flag's leading hyphens attached

@@ -5,23 +5,15 @@
 // Widgets never interpret such text as markup, and bidirectional controls and invisible characters are escaped
 // (base/display_escape.h). For trusted rich text, see markup.h.
 
+#include "common/plain_text.h"
+
 #include <QString>
 
 #include <functional>
-#include <string_view>
 
 class QRegularExpression;
 
 namespace halab::app {
-
-/// Escapes control and invisible characters for display. Keeps line breaks.
-QString sanitizeText(std::string_view text);
-QString sanitizeText(const QString& text);
-
-/// Escapes control characters, invisible characters and line breaks for display, so that a name, title or value can't
-/// fake a line of our output.
-QString sanitizeLine(std::string_view text);
-QString sanitizeLine(const QString& text);
 
 /// Escapes untrusted text for a menu, button or field label. Escapes control characters, invisible characters and line
 /// breaks, and also &, which would mark a mnemonic.

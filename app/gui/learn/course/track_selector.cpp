@@ -1,6 +1,6 @@
 #include "gui/learn/course/track_selector.h"
 
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/text_scaling.h"

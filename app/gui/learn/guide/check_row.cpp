@@ -1,10 +1,10 @@
 #include "gui/learn/guide/check_row.h"
 
+#include "common/lab_time.h"
 #include "exercise/exercise.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"

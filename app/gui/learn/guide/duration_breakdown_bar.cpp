@@ -1,8 +1,8 @@
 #include "gui/learn/guide/duration_breakdown_bar.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/wrapped_text.h"
 
 #include <QHelpEvent>

@@ -24,8 +24,7 @@ namespace {
 /// Formats a numeric answer or outcome, such as "6.7 s" or "3".
 QString predictionValueText(const lab::GuideQuestionView& question, const std::string& value)
 {
-    const auto text = sanitizeLine(I18n::formatNumber(value));
-    return question.isTime && !text.isEmpty() ? PredictionView::tr("%1 s").arg(text) : text;
+    return sanitizeLine(question.answerText(value));
 }
 
 QLabel* makeCellLabel(const QString& text, QWidget* parent, bool isMuted = false)

@@ -1,9 +1,9 @@
 #include "gui/learn/guide/rounds_table.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QGridLayout>

@@ -9,20 +9,6 @@
 
 namespace halab::app {
 
-namespace {
-
-/// Returns the last of the checks that observe the cluster and are worth the most points, or nullptr.
-const lab::CheckView* findMainCheck(const lab::StepView& step)
-{
-    const lab::CheckView* found = nullptr;
-    for (const auto& check : step.checks)
-        if (check.questions.empty() && check.round.empty() && (!found || check.points >= found->points))
-            found = &check;
-    return found;
-}
-
-} // namespace
-
 StepLesson::StepLesson(int number, QWidget* parent)
     : QWidget(parent)
     , m_number(number)
@@ -79,7 +65,7 @@ void StepLesson::show(const lab::StepView& step)
     m_doneTitle->setText(step.takeaway.empty() ? QString() : sanitizeLine(step.title));
     m_doneTitle->setVisible(!step.takeaway.empty());
     m_headline->setText(sanitizeLine(step.takeaway.empty() ? step.title : step.takeaway));
-    showExplanation(step.state == lab::StepState::Passed ? findMainCheck(step) : nullptr);
+    showExplanation(step.state == lab::StepState::Passed ? step.mainCheck() : nullptr);
 }
 
 void StepLesson::showExplanation(const lab::CheckView* check)

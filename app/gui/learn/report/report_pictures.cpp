@@ -1,8 +1,8 @@
 #include "gui/learn/report/report_pictures.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/session/past_messages.h"
 #include "gui/views/topology/topology_view.h"
 

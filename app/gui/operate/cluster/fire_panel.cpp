@@ -2,9 +2,9 @@
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/forecast.h"

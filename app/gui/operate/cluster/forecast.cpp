@@ -3,8 +3,8 @@
 #include "alertmanager/config/config.h"
 #include "alertmanager/dispatch/route.h"
 #include "base/json.h"
+#include "common/lab_time.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/operate/cluster/alert_texts.h"
 
 #include <QCoreApplication>

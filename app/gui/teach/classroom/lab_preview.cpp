@@ -30,12 +30,12 @@ Value enumFromName(
 
 std::string sanitizePreviewText(const std::string& text) { return sanitizeLine(text).toStdString(); }
 
-std::vector<classroom::PreviewCheck> currentStepChecks(const lab::GuideView& guide)
+std::vector<classroom::PreviewCheck> previewChecksOf(const lab::GuideView& guide, int step)
 {
     std::vector<classroom::PreviewCheck> checks;
-    if (guide.currentStep < 0 || guide.currentStep >= int(guide.steps.size()))
+    if (step < 0 || step >= int(guide.steps.size()))
         return checks;
-    const auto& shown = guide.steps[std::size_t(guide.currentStep)].checks;
+    const auto& shown = guide.steps[std::size_t(step)].checks;
     checks.reserve(shown.size());
     for (const auto& check : shown)
         checks.push_back(
@@ -45,13 +45,13 @@ std::vector<classroom::PreviewCheck> currentStepChecks(const lab::GuideView& gui
 
 } // namespace
 
-classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused)
+classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, int step, bool isPaused)
 {
     classroom::LabPreview preview;
     preview.elapsedSeconds = int(std::chrono::floor<std::chrono::seconds>(snapshot.now - snapshot.startedAt).count());
     preview.isPaused = isPaused;
     preview.lastMessage = snapshot.guide.narration;
-    preview.checks = currentStepChecks(snapshot.guide);
+    preview.checks = previewChecksOf(snapshot.guide, step);
     const auto count = std::min(snapshot.nodes.size(), classroom::previewNodesMax);
     preview.nodes.reserve(count);
     for (std::size_t i = 0; i < count; ++i) {
@@ -62,7 +62,9 @@ classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool is
             .statusText = node.stateText,
             .badge = node.badge,
             .badgeKind = node.badgeKind,
-            .position = node.position});
+            .position = node.position,
+            .members = node.kind == lab::NodeKind::Alertmanager ? node.members : -1,
+            .membersExpected = node.kind == lab::NodeKind::Alertmanager ? node.membersExpected : -1});
     }
     const auto indexOf = [&](const std::string& name) {
         const auto found = std::ranges::find(preview.nodes, name, &classroom::PreviewNode::name);
@@ -81,7 +83,8 @@ classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool is
             .isBusy = link.messagesPerSecond > 0,
             .isCut = link.cut,
             .isDegraded = link.degraded,
-            .faultText = link.fault});
+            .faultText = link.fault,
+            .areNotPeers = link.areNotPeers});
     }
     return preview;
 }
@@ -105,6 +108,11 @@ lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
         node.badge = sanitizePreviewText(previewNode.badge);
         node.badgeKind = previewNode.badgeKind;
         node.position = previewNode.position;
+        // An older version sends no members. The running Alertmanagers are then assumed to be one cluster.
+        const auto hasPosition = [](const classroom::PreviewNode& other) { return other.position >= 0; };
+        const int assumed = hasPosition(previewNode) ? int(std::ranges::count_if(preview.nodes, hasPosition)) : 0;
+        node.members = previewNode.members < 0 ? assumed : previewNode.members;
+        node.membersExpected = previewNode.membersExpected < 0 ? assumed : previewNode.membersExpected;
         snapshot->nodes.push_back(std::move(node));
     }
     snapshot->links.reserve(preview.links.size());
@@ -120,7 +128,8 @@ lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
             .cut = previewLink.isCut,
             .degraded = previewLink.isDegraded,
             .messagesPerSecond = previewLink.isBusy ? 1.0 : 0.0,
-            .fault = sanitizePreviewText(previewLink.faultText)});
+            .fault = sanitizePreviewText(previewLink.faultText),
+            .areNotPeers = previewLink.areNotPeers});
     }
     return snapshot;
 }

@@ -7,9 +7,9 @@
 
 namespace halab::app {
 
-/// Returns what a watching teacher may see of a lab: the topology, the latest narration and the checks of the current
-/// step. The preview includes neither node files nor the student's input fields.
-classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused);
+/// Returns what a watching teacher may see of a lab: the topology, the latest narration and the checks of the
+/// zero-based `step`. The preview includes neither node files nor the student's input fields.
+classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, int step, bool isPaused);
 
 /// Converts a received preview to a snapshot for the teacher's views. Its texts are untrusted and are sanitized here.
 lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview);

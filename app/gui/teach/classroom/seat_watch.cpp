@@ -1,5 +1,6 @@
 #include "gui/teach/classroom/seat_watch.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
@@ -87,12 +88,10 @@ QString SeatWatch::statusText(const classroom::Roster& roster, const SeatView& s
         return tr("Waiting for the picture…");
     if (preview->nodes.empty())
         return tr("This student has no lab open.");
-    constexpr int minute = 60, digits = 2, base = 10;
-    const auto time = QStringLiteral("%1:%2")
-                          .arg(preview->elapsedSeconds / minute, digits, base, QLatin1Char('0'))
-                          .arg(preview->elapsedSeconds % minute, digits, base, QLatin1Char('0'));
-    const auto when = preview->isPaused ? tr("%1, paused").arg(time) : time;
-    return tr("This student's lab at %1. “You” means the student. You cannot change anything here.").arg(when);
+    const auto state =
+        preview->isPaused ? tr("This student's lab is paused after %1.") : tr("This student's lab has run for %1.");
+    return state.arg(distanceText(double(preview->elapsedSeconds))) + u' ' +
+        tr("“You” means the student. You cannot change anything here.");
 }
 
 void SeatWatch::show(const classroom::Roster& roster, const SeatView& seat)

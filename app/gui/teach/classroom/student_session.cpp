@@ -151,7 +151,8 @@ void StudentSession::welcome(const classroom::JoinResponse& welcome)
 classroom::LabPreview StudentSession::makeLabPreview() const
 {
     const auto snapshot = m_controller.isOpen() ? m_controller.snapshot() : nullptr;
-    return snapshot ? previewFromSnapshot(*snapshot, m_controller.isPaused()) : classroom::LabPreview();
+    return snapshot ? previewFromSnapshot(*snapshot, m_controller.openedStep(), m_controller.isPaused())
+                    : classroom::LabPreview();
 }
 
 QString StudentSession::seatText() const

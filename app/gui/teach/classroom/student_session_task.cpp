@@ -159,6 +159,8 @@ void StudentSession::reportProgress(const lab::GuideView& guide)
         return;
     auto progress = progressOf(guide);
     progress.lab = m_openLabName;
+    if (!progress.isDone())
+        progress.step = std::min(progress.step, m_controller.openedStep());
     if (guide.isCatchingUp() && m_progress.lab == m_openLabName) {
         m_progress.isWaiting = true;
     } else if (progress != m_progress) {

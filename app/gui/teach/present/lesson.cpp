@@ -4,7 +4,6 @@
 #include "exercise/predicate.h"
 #include "exercise/question.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/teach/present/lesson_moment.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 
@@ -63,7 +62,6 @@ Lesson::Step toLessonStep(const lab::Step& source, const lab::Exercise& exercise
 {
     Lesson::Step step;
     step.title = fillLessonPlaceholders(source.title, exercise);
-    step.startsWithQuestion = !source.solve.empty() && source.solve.front().kind == lab::Action::Kind::Answer;
     for (const auto& hint : source.hints)
         if (const auto text = toSendableText(hint.say, exercise); !text.isEmpty())
             step.hints << text;
@@ -82,6 +80,17 @@ Lesson::Step toLessonStep(const lab::Step& source, const lab::Exercise& exercise
 
 } // namespace
 
+SentenceSplit splitFirstSentence(const QString& text)
+{
+    // The next sentence must start with a capital, a digit, markup or a quote, so "e.g. this" is not split.
+    static const QRegularExpression end(QStringLiteral("[.?!]\\s+(?=[\\p{Lu}\\d`*“\"])"));
+    const auto plain = text.simplified();
+    const auto found = end.match(plain);
+    if (!found.hasMatch())
+        return {.first = plain, .rest = {}};
+    return {.first = plain.left(found.capturedStart() + 1), .rest = plain.mid(found.capturedEnd())};
+}
+
 Lesson readLesson(const std::string& folder, const std::string& timing)
 {
     const auto machine = makeMachineHost();
@@ -94,8 +103,6 @@ Lesson readLesson(const std::string& folder, const std::string& timing)
     lesson.title = sanitizeLine(exercise->shown(exercise->title));
     lesson.folder = QString::fromStdString(folder);
     lesson.minutes = exercise->minutes;
-    for (const auto& line : exercise->narration)
-        lesson.narration.append({.key = sanitizeText(line.say), .text = fillLessonPlaceholders(line.say, *exercise)});
     for (const auto& step : exercise->steps)
         lesson.steps.append(toLessonStep(step, *exercise));
     return lesson;

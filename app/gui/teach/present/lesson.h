@@ -12,11 +12,6 @@ namespace halab::app {
 /// The static content of an exercise, for the teacher's windows. Placeholders in the texts are filled in for the chosen
 /// timing. Values that are only known during a run appear as "…".
 struct Lesson {
-    struct NarrationLine {
-        QString key; ///< The original text from the exercise, with its placeholders.
-        QString text;
-    };
-
     QString id, title;
     QString folder; ///< The lab folder from which this lesson was loaded.
     /// Planned duration.
@@ -34,13 +29,17 @@ struct Lesson {
         QString title;
         QStringList hints;
         QList<Question> questions;
-        bool startsWithQuestion = false; ///< The step's questions can be answered before any other action.
     };
-    QList<NarrationLine> narration;
     QList<Step> steps;
 
     bool isEmpty() const { return id.isEmpty(); }
 };
+
+/// A text split into its first sentence and the rest.
+struct SentenceSplit {
+    QString first, rest;
+};
+SentenceSplit splitFirstSentence(const QString& text);
 
 /// Loads the lesson of the lab in `folder`. Returns an empty lesson on failure.
 Lesson readLesson(const std::string& folder, const std::string& timing);

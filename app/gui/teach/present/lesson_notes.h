@@ -7,8 +7,8 @@
 
 namespace halab::app {
 
-/// A teacher's speaker notes for an exercise, stored as Markdown with one section for each point at which the
-/// presentation pauses. A section's heading is the exercise's text for that point. A lab can ship notes in `notes.md`
+/// A teacher's speaker notes for an exercise, stored as Markdown with one section for each scene. A section's
+/// heading is one of lab::Scene::noteKeys. A lab can ship notes in `notes.md`
 /// next to lab.yaml. The user's edits are saved in their data folder and take precedence.
 class LessonNotes {
 public:

@@ -1,17 +1,18 @@
 #include "gui/teach/present/notes_view.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/combo_box.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/teach/present/caption_panel.h"
 #include "gui/teach/present/presenter.h"
-#include "gui/views/topology/topology_view.h"
+#include "gui/teach/present/scene_view.h"
 
 #include <QAccessible>
 #include <QApplication>
@@ -32,8 +33,6 @@ namespace halab::app {
 
 namespace {
 
-constexpr int upcomingRowsMax = 2;
-
 QString formatMinutesAndSeconds(double seconds)
 {
     constexpr int minute = 60;
@@ -42,16 +41,20 @@ QString formatMinutesAndSeconds(double seconds)
 }
 
 /// Returns one line per choice, such as "A  Prometheus sent it: 3".
-QStringList formatChoiceLines(const PresentedQuestion& question)
+QStringList formatChoiceLines(const SceneTexts& texts)
 {
     QStringList lines;
-    for (int i = 0; i < question.choices.size(); ++i) {
-        const auto& choice = question.choices[i];
-        const auto text =
-            question.isNumber ? question.displayText(choice) : QChar(u'A' + i) + QStringLiteral("  ") + choice.text;
-        lines << (question.hasVotes ? text + QStringLiteral(": %1").arg(choice.votes) : text);
+    for (const auto& choice : texts.choices) {
+        const auto text = choice.letter.isEmpty() ? choice.text : choice.letter + QStringLiteral("  ") + choice.text;
+        lines << (choice.votes < 0 ? text : text + QStringLiteral(": %1").arg(choice.votes));
     }
     return lines;
+}
+
+/// Returns the heading under which the teacher's own notes for this scene are stored.
+QString ownNoteKeyOf(const SceneFrame* frame)
+{
+    return frame && !frame->scene.noteKeys.empty() ? sanitizeText(frame->scene.noteKeys.back()) : QString();
 }
 
 } // namespace
@@ -67,6 +70,9 @@ void NotesView::setCovering(bool isCovering)
 {
     m_endButton->setText(isCovering ? tr("Back to the projector") : tr("End presentation"));
     m_projectorStateLabel->setText(isCovering ? tr("behind this window") : tr("shown"));
+    m_privacyLabel->setText(
+        isCovering ? tr("one screen: the audience sees these notes") : tr("notes that only you see"));
+    setLook(m_privacyLabel, "role", isCovering ? QStringLiteral("pending") : QStringLiteral("muted"));
 }
 
 void NotesView::setStatus(const QString& text) { m_status->setText(text); }
@@ -77,18 +83,14 @@ void NotesView::finishEditing()
         setEditing(false);
 }
 
-void NotesView::showTopology()
+void NotesView::showPreview()
 {
-    const auto snapshot = m_presenter.snapshot();
-    if (!snapshot)
-        return m_topology->clear();
-    // height in characters, below which unscaled cards would overlap
-    constexpr qreal fullSizeHeight = 23, scaleMin = 0.65;
-    m_topology->setScale(std::clamp(m_topology->height() / (fullSizeHeight * Theme::letter()), scaleMin, 1.0));
-    m_topology->showSnapshot(snapshot);
-    m_topology->showMessages(m_presenter.messages());
+    if (isVisible())
+        m_preview->showFrame(m_presenter.visibleFrame());
     fillContentSelector();
 }
+
+void NotesView::showEvent(QShowEvent* /*event*/) { showPreview(); }
 
 void NotesView::fillContentSelector()
 {
@@ -99,15 +101,14 @@ void NotesView::fillContentSelector()
     const QSignalBlocker blocker(m_contentSelector);
     m_contentChoices = choices;
     m_contentSelector->clear();
-    m_contentSelector->addItem(tr("What belongs to the moment"));
+    m_contentSelector->addItem(tr("What belongs to the scene"));
     for (const auto& content : choices)
         m_contentSelector->addItem(projectorContentTitle(content));
 }
 
-void NotesView::showMoment()
+void NotesView::showScene()
 {
     const auto& lesson = m_presenter.lesson();
-    const auto* moment = m_presenter.moments().shown();
     m_title->setText(lesson.title);
     if (lesson.id != m_notesLabId) {
         finishEditing(); // the edits belong to the previous lab
@@ -115,34 +116,36 @@ void NotesView::showMoment()
         m_notes = LessonNotes::load(lesson.folder, lesson.id);
         fillStepMenu();
     }
-    const auto sentence = moment ? moment->text : tr("The cluster is starting…");
-    if (sentence != m_sentence->text()) {
+    const auto texts = sceneTextsOf(m_presenter.shown() ? *m_presenter.shown() : m_presenter.visibleFrame());
+    auto parts = QStringList{texts.lead, texts.caption, texts.details};
+    parts.removeAll(QString());
+    const auto sentence = parts.join(u' ');
+    const auto spoken = (QStringList(sentence) + formatChoiceLines(texts)).join(QStringLiteral("; "));
+    if (spoken != m_sentence->accessibleName()) {
         m_sentence->setText(sentence);
-        m_sentence->setAccessibleName(
-            (QStringList(sentence) + formatChoiceLines(moment ? moment->question : PresentedQuestion()))
-                .join(QStringLiteral("; ")));
+        m_sentence->setAccessibleName(spoken);
         QAccessibleEvent alert(m_sentence, QAccessible::Alert); // announced once, and only by this window
         QAccessible::updateAccessibility(&alert);
     }
     m_blackScreenButton->setText(m_presenter.isBlack() ? tr("Show again") : tr("Black screen"));
-    m_next->setText(m_presenter.isBlack() ? tr("Show again") : tr("Next moment"));
-    showMomentList();
+    m_next->setText(m_presenter.isBlack() ? tr("Show again") : tr("Next scene"));
+    showSceneList();
     showNotes();
 }
 
-void NotesView::showMomentList()
+void NotesView::showSceneList()
 {
-    const auto& moments = m_presenter.moments();
-    const auto* shown = moments.shown();
+    const auto& frames = m_presenter.frames();
+    const auto* shown = m_presenter.shown();
     const auto live = m_presenter.liveSnapshot();
-    m_momentList->setRowCount(0);
+    m_sceneList->setRowCount(0);
     if (!shown || !live)
         return m_positionLabel->clear();
     const auto& colors = Theme::instance().colors();
     const auto addRow = [&](const QString& when, Symbol symbol, const QColor& color, const QString& text,
                             bool isShown) {
-        const int row = m_momentList->rowCount();
-        m_momentList->insertRow(row);
+        const int row = m_sceneList->rowCount();
+        m_sceneList->insertRow(row);
         const std::array cells{new QTableWidgetItem(when), new QTableWidgetItem(text)};
         cells[0]->setFont(Theme::mono(0.95));
         cells[0]->setForeground(colors.muted);
@@ -151,88 +154,80 @@ void NotesView::showMomentList()
         cells[1]->setForeground(isShown ? colors.text : colors.muted);
         cells[1]->setToolTip(text);
         for (int column = 0; column < int(cells.size()); ++column)
-            m_momentList->setItem(row, column, cells[std::size_t(column)]);
+            m_sceneList->setItem(row, column, cells[std::size_t(column)]);
         if (isShown)
-            m_momentList->selectRow(row);
+            m_sceneList->selectRow(row);
         return cells[0];
     };
-    for (int i = 0; i < moments.all().size(); ++i) {
-        const auto& moment = moments.all()[i];
-        if (moment.step != shown->step)
+    const int step = shown->scene.step;
+    for (int i = 0; i < frames.size(); ++i) {
+        const auto& frame = frames[i];
+        if (frame.scene.step != step)
             continue;
-        const bool isShown = i == moments.shownIndex();
-        const auto when =
-            moment.snapshot ? labTime(moment.snapshot->now, moment.snapshot->startedAt) : QStringLiteral("–");
-        const bool isAhead = i > moments.shownIndex();
+        const bool isShown = i == m_presenter.shownIndex(), isAhead = i > m_presenter.shownIndex();
         const auto symbol = isShown ? Symbol::Play : isAhead ? Symbol::Circle : Symbol::Check;
         const auto& color = isShown ? colors.accent : isAhead ? colors.muted : colors.ok;
-        auto* cell = addRow(when, symbol, color, moment.text, isShown);
-        cell->setData(Qt::UserRole, i);
+        addRow(labTime(frame.snapshot->now, frame.snapshot->startedAt), symbol, color,
+            labTextAsLine(frame.scene.caption), isShown)
+            ->setData(Qt::UserRole, i);
     }
-    const auto listedCount =
-        std::ranges::count(moments.all().mid(moments.shownIndex() + 1), shown->step, &LessonMoment::step);
-    const auto upcoming = m_presenter.upcomingTexts().mid(listedCount, upcomingRowsMax);
-    for (int i = 0; i < upcoming.size(); ++i)
-        addRow(i == 0 ? tr("next") : tr("then"), Symbol::Circle, colors.muted, upcoming[i], false);
-    m_momentList->scrollToItem(m_momentList->currentItem());
+    m_sceneList->scrollToItem(m_sceneList->currentItem());
     const auto& steps = live->guide.steps;
-    if (shown->step < int(steps.size()))
-        m_positionLabel->setText(tr("%1   step %2 of %3, moment %4")
-                                     .arg(sanitizeLine(steps[std::size_t(shown->step)].title))
-                                     .arg(shown->step + 1)
-                                     .arg(steps.size())
-                                     .arg(moments.numberInStep()));
+    if (step >= 0 && step < int(steps.size()))
+        m_positionLabel->setText(tr("Step %1 of %2: %3")
+                                     .arg(QString::number(step + 1), QString::number(steps.size()),
+                                         sanitizeLine(steps[std::size_t(step)].title)));
 }
 
 QString NotesView::defaultNotes() const
 {
-    const auto* moment = m_presenter.moments().shown();
-    const auto live = m_presenter.liveSnapshot();
-    if (!moment || !live || moment->step >= int(live->guide.steps.size()))
+    const auto* frame = m_presenter.shown();
+    if (!frame)
         return {};
-    const auto& step = live->guide.steps[std::size_t(moment->step)];
-    QString text = moment->details.isEmpty() ? QString() : moment->details + QStringLiteral("\n\n");
-    for (const auto& choice : formatChoiceLines(moment->question))
-        text += choice + QStringLiteral("\n\n");
-    text += sanitizeText(step.text);
-    if (moment->kind == LessonMoment::Kind::Question)
+    const auto& scene = frame->scene;
+    const auto& steps = frame->snapshot->guide.steps;
+    QStringList paragraphs{sanitizeText(scene.remark)};
+    if (scene.step >= 0 && scene.step < int(steps.size()) && scene.kind != lab::Scene::Kind::Summary) {
+        const auto& step = steps[std::size_t(scene.step)];
+        paragraphs << sanitizeText(step.text);
         for (const auto& hint : step.hints)
-            text += QStringLiteral("\n\n**") + tr("A hint") + QStringLiteral("** ") + sanitizeText(hint.text);
-    return text;
+            if (scene.kind == lab::Scene::Kind::Question)
+                paragraphs << QStringLiteral("**") + tr("A hint") + QStringLiteral("** ") + sanitizeText(hint.text);
+    }
+    paragraphs.removeAll(QString());
+    return paragraphs.join(QStringLiteral("\n\n"));
 }
 
 void NotesView::showNotes()
 {
-    const auto* moment = m_presenter.moments().shown();
-    const auto key = moment ? moment->key : QString();
-    if (key != m_editedKey)
+    const auto* frame = m_presenter.shown();
+    if (ownNoteKeyOf(frame) != m_editedKey)
         finishEditing();
-    m_edit->setEnabled(moment != nullptr);
-    const auto note = m_notes.noteFor(key);
-    showLabText(m_notesLabel, (note.isEmpty() ? defaultNotes() : note).toStdString());
-    m_nextMomentLabel->setText(nextMomentText());
+    m_edit->setEnabled(!ownNoteKeyOf(frame).isEmpty());
+    QStringList notes;
+    for (const auto& key : frame ? frame->scene.noteKeys : std::vector<std::string>())
+        notes << m_notes.noteFor(sanitizeText(key));
+    notes.removeAll(QString());
+    showLabText(m_notesLabel, (notes.isEmpty() ? defaultNotes() : notes.join(QStringLiteral("\n\n"))).toStdString());
+    m_nextSceneLabel->setText(nextSceneText());
 }
 
-QString NotesView::nextMomentText() const
+QString NotesView::nextSceneText() const
 {
-    const auto* moment = m_presenter.moments().shown();
-    const auto upcoming = m_presenter.upcomingTexts();
-    if (!upcoming.isEmpty())
-        return upcoming.first();
+    const auto* frame = m_presenter.shown();
+    if (const int next = m_presenter.shownIndex() + 1; next < m_presenter.frames().size())
+        return labTextAsLine(m_presenter.frames()[next].scene.caption);
     if (m_presenter.isOver())
-        return tr("This is the last moment. Esc ends the presentation.");
-    if (moment && moment->kind == LessonMoment::Kind::Question)
-        return tr("The answer");
-    return tr("The lab goes on with this step until something happens");
+        return tr("This is the last scene. Esc ends the presentation.");
+    if (frame && frame->scene.kind == lab::Scene::Kind::Interruption)
+        return labTextAsLine(frame->scene.details);
+    return tr("The lab runs until something happens.");
 }
 
 void NotesView::setEditing(bool on)
 {
     if (on) {
-        const auto* moment = m_presenter.moments().shown();
-        if (!moment)
-            return;
-        m_editedKey = moment->key;
+        m_editedKey = ownNoteKeyOf(m_presenter.shown());
         m_editor->setPlainText(m_notes.noteFor(m_editedKey));
         m_pages->setCurrentWidget(m_editor);
         m_editor->setFocus();
@@ -326,8 +321,8 @@ void NotesView::applyTheme()
     m_replayButton->setIcon(symbolIcon(Symbol::Reset, colors.text));
     m_notesLabel->setFont(Theme::font(m_notesScale));
     m_editor->setFont(Theme::font(m_notesScale));
-    m_nextMomentLabel->setFont(Theme::font(m_notesScale));
-    showMomentList();
+    m_nextSceneLabel->setFont(Theme::font(m_notesScale));
+    showSceneList();
     showNotes();
 }
 

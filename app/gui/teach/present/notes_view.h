@@ -1,7 +1,7 @@
 #pragma once
 
 // The presenter's window: a preview of the projector, the position in the lesson, and the speaker notes for the current
-// moment.
+// scene.
 
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/projector_content.h"
@@ -25,8 +25,8 @@ namespace halab::app {
 
 class ElidedLabel;
 class Presenter;
+class SceneView;
 class ScoreBar;
-class TopologyView;
 class WrapLabel;
 
 class NotesView : public QWidget {
@@ -35,8 +35,8 @@ class NotesView : public QWidget {
 public:
     explicit NotesView(Presenter& presenter, QWidget* parent = nullptr);
 
-    /// Updates the selector to match what the projector shows. std::nullopt means that the projector shows the default
-    /// content of the current LessonMoment.
+    /// Updates the selector to match what the projector shows. std::nullopt means that the projector shows the scene's
+    /// own subject.
     void setProjectorContent(const std::optional<ProjectorContent>& content);
     /// Sets whether this window covers the projector view because there is only one screen.
     void setCovering(bool isCovering);
@@ -55,27 +55,28 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
 
 private:
     QFrame* makeHeader();
     QFrame* makeProjectorPreview();
-    QFrame* makeMomentList();
+    QFrame* makeSceneList();
     QFrame* makeNotes();
     QFrame* makeFooter();
-    void showMoment();
-    void showMomentList();
+    void showScene();
+    void showSceneList();
     void showNotes();
-    void showTopology();
+    void showPreview();
     void showTime();
     void fillContentSelector();
     void fillStepMenu();
     void setEditing(bool on);
     void zoomNotes(int steps);
     void applyTheme();
-    /// Returns the text to show if the presentation's current pause point has no speaker notes. It consists of the
-    /// pause point's details, any answer choices and the step's text. For a question, the step's hints are added.
+    /// Returns the text to show if the scene has no speaker notes: what a student would read there. For a question,
+    /// the step's hints are added.
     QString defaultNotes() const;
-    QString nextMomentText() const;
+    QString nextSceneText() const;
 
     Presenter& m_presenter;
     LessonNotes m_notes;
@@ -86,13 +87,14 @@ private:
     ScoreBar* m_timeBar = nullptr;
     QLabel* m_clock = nullptr;
     QPushButton* m_endButton = nullptr;
-    TopologyView* m_topology = nullptr;
+    SceneView* m_preview = nullptr;
     QLabel* m_projectorStateLabel = nullptr;
+    QLabel* m_privacyLabel = nullptr;
     QComboBox* m_contentSelector = nullptr;
     QList<ProjectorContent> m_contentChoices;
     WrapLabel* m_sentence = nullptr;
     QLabel* m_positionLabel = nullptr;
-    QTableWidget* m_momentList = nullptr;
+    QTableWidget* m_sceneList = nullptr;
     QToolButton* m_beginAtButton = nullptr;
     QPushButton* m_next = nullptr;
     QToolButton* m_back = nullptr;
@@ -102,10 +104,9 @@ private:
     QLabel* m_notesLabel = nullptr;
     QPlainTextEdit* m_editor = nullptr;
     QPushButton* m_edit = nullptr;
-    /// Identifies the speaker notes that are being edited. This is the LessonMoment::key of a pause point in the
-    /// presentation.
+    /// Identifies the speaker notes that are being edited. This is one of lab::Scene::noteKeys.
     QString m_editedKey;
-    WrapLabel* m_nextMomentLabel = nullptr;
+    WrapLabel* m_nextSceneLabel = nullptr;
     ElidedLabel* m_status = nullptr;
     qreal m_notesScale = 1.4;
     QTimer m_clockTimer;

@@ -9,6 +9,7 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presenter.h"
+#include "gui/teach/present/scene_view.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QHeaderView>
@@ -56,23 +57,23 @@ NotesView::NotesView(Presenter& presenter, QWidget* parent)
     auto* left = new QVBoxLayout;
     left->setSpacing(12);
     left->addWidget(makeProjectorPreview(), 3);
-    left->addWidget(makeMomentList(), 2);
+    left->addWidget(makeSceneList(), 2);
     m_columns->addLayout(left, 1);
     m_columns->addWidget(makeNotes(), 1);
     column->addLayout(m_columns, 1);
     column->addWidget(makeFooter());
-    connect(&presenter, &Presenter::momentChanged, this, &NotesView::showMoment);
-    connect(&presenter, &Presenter::snapshotChanged, this, &NotesView::showTopology);
-    connect(
-        &presenter, &Presenter::messagesChanged, this, [this] { m_topology->showMessages(m_presenter.messages()); });
+    connect(&presenter, &Presenter::sceneChanged, this, &NotesView::showScene);
+    connect(&presenter, &Presenter::frameChanged, this, &NotesView::showPreview);
+    connect(&presenter, &Presenter::messagesChanged, this,
+        [this] { m_preview->topologyView()->showMessages(m_presenter.visibleMessages()); });
     connect(&Theme::instance(), &Theme::changed, this, &NotesView::applyTheme);
     constexpr int second = 1000;
     m_clockTimer.setInterval(second);
     connect(&m_clockTimer, &QTimer::timeout, this, &NotesView::showTime);
     m_clockTimer.start();
     applyTheme();
-    showTopology();
-    showMoment();
+    showPreview();
+    showScene();
     showTime();
     setCovering(false);
     for (auto* button : findChildren<QAbstractButton*>()) {
@@ -92,8 +93,8 @@ QFrame* NotesView::makeHeader()
     row->setSpacing(14);
     m_title = new ElidedLabel(bar);
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
-    auto* hintLabel = new QLabel(tr("notes that only you see"), bar);
-    hintLabel->setProperty("role", "muted");
+    m_privacyLabel = new QLabel(bar);
+    m_privacyLabel->setObjectName(QStringLiteral("notesPrivacy"));
     m_timeBar = new ScoreBar(bar);
     m_timeBar->setFixedWidth(12 * Theme::letter());
     m_elapsedLabel = new QLabel(bar);
@@ -106,7 +107,7 @@ QFrame* NotesView::makeHeader()
     m_endButton->setToolTip(tr("Esc"));
     connect(m_endButton, &QPushButton::clicked, &m_presenter, &Presenter::endRequested);
     row->addWidget(m_title);
-    row->addWidget(hintLabel);
+    row->addWidget(m_privacyLabel);
     row->addStretch(1);
     row->addWidget(m_timeBar, 0, Qt::AlignVCenter);
     row->addWidget(m_elapsedLabel);
@@ -135,7 +136,7 @@ QFrame* NotesView::makeProjectorPreview()
     m_contentSelector->setToolTip(tr("Show the picture, or two nodes or configurations side by side (S)"));
     m_contentSelector->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_contentSelector->setMinimumContentsLength(22);
-    m_contentSelector->addItem(tr("What belongs to the moment"));
+    m_contentSelector->addItem(tr("What belongs to the scene"));
     connect(m_contentSelector, &QComboBox::activated, this, [this](int index) {
         Q_EMIT projectorContentSelected(index > 0 ? std::optional(m_contentChoices.value(index - 1)) : std::nullopt);
     });
@@ -143,22 +144,20 @@ QFrame* NotesView::makeProjectorPreview()
     header->addWidget(m_projectorStateLabel);
     header->addStretch(1);
     header->addWidget(m_contentSelector);
-    m_topology = new TopologyView(card);
-    m_topology->setAttribute(Qt::WA_TransparentForMouseEvents);
-    m_topology->setFocusPolicy(Qt::NoFocus);
-    m_topology->setAlwaysFitted(true);
-    m_topology->setMinimumSize(1, 1);
+    m_preview = new SceneView(card);
+    m_preview->setAttribute(Qt::WA_TransparentForMouseEvents);
+    m_preview->setMinimumHeight(12 * Theme::letter());
     m_sentence = new WrapLabel(card);
     m_sentence->setObjectName(QStringLiteral("sentence"));
     m_sentence->setFont(Theme::font(1.3, QFont::DemiBold));
     m_sentence->setContentsMargins(16, 4, 16, 0);
     column->addLayout(header);
-    column->addWidget(m_topology, 1);
+    column->addWidget(m_preview, 1);
     column->addWidget(m_sentence);
     return card;
 }
 
-QFrame* NotesView::makeMomentList()
+QFrame* NotesView::makeSceneList()
 {
     auto* card = notesCard(this);
     auto* column = new QVBoxLayout(card);
@@ -166,23 +165,23 @@ QFrame* NotesView::makeMomentList()
     column->setSpacing(8);
     m_positionLabel = new QLabel(card);
     m_positionLabel->setProperty("role", "title");
-    m_momentList = new QTableWidget(0, 2, card);
-    m_momentList->setObjectName(QStringLiteral("moments"));
-    m_momentList->setAccessibleName(tr("Moments of this step"));
-    m_momentList->setFocusPolicy(Qt::NoFocus); // Page Up and Page Down navigate the moments
-    m_momentList->setShowGrid(false);
-    m_momentList->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_momentList->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_momentList->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_momentList->horizontalHeader()->hide();
-    m_momentList->horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
-    m_momentList->horizontalHeader()->setStretchLastSection(true);
-    m_momentList->verticalHeader()->hide();
-    m_momentList->verticalHeader()->setDefaultSectionSize(int(2.3 * Theme::letter()));
-    m_momentList->setMinimumHeight(5 * Theme::letter());
-    connect(m_momentList, &QTableWidget::cellClicked, this, [this](int row) {
-        if (const auto moment = m_momentList->item(row, 0)->data(Qt::UserRole); moment.isValid())
-            m_presenter.goTo(moment.toInt());
+    m_sceneList = new QTableWidget(0, 2, card);
+    m_sceneList->setObjectName(QStringLiteral("moments"));
+    m_sceneList->setAccessibleName(tr("Scenes of this step"));
+    m_sceneList->setFocusPolicy(Qt::NoFocus); // Page Up and Page Down navigate the scenes
+    m_sceneList->setShowGrid(false);
+    m_sceneList->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_sceneList->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_sceneList->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_sceneList->horizontalHeader()->hide();
+    m_sceneList->horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
+    m_sceneList->horizontalHeader()->setStretchLastSection(true);
+    m_sceneList->verticalHeader()->hide();
+    m_sceneList->verticalHeader()->setDefaultSectionSize(int(2.3 * Theme::letter()));
+    m_sceneList->setMinimumHeight(5 * Theme::letter());
+    connect(m_sceneList, &QTableWidget::cellClicked, this, [this](int row) {
+        if (const auto scene = m_sceneList->item(row, 0)->data(Qt::UserRole); scene.isValid())
+            m_presenter.goTo(scene.toInt());
     });
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
@@ -210,14 +209,14 @@ QFrame* NotesView::makeMomentList()
     attachPopupMenu(*m_beginAtButton, new QMenu(m_beginAtButton));
     buttons->addWidget(m_beginAtButton);
     buttons->addStretch(1);
-    m_next = new QPushButton(tr("Next moment"), card);
+    m_next = new QPushButton(tr("Next scene"), card);
     m_next->setObjectName(QStringLiteral("nextMoment"));
     m_next->setProperty("kind", "primary");
     m_next->setToolTip(tr("Space or Page Down"));
     connect(m_next, &QPushButton::clicked, &m_presenter, &Presenter::next);
     buttons->addWidget(m_next);
     column->addWidget(m_positionLabel);
-    column->addWidget(m_momentList, 1);
+    column->addWidget(m_sceneList, 1);
     column->addLayout(buttons);
     return card;
 }
@@ -265,13 +264,13 @@ QFrame* NotesView::makeNotes()
         tr("Write down what to ask and what to point out. You can use Markdown, such as **bold** and lists."));
     m_pages->addWidget(scroll);
     m_pages->addWidget(m_editor);
-    m_nextMomentLabel = new WrapLabel(card);
-    m_nextMomentLabel->setObjectName(QStringLiteral("coming"));
+    m_nextSceneLabel = new WrapLabel(card);
+    m_nextSceneLabel->setObjectName(QStringLiteral("coming"));
     column->addLayout(header);
     column->addWidget(m_pages, 1);
     column->addWidget(makeHairline(card));
-    column->addWidget(sectionLabel(tr("In the next moment"), card));
-    column->addWidget(m_nextMomentLabel);
+    column->addWidget(sectionLabel(tr("Next"), card));
+    column->addWidget(m_nextSceneLabel);
     return card;
 }
 
@@ -283,8 +282,7 @@ QFrame* NotesView::makeFooter()
     row->setContentsMargins(14, 4, 14, 4);
     auto* hintLabel = new ElidedLabel(bar);
     hintLabel->setProperty("role", "muted");
-    hintLabel->setText(
-        tr("The projector does not show your notes. N: notes, S: side by side, T: light or dark, + and −: text size"));
+    hintLabel->setText(tr("N: notes, S: side by side, T: light or dark, + and −: size"));
     m_status = new ElidedLabel(bar);
     m_status->setProperty("role", "muted");
     row->addWidget(hintLabel, 1);

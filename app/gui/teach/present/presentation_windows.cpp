@@ -13,9 +13,10 @@
 
 namespace halab::app {
 
-PresentationWindows::PresentationWindows(LabController& controller, QWidget& window)
-    : m_presenter(std::make_unique<Presenter>(controller))
-    , m_projector(std::make_unique<ProjectorView>(controller, *m_presenter))
+PresentationWindows::PresentationWindows(
+    LabController& controller, QWidget& window, const StateHistory& history, const std::vector<Event>& events)
+    : m_presenter(std::make_unique<Presenter>(controller, history, events))
+    , m_projector(std::make_unique<ProjectorView>(controller, *m_presenter, events))
     , m_notes(std::make_unique<NotesView>(*m_presenter))
     , m_userTheme(Theme::instance().mode())
     , m_activeTheme(m_userTheme)
@@ -28,7 +29,7 @@ PresentationWindows::PresentationWindows(LabController& controller, QWidget& win
     connect(m_presenter.get(), &Presenter::projectorColorsToggleRequested, this,
         &PresentationWindows::toggleProjectorTheme);
     connect(m_presenter.get(), &Presenter::themeToggleRequested, this, &PresentationWindows::themeToggleRequested);
-    connect(m_presenter.get(), &Presenter::momentChanged, this, &PresentationWindows::revealNewQuestion);
+    connect(m_presenter.get(), &Presenter::sceneChanged, this, &PresentationWindows::revealNewScene);
     connect(m_notes.get(), &NotesView::projectorContentSelected, this, &PresentationWindows::setPair);
     connect(m_notes.get(), &NotesView::stepRequested, this, &PresentationWindows::stepRequested);
     const auto* teacherScreen = window.screen();
@@ -94,25 +95,20 @@ void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
     m_notes->setProjectorContent(pair);
 }
 
-/// Makes a new question or step visible on the projector. Closes the overview or node comparison that the teacher may
-/// have selected there.
-void PresentationWindows::revealNewQuestion()
+/// Closes the overview or node comparison when another scene is shown, because its caption is about its own picture.
+void PresentationWindows::revealNewScene()
 {
-    const auto* shown = m_presenter->moments().shown();
-    const auto question = shown ? shown->question.id : QString();
-    if (std::exchange(m_shownQuestionId, question) != question && !question.isEmpty() && m_projector->pair())
-        setPair(std::nullopt);
-    if (const int step = shown ? shown->step : -1; std::exchange(m_shownStep, step) != step && m_projector->pair())
+    if (const int index = m_presenter->shownIndex(); std::exchange(m_shownIndex, index) != index && m_projector->pair())
         setPair(std::nullopt);
 }
 
 /// Shows the next alternative view on the projector: an overview or a comparison of two nodes. After the last one,
-/// returns to the default content of the current LessonMoment.
+/// returns to the scene's own subject.
 void PresentationWindows::showNextPair()
 {
     const auto live = m_presenter->liveSnapshot();
     auto pairs = live ? projectorContentChoices(*live) : QList<ProjectorContent>();
-    if (m_shownQuestionId.isEmpty())
+    if (const auto* shown = m_presenter->shown(); !shown || shown->scene.subject == lab::SceneSubject::Picture)
         pairs.removeOne(ProjectorContent{.overview = ProjectorContent::Overview::Topology}); // already displayed
     const auto& current = m_projector->pair();
     const auto next = current ? pairs.indexOf(*current) + 1 : 0;

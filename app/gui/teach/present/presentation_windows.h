@@ -17,14 +17,16 @@ class LabController;
 class NotesView;
 class Presenter;
 class ProjectorView;
+class StateHistory;
 
 class PresentationWindows : public QObject {
     Q_OBJECT
 
 public:
     /// Creates the projector window and the teacher's notes window. `window` is the teacher's main window, which
-    /// identifies the teacher's screen and is not moved.
-    PresentationWindows(LabController& controller, QWidget& window);
+    /// identifies the teacher's screen and is not moved. `history` and `events` are passed to the Presenter.
+    PresentationWindows(
+        LabController& controller, QWidget& window, const StateHistory& history, const std::vector<Event>& events);
     ~PresentationWindows() override;
 
     Presenter& presenter() { return *m_presenter; }
@@ -44,7 +46,7 @@ private:
     void toggleNotes();
     void onEndRequested();
     void shutDown();
-    void revealNewQuestion();
+    void revealNewScene();
     void showNextPair();
     void setPair(const std::optional<ProjectorContent>& pair);
     void toggleProjectorTheme();
@@ -54,8 +56,7 @@ private:
     std::unique_ptr<Presenter> m_presenter;
     std::unique_ptr<ProjectorView> m_projector;
     std::unique_ptr<NotesView> m_notes;
-    QString m_shownQuestionId;
-    int m_shownStep = -1;
+    int m_shownIndex = -1;
     /// The theme to restore after the presentation. It is the user's latest choice, made before or during the
     /// presentation.
     Theme::Mode m_userTheme;

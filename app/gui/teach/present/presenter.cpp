@@ -2,225 +2,160 @@
 
 #include "gui/teach/present/presenter.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "common/plain_text.h"
 #include "gui/session/lab_controller.h"
-#include "gui/teach/present/moment_texts.h"
 #include "gui/workspace/panes/time_buttons.h"
 
 #include <QKeyEvent>
 
 #include <algorithm>
+#include <span>
+#include <utility>
 
 namespace halab::app {
 
-namespace {
-
-constexpr qreal textScaleStep = 1.1, textScaleMin = 0.7, textScaleMax = 1.6;
-constexpr double fastForwardSpeed = 10;
-
-} // namespace
-
-Presenter::Presenter(LabController& controller, QObject* parent)
-    : QObject(parent)
-    , m_controller(controller)
+Presenter::Presenter(LabController& controller, const StateHistory& history, const std::vector<Event>& events)
+    : m_controller(controller)
+    , m_history(history)
     , m_waitedForReader(controller.waitsForReader())
 {
     controller.setWaitsForReader(false); // the guide is not shown
-    controller.setLabPauses(true); // the exercise's pauses become the presentation's moments
-    connect(&controller, &LabController::opened, this, &Presenter::beginLesson);
-    connect(&controller, &LabController::restarting, this, &Presenter::onStepRestarting);
+    controller.setLabPauses(false); // they have their scenes
+    controller.setPresenting(true);
+    connect(&controller, &LabController::opened, this, &Presenter::onOpened);
+    connect(&controller, &LabController::restarting, this, [this] { m_isRestarting = true; });
+    connect(&controller, &LabController::rawSnapshotReceived, this, &Presenter::onRawSnapshot);
     connect(&controller, &LabController::snapshotChanged, this, &Presenter::onSnapshot);
-    connect(&controller, &LabController::eventsArrived, this, &Presenter::onEvents);
+    connect(&controller, &LabController::eventsArrived, this,
+        [this](const lab::EventBatch& batch) { m_builder.addEvents(*batch); });
     connect(&controller, &LabController::messagesMoved, this, &Presenter::onMessagesMoved);
     connect(&controller, &LabController::pauseChanged, this, &Presenter::onPauseChanged);
-    connect(&controller, &LabController::failed, this, &Presenter::addProblemMoment);
-    connect(&controller, &LabController::refused, this, [this](const QString& reason) {
-        if (m_isAdvancing && isSolvedByLab())
-            addProblemMoment(reason);
-    });
-    beginLesson();
-    if (const auto current = controller.snapshot())
-        onSnapshot(current);
+    connect(&controller, &LabController::failed, this, &Presenter::endRequested); // the main window says why
+    onOpened();
+    m_builder.addEvents(events);
+    m_liveSnapshot = controller.snapshot();
 }
 
 Presenter::~Presenter() { finish(); }
 
 void Presenter::finish()
 {
-    if (m_isFinished)
+    if (std::exchange(m_isFinished, true))
         return;
-    m_isFinished = true;
     disconnect(&m_controller, nullptr, this, nullptr);
+    m_controller.setPresenting(false);
     m_controller.setLabPauses(TimeButtons::areExercisePausesEnabled());
     m_controller.setWaitsForReader(m_waitedForReader);
     if (m_normalSpeed > 0)
         m_controller.setSpeed(m_normalSpeed);
 }
 
-lab::SnapshotPtr Presenter::snapshot() const
+SceneFrame Presenter::visibleFrame() const
 {
-    const auto* shown = m_moments.shown();
-    return shown && !m_moments.isAtEnd() && shown->snapshot ? shown->snapshot : m_liveSnapshot;
+    if (shown() && !isRunning())
+        return *shown();
+    const lab::Scene running{
+        .step = m_liveSnapshot ? m_liveSnapshot->guide.currentStep : -1, .lead = runningText().toStdString()};
+    return m_liveSnapshot ? buildFrame(running) : SceneFrame{{.scene = running}};
 }
 
-/// Returns the in-flight messages to draw. Omits the constant scrape traffic in labs that send alerts, because the
-/// alerts are what matters there.
-std::vector<MovingGlyph> Presenter::messages() const
+std::vector<MovingGlyph> Presenter::visibleMessages() const
 {
-    const auto* shown = m_moments.shown();
-    auto messages = shown && !m_moments.isAtEnd() ? shown->messages : m_messages;
-    const auto shownSnapshot = snapshot();
-    const bool sendsAlerts = shownSnapshot &&
-        std::ranges::find(shownSnapshot->links, lab::LinkLayer::Alert, &lab::LinkView::layer) !=
-            shownSnapshot->links.end();
-    if (sendsAlerts)
-        std::erase_if(messages, [](const MovingGlyph& message) { return message.glyph == Glyph::Scrape; });
-    return messages;
+    return shown() && !isRunning() ? shown()->messages : m_messages;
 }
+
+QString Presenter::runningText() const
+{
+    if (!shown())
+        return tr("The cluster is starting…");
+    if (m_isRestarting || (m_liveSnapshot && m_liveSnapshot->guide.isCatchingUp()))
+        return tr("The lab starts again, and repeats the earlier steps.");
+    return m_normalSpeed > 0 ? tr("Time runs faster until something happens.") : tr("Time is running.");
+}
+
+bool Presenter::isOver() const { return shown() && isAtEnd() && shown()->scene.kind == lab::Scene::Kind::Summary; }
 
 void Presenter::emitAllChanged()
 {
-    Q_EMIT snapshotChanged();
-    Q_EMIT messagesChanged();
-    Q_EMIT momentChanged();
+    Q_EMIT frameChanged();
+    Q_EMIT sceneChanged();
 }
 
 void Presenter::next()
 {
     if (m_isBlack)
         return toggleBlack();
-    if (m_moments.forward())
-        return emitAllChanged();
-    if (!m_liveSnapshot || m_hasEnded || revealVotes())
+    if (!shown() || isOver() || revealVotes())
         return;
+    if (!isAtEnd())
+        return goTo(m_shownIndex + 1);
     if (m_isAdvancing && !m_controller.isPaused()) // it may have been paused manually on the way
-        return fastForward();
-    runToNextMoment();
+        return speedUp();
+    m_isAdvancing = true;
+    m_controller.continueDemo();
+    emitAllChanged();
 }
 
-/// Shows how the class answered the displayed question, before the correct answer is revealed. Returns false if there
-/// are no answers to show.
+/// Shows how the class has answered the current question, in a copy of its scene. Returns false if there is nothing
+/// new to show.
 bool Presenter::revealVotes()
 {
-    const auto* shown = m_moments.shown();
-    if (!shown || shown->kind != LessonMoment::Kind::Question || !m_voteProvider)
+    const auto question = sanitizeLine(shown()->scene.question.id);
+    if (shown()->scene.kind != lab::Scene::Kind::Question || isRunning() || !m_voteProvider ||
+        m_votes.contains(question))
         return false;
-    const auto votes = m_voteProvider(m_lesson.id, shown->question.id);
-    const auto& steps = m_liveSnapshot->guide.steps;
-    const auto* check = shown->step < int(steps.size())
-        ? findCheckWithQuestion(steps[std::size_t(shown->step)], shown->question.id)
-        : nullptr;
-    if (votes.isEmpty() || !check)
+    const auto votes = m_voteProvider(question);
+    if (votes.isEmpty())
         return false;
-    const auto view =
-        std::ranges::find(check->questions, shown->question.id.toStdString(), &lab::GuideQuestionView::id);
-    m_moments.expectMore();
-    auto moment = votesMoment(*shown, *view, votes);
-    m_presentedQuestions[moment.question.id] = moment.question;
-    add(std::move(moment));
+    m_votes[question] = votes;
+    m_frames.insert(m_shownIndex + 1, SceneFrame(*shown()));
+    for (auto& later : std::span(m_frames).subspan(std::size_t(m_shownIndex) + 1))
+        if (later.scene.question.id == shown()->scene.question.id)
+            later.votes = votes;
+    m_firstLiveFrame += int(m_firstLiveFrame > m_shownIndex);
+    goTo(m_shownIndex + 1);
     return true;
 }
 
-/// Returns true if the teacher has begun to solve the current step by hand, for example by stopping a node. The lab's
-/// own solution is then not played, because the step may only need more time.
-/// Returns false if the step starts with a question, or if the step has failed and is about to be solved again or
-/// skipped. Does not check whether the step has passed.
-bool Presenter::isSolvedManually() const
+/// Lets a lab on real sockets run faster until its next scene. A simulated one is as fast as it can be.
+void Presenter::speedUp()
 {
-    return m_hasActed && m_nextAction == NextAction::Continue && !m_lesson.steps.value(m_step).startsWithQuestion;
+    constexpr double fastSpeed = 10;
+    if (!m_controller.canControlTime() || m_controller.isSimulated() || m_normalSpeed > 0)
+        return;
+    m_normalSpeed = m_controller.options().speed;
+    m_controller.setSpeed(std::max(fastSpeed, m_normalSpeed));
+    emitAllChanged();
 }
 
-void Presenter::runToNextMoment()
-{
-    const auto live = m_liveSnapshot; // keep it alive: resuming may replace the member
-    const auto& guide = live->guide;
-    if (guide.isCluster) { // a cluster has no narration, so step from event to event
-        m_isAdvancing = true;
-        return m_controller.runUntil(lab::RunUntil::NextEvent);
-    }
-    if (m_step < 0 || m_step >= int(guide.steps.size()))
-        return m_controller.runUntil(lab::RunUntil::Moment); // not ready yet
-    const auto& step = guide.steps[std::size_t(m_step)];
-    if (!m_controller.canControlTime() && !isSolvedByLab() && presentUnaskedQuestion(step))
-        return emitAllChanged(); // ask first: real binaries cannot be paused before the answer
-    m_isAdvancing = true;
-    if (m_nextAction == NextAction::Skip && guide.isCatchingUp())
-        return m_controller.setPaused(false);
-    const bool isSolved = (isSolvedByLab() && m_nextAction == NextAction::Continue) || isSolvedManually();
-    if (m_nextAction == NextAction::Skip) {
-        m_moments.expectMore();
-        m_controller.skipStep();
-    } else if (isSolved) {
-        m_controller.runUntil(lab::RunUntil::Moment);
-    } else {
-        m_solvedSteps.insert(m_step);
-        m_controller.solveUntil(lab::RunUntil::Moment);
-    }
-    m_nextAction = NextAction::Continue;
-    Q_EMIT momentChanged();
-}
+void Presenter::back() { goTo(m_shownIndex - 1); }
 
-/// Handles the presentation's "next" key while the lab is running. If the teacher began the current step manually, the
-/// lab plays the rest of that step's solution. Otherwise, a real-time lab runs faster until the presentation's next
-/// pause.
-void Presenter::fastForward()
+void Presenter::goTo(int index)
 {
-    const bool shouldSolve = !m_liveSnapshot->guide.isCluster && !m_isRestarting && !isSolvedByLab();
-    if (shouldSolve) {
-        m_solvedSteps.insert(m_step);
-        m_controller.solveUntil(lab::RunUntil::Moment);
-    }
-    if (!shouldSolve && m_controller.canControlTime() && !m_controller.isSimulated() && m_normalSpeed == 0) {
-        m_normalSpeed = m_controller.options().speed;
-        m_controller.setSpeed(std::max(fastForwardSpeed, m_normalSpeed));
-    }
-    Q_EMIT momentChanged();
-}
-
-QString Presenter::waitingText() const
-{
-    if (!m_isAdvancing || m_controller.isPaused() || !m_controller.canControlTime() || m_controller.isSimulated())
-        return {};
-    if (m_isRestarting || (m_liveSnapshot && m_liveSnapshot->guide.isCatchingUp()))
-        return tr("The lab starts this step again");
-    return m_normalSpeed > 0 ? tr("Time runs faster until something happens")
-        : isSolvedByLab()    ? tr("The lab is running. Space: faster")
-                             : tr("The lab is running. Space: the lab does this step");
-}
-
-void Presenter::back()
-{
-    if (m_moments.back())
-        emitAllChanged();
-}
-
-void Presenter::goTo(int moment)
-{
-    while (m_moments.shownIndex() > moment && m_moments.back()) { }
-    while (m_moments.shownIndex() < moment && m_moments.forward()) { }
+    if (index < 0 || index >= m_frames.size())
+        return;
+    m_shownIndex = index;
     emitAllChanged();
 }
 
 void Presenter::replayLastMessage()
 {
-    while (m_moments.forward()) { } // the replay is drawn on the live state
-    Q_EMIT snapshotChanged();
-    Q_EMIT momentChanged();
+    if (m_shownIndex < m_firstLiveFrame) // the replay is drawn on the lab as it is now
+        goTo(int(m_frames.size()) - 1);
     m_controller.replayLastMessage();
 }
 
 void Presenter::toggleBlack()
 {
     m_isBlack = !m_isBlack;
-    Q_EMIT momentChanged();
+    emitAllChanged();
 }
 
-void Presenter::zoomText(int direction)
+void Presenter::zoom(int direction)
 {
-    m_textScale = direction == 0
-        ? 1
-        : std::clamp(m_textScale * (direction > 0 ? textScaleStep : 1 / textScaleStep), textScaleMin, textScaleMax);
-    Q_EMIT momentChanged();
+    constexpr qreal step = 1.1, zoomMin = 0.7, zoomMax = 1.6;
+    m_zoom = direction == 0 ? 1 : std::clamp(m_zoom * (direction > 0 ? step : 1 / step), zoomMin, zoomMax);
+    emitAllChanged();
 }
 
 bool Presenter::handleKey(const QKeyEvent& event)
@@ -245,11 +180,11 @@ bool Presenter::handleKey(const QKeyEvent& event)
         return toggleBlack(), true;
     case Qt::Key_Plus:
     case Qt::Key_Equal:
-        return zoomText(1), true;
+        return zoom(1), true;
     case Qt::Key_Minus:
-        return zoomText(-1), true;
+        return zoom(-1), true;
     case Qt::Key_0:
-        return zoomText(0), true;
+        return zoom(0), true;
     case Qt::Key_N:
         Q_EMIT notesToggleRequested();
         return true;

@@ -1,5 +1,6 @@
 #include "gui/teach/present/projector_content.h"
 
+#include "cluster/picture/columns.h"
 #include "gui/inspector/configuration/line_difference.h"
 #include "gui/kit/widgets/display_text.h"
 
@@ -117,7 +118,6 @@ QStringList nodeStateLines(const lab::NodeView& node)
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "sent 1 notification"),
             QT_TRANSLATE_NOOP("ProjectorContent", "sent %1 notifications"), node.notificationsSent);
     } else if (node.kind == lab::NodeKind::Prometheus) {
-
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert pending"),
             QT_TRANSLATE_NOOP("ProjectorContent", "%1 alerts pending"), node.alertsPending);
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert firing"),
@@ -126,7 +126,8 @@ QStringList nodeStateLines(const lab::NodeView& node)
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "received 1 notification"),
             QT_TRANSLATE_NOOP("ProjectorContent", "received %1 notifications"), node.notificationsSent);
     }
-    lines << sanitizeText(node.badge);
+    if (const auto badge = sanitizeText(node.badge); !lines.contains(badge))
+        lines << badge;
     return lines;
 }
 
@@ -136,12 +137,15 @@ QList<ProjectorContent> projectorContentChoices(const lab::Snapshot& snapshot)
 {
     QList<ProjectorContent> choices{
         {.overview = ProjectorContent::Overview::Topology}, {.overview = ProjectorContent::Overview::Story}};
+    const auto isComparable = [&](const lab::NodeView& node) {
+        return !node.isGuest && node.kind != lab::NodeKind::Target && !lab::actsAsScrapeTarget(snapshot, node);
+    };
     for (const bool areConfigurations : {false, true})
         for (std::size_t i = 0; i < snapshot.nodes.size(); ++i) {
             const auto& node = snapshot.nodes[i];
             const auto next = std::find_if(snapshot.nodes.begin() + std::ptrdiff_t(i) + 1, snapshot.nodes.end(),
-                [&](const lab::NodeView& other) { return other.kind == node.kind && !other.isGuest; });
-            if (next != snapshot.nodes.end() && !node.isGuest && node.kind != lab::NodeKind::Target)
+                [&](const lab::NodeView& other) { return other.kind == node.kind && isComparable(other); });
+            if (next != snapshot.nodes.end() && isComparable(node))
                 choices.append({sanitizeLine(node.name), sanitizeLine(next->name), areConfigurations});
         }
     return choices;

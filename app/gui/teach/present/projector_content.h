@@ -15,7 +15,7 @@ namespace halab::app {
 struct ProjectorContent {
     enum class Overview {
         None, ///< The projector compares two nodes side by side instead of showing a cluster overview.
-        Topology, ///< The projector shows the topology view, even during a question, which normally hides that view.
+        Topology, ///< The projector shows the topology view, even in a scene about a chart.
         Story, ///< A timeline of the events in the current exercise step.
     };
 

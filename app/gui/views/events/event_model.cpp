@@ -2,7 +2,7 @@
 
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 

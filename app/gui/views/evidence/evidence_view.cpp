@@ -1,6 +1,6 @@
 #include "gui/views/evidence/evidence_view.h"
 
-#include "gui/views/topology/topology_state.h"
+#include "common/node_state/topology_state.h"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 #include "gui/views/evidence/sample_history.h"
 
+#include "common/lab_time.h"
+#include "common/node_state/scrape_history.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
-#include "gui/views/topology/scrape_history.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

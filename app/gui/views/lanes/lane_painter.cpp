@@ -1,7 +1,7 @@
 #include "gui/views/lanes/lane_painter.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/topology/state_painting.h"
 

@@ -64,9 +64,9 @@ void LaneView::setLanes(Lanes lanes)
     updateLayout();
 }
 
-void LaneView::setTextScale(qreal scale)
+void LaneView::setFontPixels(int pixels)
 {
-    if (std::exchange(m_textScale, scale) != scale)
+    if (std::exchange(m_fontPixels, pixels) != pixels)
         updateLayout();
 }
 
@@ -84,7 +84,10 @@ void LaneView::setSelectedId(quint64 id)
 
 void LaneView::updateLayout()
 {
-    m_sizes = LaneSizes(Theme::font(0.92 * m_textScale));
+    auto font = Theme::font(0.92);
+    if (m_fontPixels > 0)
+        font.setPixelSize(m_fontPixels);
+    m_sizes = LaneSizes(font);
     m_layout = layOutLanes(m_lanes, viewport()->size(), m_sizes);
     verticalScrollBar()->setPageStep(m_layout.visibleLineCount);
     verticalScrollBar()->setRange(0, m_layout.lineCount - m_layout.visibleLineCount); // in lines

@@ -23,8 +23,8 @@ public:
     const TimeScale& scale() const { return m_layout.scale; }
     const std::vector<PlacedLaneItem>& placedItems() const { return m_layout.items; }
 
-    /// Multiplies the theme's font size, for the projector.
-    void setTextScale(qreal scale);
+    /// Sets the font size for a projector. 0 selects the theme's size.
+    void setFontPixels(int pixels);
     void setSelectedNode(const QString& node);
     const std::string& selectedNode() const { return m_selectedNode; }
     /// Selects the item with this ID without emitting a signal. 0 clears the selection.
@@ -79,7 +79,7 @@ private:
     Lanes m_lanes;
     LaneSizes m_sizes;
     LaneLayout m_layout;
-    qreal m_textScale = 1;
+    int m_fontPixels = 0;
     quint64 m_selectedId = 0;
     std::string m_selectedNode;
 };

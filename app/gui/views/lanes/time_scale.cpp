@@ -1,7 +1,7 @@
 #include "gui/views/lanes/time_scale.h"
 
+#include "common/lab_time.h"
 #include "explain/formatting.h"
-#include "gui/kit/widgets/lab_time.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "gui/views/sequence/sequence_rows.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/sequence/story_rows.h"
 

@@ -1,8 +1,8 @@
 #include "gui/views/sequence/sequence_view.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/session/playhead.h"
 #include "gui/views/events/event_filter.h"
 #include "gui/views/events/event_model.h"

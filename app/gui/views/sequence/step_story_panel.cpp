@@ -1,9 +1,9 @@
 #include "gui/views/sequence/step_story_panel.h"
 
+#include "common/lab_time.h"
+#include "common/node_state/state_history.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/lab_time.h"
-#include "gui/views/topology/state_history.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

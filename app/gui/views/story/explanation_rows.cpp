@@ -1,8 +1,8 @@
 #include "gui/views/story/explanation_rows.h"
 
+#include "common/lab_time.h"
 #include "explain/formatting.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/views/story/member_activities.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 #include "gui/views/story/moment_table.h"
 
+#include "common/lab_time.h"
 #include "explain/formatting.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/row_table.h"
 
 #include <QClipboard>

@@ -1,7 +1,7 @@
 #include "gui/views/timeline/time_bar.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/touch_gestures.h"
 #include "gui/session/playhead.h"
 

@@ -1,8 +1,8 @@
 #include "gui/views/timeline/time_line.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/session/playhead.h"
 #include "gui/views/timeline/time_bar.h"
 

@@ -1,10 +1,10 @@
 #include "gui/views/topology/link_labels.h"
 
+#include "common/node_state/state_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
-#include "gui/views/topology/state_texts.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QPainter>
@@ -24,7 +24,12 @@ constexpr qreal cardClearance = 5;
 /// the diagram, so above this limit only the faults of the hovered node get text.
 constexpr std::size_t labelledFaultsMax = 10;
 
-QFont faultFont(int line) { return line == 0 ? Theme::font(0.85, QFont::DemiBold) : Theme::font(0.85); }
+bool isForAudience(const TopologyView& topology) { return topology.cardStyle().kind == NodeCardStyle::Kind::Large; }
+
+QFont faultFont(const TopologyView& topology, int line)
+{
+    return Theme::font(isForAudience(topology) ? 1 : 0.85, line == 0 ? QFont::DemiBold : QFont::Normal);
+}
 
 /// Returns the alignment that keeps the text next to its marker.
 Qt::AlignmentFlag alignmentTowardsMarker(const LinkLabelPlacer::Placement& placement)
@@ -100,12 +105,15 @@ void LinkLabels::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& pla
     const auto faultText = showsText ? sanitizeLine(link.fault.empty() ? link.deadEnd : link.fault) : QString();
     QStringList lines{faultText.section(QStringLiteral(", "), 0, 0), faultText.section(QStringLiteral(", "), 1)};
     lines.removeAll(QString());
+    if (isForAudience(m_topology) && !lines.isEmpty()) // who did it, and when, is in the caption
+        lines =
+            QStringList{link.cut && link.blockedTraffic.empty() ? TopologyView::tr("cut", "a link") : lines.first()};
     const auto lost = std::ranges::find_if(m_topology.state().lostGossip,
         [&](const LostGossip& gossip) { return connectsSameNodes(link, {.from = gossip.from, .to = gossip.to}); });
     const bool hasLoss = showsText && lost != m_topology.state().lostGossip.end();
     if (hasLoss)
         lines = QStringList{lines.value(0), StateText::lostGossip(*lost)};
-    const QFontMetricsF metrics(faultFont(0));
+    const QFontMetricsF metrics(faultFont(m_topology, 0));
     constexpr qreal markLines = 1.6;
     const qreal side = metrics.height() * markLines;
     auto placerAvoidingTrunks = placer; // a marker on a trunk would appear to apply to all its links
@@ -155,7 +163,7 @@ void LinkLabels::paintFaultLabel(QPainter& painter, const LinkLabel& label) cons
     const qreal lineHeight = label.lines.isEmpty() ? 0 : textBox.height() / qreal(label.lines.size());
     for (int line = 0; line < label.lines.size(); ++line) {
         const auto& secondLineColor = label.hasLoss ? theme.colors().gossip : theme.colors().muted;
-        painter.setFont(faultFont(label.hasLoss ? 0 : line));
+        painter.setFont(faultFont(m_topology, label.hasLoss ? 0 : line));
         painter.setPen(theme.readable(line == 0 ? color : secondLineColor, theme.colors().canvas));
         painter.drawText(QRectF(textBox.left(), textBox.top() + line * lineHeight, textBox.width(), lineHeight),
             int(alignmentTowardsMarker(label.placement) | Qt::AlignVCenter), label.lines[line]);

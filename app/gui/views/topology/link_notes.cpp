@@ -1,9 +1,9 @@
 #include "gui/views/topology/link_notes.h"
 
+#include "common/node_state/state_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/topology/figure_painting.h"
-#include "gui/views/topology/state_texts.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // Places and paints the notes on the links of a TopologyView: what gossip has just carried, and which scrape fails.
 // A link between two peers without such news gets a plain name instead, such as "gossip".
 
-#include "gui/views/topology/topology_state.h"
+#include "common/node_state/topology_state.h"
 
 #include <QPainter>
 

@@ -23,12 +23,10 @@ struct CardDensity {
 constexpr std::array<CardDensity, 11> screenDensities{
     {{1.12, 90}, {1.05, comfortableLinkLength}, {1, comfortableLinkLength}, {0.94, comfortableLinkLength},
         {0.88, comfortableLinkLength}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
-constexpr std::array<CardDensity, 9> projectorDensities{
-    {{1.2, 70}, {1.1, 56}, {1, 56}, {1, 40}, {1, 28}, {1, 14}, {0.94, 14}, {0.86, 18}, {0.78, 18}}};
 /// Minimum font size of a card, in pixels. Smaller fonts are illegible.
 constexpr qreal cardFontPixelsMin = 10.5;
-/// Maximum width of a normal node card and of a large (projector) card, in em.
-constexpr qreal cardWidthMax = 17.5, largeCardWidthMax = 13.5;
+/// Maximum width of a node card, in em.
+constexpr qreal cardWidthMax = 17.5;
 
 qreal widestNameWidth(const std::vector<lab::NodeView>& nodes, const QFont& font, bool withTargets)
 {
@@ -46,12 +44,7 @@ qreal cardTextWidth(const std::vector<lab::NodeView>& nodes, const NodeCardStyle
 {
     const auto sampleText = QString::fromStdString(I18n::tr("sent %n notification|sent %n notifications", nullptr, 1));
     const QFontMetricsF metrics(style.pillFont());
-    qreal pillWidth = metrics.horizontalAdvance(sampleText) - style.em() / 2;
-    if (style.kind == NodeCardStyle::Kind::Large) { // the text may wrap onto two lines
-        pillWidth = 0;
-        for (const auto& word : sampleText.split(u' '))
-            pillWidth = std::max(pillWidth, metrics.horizontalAdvance(word) + style.em() / 2);
-    }
+    const qreal pillWidth = metrics.horizontalAdvance(sampleText) - style.em() / 2;
     return std::max(widestNameWidth(nodes, style.nameFont(), false), pillWidth);
 }
 
@@ -60,19 +53,12 @@ QSizeF minimumCardSize(const std::vector<lab::NodeView>& nodes, const NodeCardSt
     const qreal name = QFontMetricsF(style.nameFont()).height();
     if (style.kind == NodeCardStyle::Kind::Icon)
         return {widestNameWidth(nodes, style.nameFont(), true) + 6, style.iconSize() + 2 * name + 4};
-    if (style.kind == NodeCardStyle::Kind::Large)
-        return {cardTextWidth(nodes, style) + 2 * style.padding(), 1.1 * style.padding() + 3 * name + style.em() * 0.4};
     const bool isLow = style.kind == NodeCardStyle::Kind::Compact;
     const qreal paddingShare = style.hasFooters ? 0.7 : 1;
     const qreal role = isLow ? 0 : QFontMetricsF(style.roleFont()).height() + 2;
     return {cardTextWidth(nodes, style) + 2 * style.padding(),
         2 * style.padding() * (isLow ? 0.4 : paddingShare) + name + role + style.em() * (isLow ? 0.15 : 0.45) +
             style.pillHeight()};
-}
-
-QSizeF targetSizeFor(const NodeCardStyle& style)
-{
-    return (style.kind == NodeCardStyle::Kind::Large ? QSizeF(5.4, 6.2) : QSizeF(6, 5.6)) * style.em();
 }
 
 NodeCardStyle cardStyleWith(
@@ -97,7 +83,7 @@ std::optional<NodeCardStyle> tryCardStyle(const lab::picture::DiagramPlan& plan,
         if (node.kind != lab::NodeKind::Target)
             columns.insert(plan.columnOf(node));
     const qreal cardFraction = plan.bundles.empty() ? 1 : 0.3; // many lines need wide gaps
-    const qreal limit = (kind == NodeCardStyle::Kind::Large ? largeCardWidthMax : cardWidthMax) * style.em();
+    const qreal limit = cardWidthMax * style.em();
     if (kind != NodeCardStyle::Kind::Icon && !columns.empty())
         widenCards(
             style, plan.nodes, std::min(style.cardSize.width() + *spare * cardFraction / qreal(columns.size()), limit));
@@ -138,15 +124,15 @@ lab::picture::DiagramMetrics::Card measureCard(
 
 } // namespace
 
-QFont NodeCardStyle::font(qreal scale, QFont::Weight weight) const { return Theme::font(fontScale * scale, weight); }
-QFont NodeCardStyle::nameFont() const
+QFont NodeCardStyle::font(qreal scale, QFont::Weight weight) const
 {
-    return font(kind == Kind::Large ? 1 : kind == Kind::Icon ? 0.92 : 1.12, QFont::DemiBold);
+    return Theme::font(fontScale * (kind == Kind::Large ? std::max(1.0, scale) : scale), weight);
 }
-QFont NodeCardStyle::roleFont() const { return font(kind == Kind::Large ? 1 : 0.98); }
-QFont NodeCardStyle::pillFont() const { return font(kind == Kind::Large ? 1 : 0.92, QFont::DemiBold); }
+QFont NodeCardStyle::nameFont() const { return font(kind == Kind::Icon ? 0.92 : 1.12, QFont::DemiBold); }
+QFont NodeCardStyle::roleFont() const { return font(0.98); }
+QFont NodeCardStyle::pillFont() const { return font(0.92, QFont::DemiBold); }
 QFont NodeCardStyle::targetFont() const { return pillFont(); }
-QFont NodeCardStyle::targetStateFont() const { return font(kind == Kind::Large ? 1 : 0.8); }
+QFont NodeCardStyle::targetStateFont() const { return font(0.8); }
 QFont NodeCardStyle::chipFont() const { return font(0.78, QFont::DemiBold); }
 qreal NodeCardStyle::em() const { return fontScale * Theme::letter(); }
 qreal NodeCardStyle::pillHeight() const { return em() * (kind == Kind::Compact ? 1.5 : 1.75); }
@@ -158,7 +144,7 @@ NodeCardStyle smallestCardStyle(
     style.kind = kind;
     style.fontScale = fontScale;
     style.hasFooters = use == CardUse::Control && kind != NodeCardStyle::Kind::Icon && plan.bundles.empty();
-    style.targetSize = targetSizeFor(style);
+    style.targetSize = QSizeF(6, 5.6) * style.em();
     style.cardSize = minimumCardSize(plan.nodes, style);
     return style;
 }
@@ -203,10 +189,6 @@ std::optional<qreal> spareWidth(
 NodeCardStyle chooseCardStyle(const lab::picture::DiagramPlan& plan, const QSizeF& available, CardUse use)
 {
     using Kind = NodeCardStyle::Kind;
-    for (const auto& density : projectorDensities)
-        if (use == CardUse::Projector)
-            if (const auto style = tryCardStyle(plan, available, Kind::Large, density, use))
-                return *style;
     for (const auto kind : {Kind::Full, Kind::Compact, Kind::Icon}) {
         if (use == CardUse::Control && kind == Kind::Icon) // cards without footers are better than icons
             return chooseCardStyle(plan, available, CardUse::Display);

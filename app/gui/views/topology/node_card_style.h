@@ -32,7 +32,7 @@ struct NodeCardStyle {
         Full, ///< The card shows the node's name, its role and a coloured status badge.
         Compact, ///< A card with the node's name and status, but without the node's role.
         Icon, ///< The node's icon with its name below it.
-        /// A node card for a projector. All its text has the same size, and up to two lines follow the node's name.
+        /// A card for an audience (audience_card.h). No font of this style is smaller than its base font.
         Large,
     };
 

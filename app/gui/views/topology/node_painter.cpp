@@ -1,13 +1,14 @@
 #include "gui/views/topology/node_painter.h"
 
+#include "common/lab_time.h"
+#include "common/node_state/state_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
+#include "gui/views/topology/audience_card.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/node_texts.h"
 #include "gui/views/topology/state_painting.h"
-#include "gui/views/topology/state_texts.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QFontMetricsF>
@@ -84,14 +85,14 @@ void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
     const auto* state = shownStateOf(view.name);
     if (m_topology.plan().jobOf(view.name))
         paintJob(painter, view);
+    else if (m_cardStyle.kind == NodeCardStyle::Kind::Large)
+        AudienceCard(view, m_state, m_cardStyle).paint(painter, m_topology.boxOf(view));
     else if (state && state->phone)
         paintPhone(painter, view);
     else if (view.kind == lab::NodeKind::Target && !state && !m_cardStyle.hasFooters)
         paintTarget(painter, view);
     else if (m_cardStyle.kind == NodeCardStyle::Kind::Icon)
         paintIconCard(painter, view);
-    else if (m_cardStyle.kind == NodeCardStyle::Kind::Large)
-        paintLargeCard(painter, view);
     else
         paintCard(painter, view);
     paintAddress(painter, view);
@@ -196,33 +197,6 @@ void NodePainter::paintPhone(QPainter& painter, const lab::NodeView& view) const
     paintChip(painter, box, view);
 }
 
-/// Paints a projector card: the name, and the node's most important status in one or two lines.
-void NodePainter::paintLargeCard(QPainter& painter, const lab::NodeView& view) const
-{
-    const auto name = QString::fromStdString(view.name);
-    QRectF box = m_topology.boxOf(view);
-    const auto& colors = Theme::instance().colors();
-    const auto texts = cardTextsWithMark(view, m_marks.value(name));
-    paintCardBackground(painter, box, view, cardRadius);
-    box = paintBand(painter, box, view);
-    const bool hasPill = !texts.pill.isEmpty();
-    const QFontMetricsF nameMetrics(m_cardStyle.nameFont()), pillMetrics(m_cardStyle.pillFont());
-    const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
-    const auto fitted = fittedLines(hasPill ? texts.pill : texts.role,
-        hasPill ? m_cardStyle.pillFont() : m_cardStyle.roleFont(), inside.width(), 2);
-    const qreal below = pillMetrics.height() * fitted.lines + (hasPill ? m_cardStyle.em() * 0.2 : 0),
-                gap = m_cardStyle.em() * 0.2;
-    const QRectF line(inside.left(), box.center().y() - (nameMetrics.height() + gap + below) / 2, inside.width(),
-        nameMetrics.height());
-    const QRectF rest(inside.left(), line.bottom() + gap, inside.width(), below);
-    paintNameLine(painter, line, gap, view);
-    if (hasPill)
-        return paintPill(painter, rest, view);
-    painter.setFont(fitted.font);
-    painter.setPen(colors.muted);
-    painter.drawText(rest, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, fitted.text);
-}
-
 void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const
 {
     const auto& colors = Theme::instance().colors();
@@ -257,12 +231,10 @@ void NodePainter::paintPill(QPainter& painter, const QRectF& box, const lab::Nod
         painter.fillPath(shape.intersected(elapsed), fill);
     }
     const qreal inner = box.width() - m_cardStyle.em() * 0.5;
-    const bool isLarge = m_cardStyle.kind == NodeCardStyle::Kind::Large;
-    const auto fitted = isLarge ? fittedLines(texts.pill, m_cardStyle.pillFont(), box.width(), 2)
-                                : fittedPill(texts, m_cardStyle.pillFont(), inner);
+    const auto fitted = fittedPill(texts, m_cardStyle.pillFont(), inner);
     painter.setPen(theme.readable(color, theme.soft(color)));
     painter.setFont(fitted.font);
-    painter.drawText(box, int(Qt::AlignCenter) | (isLarge ? int(Qt::TextWordWrap) : 0), fitted.text);
+    painter.drawText(box, Qt::AlignCenter, fitted.text);
 }
 
 void NodePainter::paintJob(QPainter& painter, const lab::NodeView& view) const

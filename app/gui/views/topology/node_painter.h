@@ -31,7 +31,6 @@ private:
     QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
     void paintAddress(QPainter& painter, const lab::NodeView& view) const;
-    void paintLargeCard(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
     void paintJob(QPainter& painter, const lab::NodeView& view) const;
     void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;

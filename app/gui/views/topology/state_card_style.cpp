@@ -1,8 +1,8 @@
 #include "gui/views/topology/state_card_style.h"
 
+#include "common/node_state/state_texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/views/topology/state_texts.h"
 
 #include <QFontMetricsF>
 

@@ -3,8 +3,8 @@
 // Sizes the node cards that display internal state. If the full state doesn't fit at a legible font size, the topology
 // view falls back to plain cards with a one-line summary.
 
+#include "common/node_state/topology_state.h"
 #include "gui/views/topology/node_card_style.h"
-#include "gui/views/topology/topology_state.h"
 
 #include <QSizeF>
 

@@ -1,10 +1,10 @@
 #include "gui/views/topology/state_painting.h"
 
+#include "common/node_state/state_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/node_texts.h"
-#include "gui/views/topology/state_texts.h"
 
 #include <QFontMetricsF>
 #include <QPainterPath>

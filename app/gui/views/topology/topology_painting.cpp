@@ -30,21 +30,17 @@ constexpr qreal nodePaintMargin = 14;
 
 void TopologyView::paintEvent(QPaintEvent* event)
 {
-    const qreal ratio = devicePixelRatioF();
-    if (m_staticLayer.isNull() || m_staticLayer.size() != size() * ratio) {
-        m_staticLayer = QPixmap(size() * ratio);
-        m_staticLayer.setDevicePixelRatio(ratio);
-        m_dirtyRegion = rect();
-    }
-    if (!m_dirtyRegion.isEmpty())
-        repaintDirtyRegion();
     QPainter painter(this);
-    for (const QRectF part : event->region())
-        painter.drawPixmap(part, m_staticLayer, QRectF(part.topLeft() * ratio, part.size() * ratio));
+    if (m_isProjector) {
+        prepareStaticLayer();
+        paintStaticPart(painter, event->rect());
+    } else {
+        paintFromCache(painter, event->region());
+    }
     if (!m_messages.visibleMessages().empty()) {
         painter.save();
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setTransform(m_viewport->transform());
+        painter.setTransform(m_viewport->transform(), true);
         for (const auto& message : m_messages.visibleMessages())
             m_messages.paintMessage(painter, message);
         painter.restore();
@@ -56,6 +52,20 @@ void TopologyView::paintEvent(QPaintEvent* event)
     painter.setPen(QPen(Theme::instance().colors().accent, 3));
     painter.setBrush(Qt::NoBrush);
     painter.drawRect(rect().adjusted(1, 1, -2, -2));
+}
+
+void TopologyView::paintFromCache(QPainter& painter, const QRegion& region)
+{
+    const qreal ratio = devicePixelRatioF();
+    if (m_staticLayer.isNull() || m_staticLayer.size() != size() * ratio) {
+        m_staticLayer = QPixmap(size() * ratio);
+        m_staticLayer.setDevicePixelRatio(ratio);
+        m_dirtyRegion = rect();
+    }
+    if (!m_dirtyRegion.isEmpty())
+        repaintDirtyRegion();
+    for (const QRectF part : region)
+        painter.drawPixmap(part, m_staticLayer, QRectF(part.topLeft() * ratio, part.size() * ratio));
 }
 
 /// Paints the dragged node's name beside the pointer.
@@ -98,17 +108,24 @@ void TopologyView::repaintDirtyRegion()
 {
     prepareStaticLayer();
     QPainter painter(&m_staticLayer);
-    painter.setRenderHint(QPainter::Antialiasing);
+    for (const QRect& part : std::exchange(m_dirtyRegion, {}))
+        paintStaticPart(painter, part);
+}
+
+/// Paints the background and the static content of `part`, which is in widget coordinates.
+void TopologyView::paintStaticPart(QPainter& painter, const QRect& part) const
+{
     const auto transform = m_viewport->transform();
-    for (const QRect& part : std::exchange(m_dirtyRegion, {})) {
-        painter.resetTransform();
-        painter.setClipRect(part);
-        painter.fillRect(part, Theme::instance().colors().canvas);
-        painter.setTransform(transform);
-        const auto area = transform.inverted().mapRect(QRectF(part));
+    const auto area = transform.inverted().mapRect(QRectF(part));
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setClipRect(part);
+    painter.fillRect(part, Theme::instance().colors().canvas);
+    painter.setTransform(transform, true);
+    if (!m_isProjector)
         paintGrid(painter, area);
-        paintStatic(painter, area);
-    }
+    paintStatic(painter, area);
+    painter.restore();
 }
 
 void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const

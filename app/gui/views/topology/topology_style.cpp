@@ -1,5 +1,6 @@
 #include "gui/views/topology/topology_style.h"
 
+#include "gui/views/topology/audience_card.h"
 #include "gui/views/topology/state_card_style.h"
 #include "gui/views/topology/state_painting.h"
 
@@ -8,14 +9,12 @@ namespace halab::app {
 TopologyStyle chooseTopologyStyle(
     const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use)
 {
-    const bool isProjector = use == CardUse::Projector;
-    // A projector gives up some of its font size to show the same cards as the lesson.
-    for (int percent = 100; percent >= (isProjector ? 55 : 100); percent -= 5) {
-        const qreal scale = percent / 100.0;
-        auto style = chooseStateCardStyle(plan, state, available / scale, use);
-        if (style && (!isProjector || style->cards.kind == NodeCardStyle::Kind::Full))
-            return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true, .scale = scale};
+    if (use == CardUse::Projector) { // the view shrinks the whole diagram if it does not fit
+        const NodeCardStyle cards{.kind = NodeCardStyle::Kind::Large, .cardSize = {}, .targetSize = {}};
+        return {.cards = cards, .measures = measureAudienceTopology(plan, state, cards)};
     }
+    if (auto style = chooseStateCardStyle(plan, state, available, use))
+        return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true};
     const auto plain = chooseCardStyle(plan, available, use);
     // Show a one-line state summary if the taller cards still fit.
     if (plain.kind != NodeCardStyle::Kind::Icon && !state.cards.empty()) {

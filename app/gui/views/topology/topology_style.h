@@ -3,8 +3,8 @@
 // Chooses the overall style of the topology view: the largest font and the most node state that fit into the available
 // space.
 
+#include "common/node_state/topology_state.h"
 #include "gui/views/topology/node_card_style.h"
-#include "gui/views/topology/topology_state.h"
 
 namespace halab::app {
 
@@ -14,7 +14,6 @@ struct TopologyStyle {
     /// `showsState` is true if each card shows its node's full state. `showsBands` is true if each card shows only a
     /// one-line summary (a band). Both may be false.
     bool showsState = false, showsBands = false;
-    qreal scale = 1; ///< Less than 1 if a projector must shrink the diagram to show the full state.
 };
 
 /// Returns the most detailed card style with which the diagram fits into `available`.

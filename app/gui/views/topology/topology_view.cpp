@@ -3,10 +3,10 @@
 #include "gui/views/topology/topology_view.h"
 
 #include "cluster/picture/link_routing.h"
+#include "common/node_state/state_texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
-#include "gui/views/topology/state_texts.h"
 #include "gui/views/topology/topology_accessible.h"
 #include "gui/views/topology/topology_style.h"
 #include "gui/views/topology/topology_viewport.h"
@@ -76,7 +76,8 @@ void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState 
     const bool isFirst = std::exchange(m_snapshot, snapshot) == nullptr;
     const auto before = std::exchange(m_scene.plan, lab::picture::planDiagram(*snapshot));
     const auto stateBefore = std::exchange(m_state, std::move(state));
-    if (isFirst || !plan().hasSameLayoutAs(before) || !m_state.hasSameParts(stateBefore))
+    // The size of a projector's card depends on its text.
+    if (isFirst || m_isProjector || !plan().hasSameLayoutAs(before) || !m_state.hasSameParts(stateBefore))
         return layOut();
     invalidateChanges(before);
     invalidateChanges(stateBefore);
@@ -331,19 +332,18 @@ void TopologyView::layOutIn(const QRectF& layoutArea)
     const auto screenUse = m_isPreview ? CardUse::Preview : ordinaryUse;
     const auto style = chooseTopologyStyle(
         plan(), m_state, layoutArea.size() / m_scale, m_isProjector ? CardUse::Projector : screenUse);
-    const qreal scale = m_scale * style.scale;
     m_cardStyle = style.cards;
     m_showsState = style.showsState;
     m_showsBands = style.showsBands;
     m_scene.em = style.measures.em;
     const auto layOutAt = [&](qreal drawnScale) {
         m_scene.layout = lab::picture::layOut(
-            plan(), style.measures, {layoutArea.width() / drawnScale, layoutArea.height() / scale});
-        m_viewport->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, layoutArea, scale);
+            plan(), style.measures, {layoutArea.width() / drawnScale, layoutArea.height() / m_scale});
+        m_viewport->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, layoutArea, m_scale);
     };
-    layOutAt(scale);
+    layOutAt(m_scale);
     if (!m_viewport->isZoomedByUser() &&
-        m_viewport->scale() < scale) // a diagram that shrinks to fit keeps the full width
+        m_viewport->scale() < m_scale) // a diagram that shrinks to fit keeps the full width
         layOutAt(m_viewport->scale());
 }
 

@@ -11,6 +11,7 @@
 // On a job, Enter lists its nodes.
 
 #include "cluster/picture/figures.h"
+#include "common/node_state/topology_state.h"
 #include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/node_mark.h"
@@ -18,7 +19,6 @@
 #include "gui/views/topology/link_labels.h"
 #include "gui/views/topology/message_layer.h"
 #include "gui/views/topology/node_card_style.h"
-#include "gui/views/topology/topology_state.h"
 
 #include <QPixmap>
 #include <QRegion>
@@ -65,8 +65,8 @@ public:
     void setReadOnly(bool on) { m_isReadOnly = on; }
     /// Scales everything, including lines, for viewing from a distance. The default is 1.
     void setScale(qreal scale);
-    /// Uses large cards for a classroom projector. If space allows, the text is at least as large as the theme's font
-    /// multiplied by the scale.
+    /// Uses the cards of audience_card.h. If space allows, no text is smaller than the theme's font multiplied by the
+    /// scale. The diagram is painted without a cache, so that a PDF gets real text.
     void setProjectorMode(bool isProjector);
     /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
@@ -198,7 +198,9 @@ private:
     void invalidateChanges(const TopologyState& before);
 
     void prepareStaticLayer();
+    void paintFromCache(QPainter& painter, const QRegion& region);
     void repaintDirtyRegion();
+    void paintStaticPart(QPainter& painter, const QRect& part) const;
     void paintStatic(QPainter& painter, const QRectF& area) const;
     void paintGrid(QPainter& painter, const QRectF& area) const;
     void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;

@@ -2,13 +2,11 @@
 
 #include "explain/delivery_tracker.h"
 #include "gui/inspector/pages/log_page.h"
-#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/evidence/evidence_view.h"
 #include "gui/workspace/panes/live_chart.h"
 
 #include <QHBoxLayout>
-#include <QPlainTextEdit>
 
 namespace halab::app {
 
@@ -39,15 +37,6 @@ void EvidencePane::clear()
     setPage(m_lanes, {});
 }
 
-void EvidencePane::setTextScale(qreal scale)
-{
-    m_textScale = scale;
-    m_lanes->setTextScale(scale);
-    m_log->findChild<QPlainTextEdit*>()->setFont(Theme::mono(0.95 * scale));
-    for (auto* chart : std::as_const(m_charts))
-        chart->setTextScale(scale);
-}
-
 void EvidencePane::setCharts(const std::vector<lab::StepChart>& charts)
 {
     if (charts == m_chartDefinitions)
@@ -56,7 +45,6 @@ void EvidencePane::setCharts(const std::vector<lab::StepChart>& charts)
     qDeleteAll(std::exchange(m_charts, {}));
     for (const auto& chart : charts) {
         m_charts << new LiveChart(m_lab, chart, m_chartRow);
-        m_charts.last()->setTextScale(m_textScale);
         static_cast<QHBoxLayout*>(m_chartRow->layout())->addWidget(m_charts.last(), 1);
     }
 }

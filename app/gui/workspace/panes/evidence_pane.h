@@ -1,8 +1,8 @@
 #pragma once
 
+#include "common/node_state/state_history.h"
 #include "gui/session/lab_access.h"
 #include "gui/session/past_moment.h"
-#include "gui/views/topology/state_history.h"
 
 #include <QStackedWidget>
 
@@ -13,7 +13,7 @@ class LiveChart;
 class LogPage;
 
 /// Shows the evidence that a step names, unless that is its story: the samples, the pods, its charts or a node's log.
-/// Used below the topology view in lessons, in recordings and on the projector.
+/// Used below the topology view in lessons and in recordings.
 class EvidencePane : public QStackedWidget {
     Q_OBJECT
 
@@ -25,8 +25,6 @@ public:
     /// `past` is the displayed moment, or nullptr in the live view.
     void showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state, const PastMomentPtr& past = {});
     void clear();
-    /// Multiplies the theme's font size, for the projector.
-    void setTextScale(qreal scale);
     /// Returns the name of the evidence, or an empty string if the step's evidence is its story.
     const QString& title() const { return m_title; }
 
@@ -45,7 +43,6 @@ private:
     std::vector<lab::StepChart> m_chartDefinitions;
     QList<LiveChart*> m_charts;
     QString m_title;
-    qreal m_textScale = 1;
 };
 
 } // namespace halab::app

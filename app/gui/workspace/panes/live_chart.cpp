@@ -19,6 +19,16 @@ constexpr int legendEntriesMax = 8; ///< More would leave no room for the chart.
 
 } // namespace
 
+QueryAnswerPtr readChartAnswer(const lab::StepChart& chart, const ChartResponse& response)
+{
+    const QueryQuestion question{.expression = QString::fromStdString(chart.expression),
+        .isRange = true,
+        .start = response.query.start,
+        .end = response.query.end,
+        .step = seconds(lab::StepChart::queryStep)};
+    return readAnswer(question, response.status, response.body, 0);
+}
+
 LiveChart::LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent)
     : QWidget(parent)
     , m_lab(lab)
@@ -28,6 +38,7 @@ LiveChart::LiveChart(LabAccess& lab, lab::StepChart chart, QWidget* parent)
     , m_legend(new QWidget(this))
 {
     m_title->setText(sanitizeLine(m_definition.title));
+    m_title->setFont(Theme::font(1, QFont::DemiBold));
     m_chart->setObjectName(QStringLiteral("liveChart"));
     m_chart->setAccessibleName(m_title->text());
     m_chart->setMinimumSize(1, 1);
@@ -69,12 +80,6 @@ void LiveChart::updateLegend()
     m_legend->setVisible(names.size() > 1 || (names.size() == 1 && series.first().labels.size() == 1));
 }
 
-void LiveChart::setTextScale(qreal scale)
-{
-    m_title->setFont(Theme::font(scale, QFont::DemiBold));
-    m_chart->setTextScale(scale);
-}
-
 void LiveChart::showSnapshot(const lab::SnapshotPtr& snapshot, Time stepStart)
 {
     m_snapshot = snapshot;
@@ -86,25 +91,18 @@ void LiveChart::showEvent(QShowEvent* /*event*/) { query(); }
 
 void LiveChart::query()
 {
-    using namespace std::chrono_literals;
     if (!m_snapshot || !isVisible() || m_isQuerying || m_chart->reading())
         return;
     const Time until = std::chrono::floor<std::chrono::seconds>(m_snapshot->now);
     if (std::exchange(m_queriedUntil, until) == until)
         return;
-    const Time from =
-        std::max<Time>({m_snapshot->startedAt, std::max(m_stepStart, m_snapshot->startedAt) - 30s, until - 10min});
-    const double end = seconds(until.time_since_epoch());
-    const QueryQuestion question{.expression = QString::fromStdString(m_definition.expression),
-        .isRange = true,
-        .start = end - std::max(1.0, std::floor(seconds(until - from))),
-        .end = end,
-        .step = seconds(lab::StepChart::queryStep)};
+    const auto range = makeChartQuery(m_definition, *m_snapshot, m_stepStart);
     const auto node = QString::fromStdString(m_definition.node);
     m_isQuerying = true;
-    m_lab.request({.node = node, .target = question.target() + '?' + question.form(), .body = {}}, this,
-        [this, node, question](const LabAccess::Answer& response) {
-            const auto answer = readAnswer(question, response.status, response.body, 0);
+    m_lab.request({.node = node, .target = range.target, .body = {}}, this,
+        [this, node, range](const LabAccess::Answer& response) {
+            const auto answer =
+                readChartAnswer(m_definition, {.query = range, .status = response.status, .body = response.body});
             const auto title = sanitizeLine(m_definition.title);
             m_title->setText(
                 answer->error.isEmpty() ? title : QStringLiteral("%1: %2").arg(title, sanitizeLine(answer->error)));

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "exercise/snapshot.h"
+#include "common/demo/chart_query.h"
+#include "gui/inspector/query/query_answer.h"
 #include "gui/session/lab_access.h"
 
 #include <QTimer>
@@ -12,6 +13,9 @@ class ElidedLabel;
 class LegendLabel;
 class RangeChart;
 
+/// Parses the response to the range query of `chart`.
+QueryAnswerPtr readChartAnswer(const lab::StepChart& chart, const ChartResponse& response);
+
 /// Draws one of a step's charts with its title and legend, and keeps it up to date.
 class LiveChart : public QWidget {
     Q_OBJECT
@@ -21,7 +25,6 @@ public:
 
     /// Extends the chart to the snapshot's time. The axis starts a little before `stepStart`.
     void showSnapshot(const lab::SnapshotPtr& snapshot, Time stepStart);
-    void setTextScale(qreal scale);
 
 protected:
     void showEvent(QShowEvent* event) override;

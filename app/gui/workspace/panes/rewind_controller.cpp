@@ -1,7 +1,7 @@
 #include "gui/workspace/panes/rewind_controller.h"
 
+#include "common/lab_time.h"
 #include "gui/inspector/panel/inspector_panel.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/session/past_messages.h"
 #include "gui/session/past_moment.h"
 #include "gui/views/events/event_model.h"

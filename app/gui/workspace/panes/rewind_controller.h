@@ -3,13 +3,13 @@
 // Lets a lab's panes show any past moment of the run and return to live. It records the run and sits between the lab
 // and the panes, which receive new state only while the playhead is live. The guide is not rewound.
 
+#include "common/node_state/state_history.h"
 #include "exercise/snapshot.h"
 #include "gui/session/lab_access.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/past_moment.h"
 #include "gui/session/playhead.h"
 #include "gui/session/view_history.h"
-#include "gui/views/topology/state_history.h"
 #include "gui/workspace/panes/instant_replay.h"
 
 #include <QObject>

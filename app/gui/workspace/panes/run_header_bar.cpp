@@ -1,8 +1,8 @@
 #include "gui/workspace/panes/run_header_bar.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/session/playhead.h"
 

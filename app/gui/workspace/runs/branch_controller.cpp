@@ -1,7 +1,7 @@
 #include "gui/workspace/runs/branch_controller.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/session/lab_controller.h"
 #include "gui/views/timeline/time_line.h"

@@ -1,6 +1,6 @@
 #include "gui/workspace/runs/comparison.h"
 
-#include "gui/kit/widgets/lab_time.h"
+#include "common/lab_time.h"
 
 #include <QCoreApplication>
 

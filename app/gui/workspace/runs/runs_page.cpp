@@ -1,8 +1,8 @@
 #include "gui/workspace/runs/runs_page.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/lab_time.h"
 #include "gui/kit/widgets/page_stack.h"
 #include "gui/kit/widgets/row_table.h"
 #include "gui/kit/widgets/wrap_label.h"

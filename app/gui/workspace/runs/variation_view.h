@@ -3,7 +3,7 @@
 // Shows a simulated variation: the topology view, with the story below it. Its nodes are
 // read-only.
 
-#include "gui/views/topology/state_history.h"
+#include "common/node_state/state_history.h"
 #include "gui/workspace/runs/variation_player.h"
 #include "lab/words/step_story.h"
 

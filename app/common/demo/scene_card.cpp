@@ -1,0 +1,185 @@
+#include "common/demo/scene_card.h"
+
+#include "base/i18n.h"
+#include "common/node_state/state_texts.h"
+#include "common/plain_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <optional>
+
+namespace halab::app {
+
+namespace {
+
+struct SceneCardText {
+    Q_DECLARE_TR_FUNCTIONS(SceneCardText)
+};
+
+SceneCard makeSceneCard(const QString& state, const char* colorName = "", const QStringList& topics = {})
+{
+    return {.topics = topics, .state = {.text = state, .colorName = QLatin1String(colorName)}};
+}
+
+/// Returns the card of a node that is not running normally, or std::nullopt.
+std::optional<SceneCard> lifecycleCard(const lab::NodeView& node)
+{
+    using enum lab::NodeState;
+    if (node.pod && !node.pod->isReady && node.pod->status != "Running")
+        return makeSceneCard(sanitizeLine(node.pod->status), "pending");
+    switch (node.state) {
+    case Starting:
+        return makeSceneCard(SceneCardText::tr("starting"), "pending");
+    case Stopping:
+        return makeSceneCard(SceneCardText::tr("stopping"), "pending");
+    case Stopped:
+        return makeSceneCard(SceneCardText::tr("stopped"));
+    case Killed:
+        return makeSceneCard(SceneCardText::tr("crashed"), "alert");
+    case Paused:
+        return makeSceneCard(SceneCardText::tr("frozen"), "pending");
+    case Failed:
+        return makeSceneCard(SceneCardText::tr("did not start"), "alert");
+    case Settling:
+    case Running:
+        break;
+    }
+    return std::nullopt;
+}
+
+SceneCard::Label notificationLabel(const PhoneNotification& notification)
+{
+    using enum PhoneNotification::Kind;
+    const auto kind = notification.kind;
+    const char* color = kind == Resolved || kind == Heartbeat ? "ok"
+        : kind == Firing || kind == Failed                    ? "alert"
+                                                              : "pending";
+    return {.text = sanitizeLine(explain::notificationKindText(kind)), .colorName = QLatin1String(color)};
+}
+
+/// Returns the kinds of a few notifications. Of more, returns their numbers by status, and the latest unwanted kind.
+QList<SceneCard::Label> notificationLabels(const PhoneState& phone)
+{
+    using enum PhoneNotification::Kind;
+    constexpr int listedMax = 2;
+    const bool isMixed = phone.stepCount() > listedMax && phone.firingCount > 0 && phone.resolvedCount > 0;
+    QList<SceneCard::Label> out;
+    if (isMixed)
+        out = {{QStringLiteral("%1 firing").arg(phone.firingCount), QStringLiteral("alert")},
+            {QStringLiteral("%1 resolved").arg(phone.resolvedCount), QStringLiteral("ok")}};
+    for (const auto& notification : phone.recentNotifications) {
+        const auto kind = notification.kind;
+        if (!notification.isFromEarlierStep &&
+            (!isMixed || kind == Duplicate || kind == Outdated || kind == FalseResolved))
+            out << notificationLabel(notification);
+    }
+    return out.mid(0, listedMax + int(isMixed));
+}
+
+SceneCard phoneCard(const lab::NodeView& node, const PhoneState& phone)
+{
+    const int count = phone.stepCount();
+    const auto words = phone.receivedCount > count
+        ? I18n::tr("new notification|new notifications", nullptr, count)
+        : I18n::tr("notification|notifications", "below their number", count);
+    auto card = makeSceneCard(sanitizeLine(words), "notification");
+    card.count = count;
+    if (const auto down = lifecycleCard(node))
+        card.notifications << down->state;
+    else if (!node.receiverFault.empty())
+        card.notifications << SceneCard::Label{sanitizeLine(node.receiverFault), QStringLiteral("pending")};
+    if (!isZero(phone.silentSince))
+        card.notifications << SceneCard::Label{StateText::noHeartbeat(), QStringLiteral("alert")};
+    else
+        card.notifications << notificationLabels(phone);
+    return card;
+}
+
+/// Returns the card of the node's most recent token. It counts the alerts of the same name that this step has brought.
+SceneCard tokenCard(const lab::NodeView& node, const std::vector<CardToken>& tokens, const NodeCardState& own,
+    const TopologyState& state)
+{
+    const auto& token = tokens.front();
+    if (token.briefStatus.isEmpty())
+        return {.state = {.text = token.title, .colorName = token.colorName}};
+    const auto nameOf = [](const CardToken& alert) { return alert.title.section(QStringLiteral(" · "), 0, 0); };
+    SceneCard card{.topics = {token.title, nameOf(token)},
+        .state = {.text = token.briefStatus, .colorName = token.colorName},
+        .isAlarm = token.isFiring && node.kind == lab::NodeKind::Prometheus};
+    const auto namesakes = std::ranges::count_if(tokens, [&](const CardToken& other) {
+        return nameOf(other) == nameOf(token) && other.briefStatus == token.briefStatus &&
+            other.changedAt > state.stepStart;
+    });
+    if (namesakes > 1)
+        card.topics = QStringList{QStringLiteral("%1 × %2").arg(namesakes).arg(nameOf(token))};
+    if (state.parts.groupKeys && own.log)
+        for (const auto& entry : {own.log->previous, own.log->newest})
+            if (entry && entry->isLocal)
+                card.topics = QStringList{sanitizeLine(entry->groupKey)};
+    return card;
+}
+
+SceneCard silenceCard(const StoredRecord& silence)
+{
+    return silence.state == StoredRecord::State::Expired
+        ? makeSceneCard(SceneCardText::tr("silence ended"))
+        : makeSceneCard(SceneCardText::tr("has the silence"), "gossip");
+}
+
+/// Returns the card of a running node that holds neither an alert nor a silence.
+SceneCard idleCard(const lab::NodeView& node, const NodeCardState& own, const TopologyState& state)
+{
+    if (node.pod && !node.pod->isReady)
+        return makeSceneCard(SceneCardText::tr("not ready"), "pending");
+    if (std::ranges::any_of(own.scrapeCounts, [](const ScrapeCount& scrapes) { return scrapes.count > 0; }))
+        return makeSceneCard(StateText::totalScrapes(own.scrapeCounts), "scrape");
+    if (const auto failed = state.failedScrapes.find(node.name); failed != state.failedScrapes.end())
+        return makeSceneCard(
+            sanitizeLine(I18n::tr("%n scrape fails|%n scrapes fail", nullptr, failed->second)), "pending");
+    if (node.kind == lab::NodeKind::Prometheus && node.targetsTotal > 0)
+        return makeSceneCard(
+            sanitizeLine(I18n::tr("scrapes %n target|scrapes %n targets", nullptr, node.targetsTotal)));
+    if (node.kind == lab::NodeKind::Alertmanager && node.position >= 0 && node.members > 1)
+        return makeSceneCard(SceneCardText::tr("position %1").arg(node.position));
+    return makeSceneCard(SceneCardText::tr("running"));
+}
+
+} // namespace
+
+SceneCard sceneCardOf(const lab::NodeView& node, const TopologyState& state)
+{
+    const auto* found = state.findCard(node.name);
+    const auto own = found ? *found : NodeCardState();
+    if (own.phone)
+        return phoneCard(node, *own.phone);
+    auto down = lifecycleCard(node);
+    const auto tokens = state.tokens.find(node.name);
+    const auto* token = tokens == state.tokens.end() || tokens->second.empty() ? nullptr : &tokens->second.front();
+    const bool isTokenNews = token && token->changedAt > state.stepStart;
+    const auto* silence = own.silences && own.silences->newest ? &*own.silences->newest : nullptr;
+    const bool isSilenceNewer = silence && (!token || silence->at > token->changedAt);
+    if (own.copies && (!isTokenNews || isSilenceNewer)) {
+        const auto lines = StateText::silenceCopiesInBrief(*own.copies);
+        return down ? makeSceneCard(lines.last(), "", {down->state.text})
+                    : makeSceneCard(lines.last(), own.copies->inMemory > 0 ? "gossip" : "", {lines.first()});
+    }
+    if (down)
+        return *down;
+    if (const auto change = state.memberChanges.find(node.name); change != state.memberChanges.end())
+        return change->second ? makeSceneCard(SceneCardText::tr("has found a peer"), "gossip")
+                              : makeSceneCard(SceneCardText::tr("has lost a peer"), "pending");
+    const bool isTokenOver = !token || (token->isResolved && !token->hasLogEntry);
+    if (silence && (isTokenOver || (isSilenceNewer && silence->at > state.stepStart)))
+        return silenceCard(*silence);
+    if (node.members < node.membersExpected && node.members > 0 && !isTokenNews)
+        return makeSceneCard(
+            SceneCardText::tr("sees %1 of %2 members").arg(node.members).arg(node.membersExpected), "pending");
+    if (token)
+        return tokenCard(node, tokens->second, own, state);
+    if (own.silences && own.silences->isComplete && own.silences->otherCount == 0)
+        return makeSceneCard(SceneCardText::tr("no silence"));
+    return idleCard(node, own, state);
+}
+
+} // namespace halab::app

@@ -1,0 +1,215 @@
+#include "common/node_state/gossip_history.h"
+
+#include "base/rfc3339.h"
+#include "host/vocabulary.h"
+#include "lab/words/event_text.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <string_view>
+
+namespace halab::app {
+
+namespace {
+
+template <class Item> void appendBounded(std::deque<Item>& items, Item item)
+{
+    items.push_back(std::move(item));
+    if (items.size() > GossipHistory::changesMax)
+        items.pop_front();
+}
+
+/// Returns the last item at or before `moment`, or nullptr if there is none.
+template <class Item> const Item* lastAtOrBefore(const std::deque<Item>& items, Time moment)
+{
+    const auto after = std::ranges::upper_bound(items, moment, {}, &Item::at);
+    return after == items.begin() ? nullptr : &*std::prev(after);
+}
+
+Time parseTimeField(const Event& event, std::string_view field, Time fallback)
+{
+    const auto parsed = parseRfc3339(event.fieldText(field));
+    return parsed ? parsed->instant : fallback;
+}
+
+/// Returns a silence's title: its matchers without braces, cut to 200 bytes. If the only matcher is alertname="X",
+/// returns just X.
+std::string silenceTitle(std::string_view matchers)
+{
+    constexpr std::size_t titleMax = 200;
+    constexpr std::string_view alertNamePrefix = "alertname=\"";
+    if (matchers.starts_with('{') && matchers.ends_with('}'))
+        matchers = matchers.substr(1, matchers.size() - 2);
+    if (matchers.starts_with(alertNamePrefix) && matchers.find('"', alertNamePrefix.size()) == matchers.size() - 1)
+        matchers = matchers.substr(alertNamePrefix.size(), matchers.size() - alertNamePrefix.size() - 1);
+    return std::string(matchers.substr(0, titleMax));
+}
+
+StoredRecord withNewFlagAt(StoredRecord record, Time moment)
+{
+    record.isNew = moment - record.at < recentHighlightDuration;
+    return record;
+}
+
+} // namespace
+
+void GossipHistory::add(const Event& event)
+{
+    const auto& eventKind = event.kind;
+    if (eventKind == kind::gossipSend) {
+        addGossipSend(event);
+    } else if (eventKind == kind::nflogLogged || eventKind == kind::nflogMerged ||
+        eventKind == kind::notificationSent) {
+        addLogEntry(event); // a real Alertmanager doesn't report the log write, only the send
+    } else if (eventKind.starts_with("silence.")) {
+        addSilence(event);
+    } else if (eventKind == kind::notificationReceived) {
+        if (m_titleByGroup.size() >= changesMax)
+            m_titleByGroup.clear();
+        m_titleByGroup[event.fieldText("group")] = alertTitle(event);
+    } else if (eventKind == kind::nodeStarted) {
+        auto& member = m_members[event.node];
+        appendBounded(member.starts, {.at = event.at, .hadEmptyLog = !member.hasEntries});
+    } else if (eventKind == kind::nodeWiped) {
+        m_members[event.node].hasEntries = false;
+    } else if (eventKind == kind::linkChanged) {
+        appendBounded(m_links[{event.fieldText("from"), event.fieldText("to")}],
+            {.at = event.at, .state = event.fieldBool("cut") ? LinkChange::State::Cut : LinkChange::State::Open});
+    }
+}
+
+void GossipHistory::addLogEntry(const Event& event)
+{
+    const auto group = event.fieldText("group");
+    const auto title = m_titleByGroup.find(group);
+    const bool isResolved = event.fieldInteger("firing", 1) == 0 || event.fieldText("status") == "resolved";
+    auto& member = m_members[event.node];
+    member.hasEntries = true;
+    appendBounded(member.log,
+        {.at = event.at,
+            .key = group + '\n' + event.fieldText("receiver") + '\n' + event.fieldText("integration"),
+            .record = {.title = title == m_titleByGroup.end() ? alertTitle(event) : title->second,
+                .state = isResolved ? StoredRecord::State::Resolved : StoredRecord::State::Active,
+                .isLocal = event.kind != kind::nflogMerged,
+                .peer = event.fieldText("from"),
+                .at = event.at,
+                .groupKey = lab::formatGroupLabels(group)}});
+}
+
+void GossipHistory::addSilence(const Event& event)
+{
+    const bool isExpired = event.kind == kind::silenceExpired || event.fieldText("state") == "expired";
+    appendBounded(m_members[event.node].silences,
+        {.at = event.at,
+            .key = event.fieldText("id"),
+            .record = {.title = silenceTitle(event.fieldText("matchers")),
+                .isLocal = event.kind != kind::silenceMerged,
+                .peer = event.fieldText("from"),
+                .at = event.at},
+            .starts = event.fieldText("state") == "pending" ? parseTimeField(event, "starts", zeroTime) : zeroTime,
+            .ends = isExpired ? event.at : parseTimeField(event, "ends", Time::max())});
+}
+
+/// Records UDP gossip that a cut link drops. TCP traffic is delayed rather than lost.
+void GossipHistory::addGossipSend(const Event& event)
+{
+    using State = LinkChange::State;
+    const auto message = event.fieldText("message");
+    if ((message != "nflog" && message != "silence") || event.fieldText("transport") != "udp")
+        return;
+    const auto link = m_links.find({event.node, event.fieldText("to")});
+    const auto state = message == "nflog" ? State::EntryLost : State::SilenceLost;
+    if (link != m_links.end() && link->second.back().state != State::Open && link->second.back().state != state)
+        appendBounded(link->second, {.at = event.at, .state = state});
+}
+
+GossipHistory::NodeStart GossipHistory::lastStart(const MemberHistory& member, Time moment)
+{
+    const auto* start = lastAtOrBefore(member.starts, moment);
+    return start ? *start : NodeStart{};
+}
+
+std::vector<const GossipHistory::RecordChange*> GossipHistory::latestChanges(
+    const MemberHistory& member, const std::deque<RecordChange>& changes, Time moment)
+{
+    const Time since = lastStart(member, moment).at;
+    std::vector<const RecordChange*> out;
+    std::set<std::string_view> keys;
+    for (auto change = std::make_reverse_iterator(std::ranges::upper_bound(changes, moment, {}, &RecordChange::at));
+         change != changes.rend() && change->at >= since; ++change)
+        if (keys.insert(change->key).second)
+            out.push_back(&*change);
+    return out;
+}
+
+StoredRecords GossipHistory::notificationLog(const std::string& node, Time moment) const
+{
+    const auto member = m_members.find(node);
+    if (member == m_members.end())
+        return {};
+    const auto entries = latestChanges(member->second, member->second.log, moment);
+    StoredRecords out{.isComplete = lastStart(member->second, moment).hadEmptyLog};
+    if (!entries.empty()) {
+        out.newest = withNewFlagAt(entries.front()->record, moment);
+        out.otherCount = int(entries.size()) - 1;
+    }
+    if (entries.size() > 1)
+        out.previous = withNewFlagAt(entries[1]->record, moment);
+    return out;
+}
+
+StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) const
+{
+    const bool isResponding = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;
+    const auto member = m_members.find(node.name);
+    const auto changes = member == m_members.end() ? std::vector<const RecordChange*>()
+                                                   : latestChanges(member->second, member->second.silences, moment);
+    if (changes.empty())
+        return {.otherCount = std::max(node.silencesActive, 0), .isComplete = isResponding && node.silencesActive >= 0};
+    const auto isActive = [&](const RecordChange* silence) {
+        return silence->starts <= moment && moment < silence->ends;
+    };
+    // Prefer the node's own silence, because its peers' cards show theirs.
+    auto active = std::ranges::find_if(
+        changes, [&](const RecordChange* silence) { return isActive(silence) && silence->record.isLocal; });
+    if (active == changes.end())
+        active = std::ranges::find_if(changes, isActive);
+    const RecordChange& shown = active == changes.end() ? *changes.front() : **active;
+    auto record = withNewFlagAt(shown.record, moment);
+    if (active == changes.end())
+        record.state = moment < shown.ends ? StoredRecord::State::Pending : StoredRecord::State::Expired;
+    auto count = int(std::ranges::count_if(changes, isActive));
+    if (moment - changes.front()->at >= recentHighlightDuration) // before that, the node's own count may be stale
+        count = std::max(count, node.silencesActive);
+    return {.newest = record, .otherCount = active == changes.end() ? count : count - 1, .isComplete = isResponding};
+}
+
+std::optional<StoredRecord> GossipHistory::recentArrival(const std::string& node, bool isSilence, Time moment) const
+{
+    const auto member = m_members.find(node);
+    if (member == m_members.end())
+        return std::nullopt;
+    const auto* last = lastAtOrBefore(isSilence ? member->second.silences : member->second.log, moment);
+    if (!last || last->record.isLocal || moment - last->at >= gossipNoteDuration)
+        return std::nullopt;
+    auto record = last->record;
+    if (last->ends <= last->at)
+        record.state = StoredRecord::State::Expired;
+    return record;
+}
+
+std::vector<LostGossip> GossipHistory::lostGossip(Time moment) const
+{
+    using State = LinkChange::State;
+    std::vector<LostGossip> out;
+    for (const auto& [endpoints, changes] : m_links) {
+        const auto* last = lastAtOrBefore(changes, moment);
+        if (last && (last->state == State::EntryLost || last->state == State::SilenceLost))
+            out.push_back(
+                {.from = endpoints.first, .to = endpoints.second, .isSilence = last->state == State::SilenceLost});
+    }
+    return out;
+}
+
+} // namespace halab::app

@@ -1,0 +1,208 @@
+#pragma once
+
+// Value types for the nodes' internal state at one point in time. They hold only the parts that the current step shows
+// in the topology view. StateHistory builds them from the trace, state_texts.h formats them and state_painting.h draws
+// them.
+
+#include "exercise/cluster_view.h"
+#include "exercise/step_display.h"
+#include "explain/notification_classifier.h"
+
+#include <QStringList>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace halab::app {
+
+/// A miniature chart of the samples that one Prometheus has scraped from one target. All strips in a diagram share the
+/// same time axis.
+struct SampleStrip {
+    struct Sample {
+        /// The sample's horizontal position in the chart. 0 is the left edge, and 1 is the time of the newest scrape by
+        /// any server.
+        double x = 0;
+        bool isUp = true;
+
+        bool operator==(const Sample&) const = default;
+    };
+
+    std::string target;
+    std::vector<Sample> samples = {};
+    /// The x positions of the breaks in the time axis. Each break skips a period in which nothing changed.
+    std::vector<double> folds = {};
+
+    bool operator==(const SampleStrip&) const = default;
+};
+
+/// How often one Prometheus has scraped a target.
+struct ScrapeCount {
+    std::string server;
+    int count = 0; ///< Successful scrapes since the start of the run.
+
+    bool operator==(const ScrapeCount&) const = default;
+};
+
+/// An entry of a notification log, or a silence.
+struct StoredRecord {
+    enum class State { Active, Resolved, Pending, Expired };
+
+    std::string title; ///< The alert's title or the silence's matchers.
+    State state = State::Active;
+    /// True if this node created the silence or notification log entry, false if it arrived by gossip.
+    bool isLocal = true;
+    std::string peer = {}; ///< The Alertmanager that gossiped this silence or notification log entry. Empty if unknown.
+    Time at = zeroTime;
+    /// True if this silence or notification log entry was stored less than recentHighlightDuration ago.
+    bool isNew = false;
+    std::string groupKey = {}; ///< For a log entry: the labels in the key of its group, such as {job="app"}.
+
+    bool operator==(const StoredRecord&) const = default;
+};
+
+/// Summary of an Alertmanager's notification log or of its silences.
+struct StoredRecords {
+    std::optional<StoredRecord> newest = {};
+    int otherCount = 0; ///< Number of log entries or active silences besides `newest`.
+    /// True if all of the Alertmanager's silences or notification log entries are known. False if some may be missing
+    /// from the event trace, for example because they were loaded from disk.
+    bool isComplete = true;
+    /// The log entry before `newest`. std::nullopt for silences, and if there is only one entry.
+    std::optional<StoredRecord> previous = {};
+
+    bool operator==(const StoredRecords&) const = default;
+};
+
+/// A notification that reached a receiver, or a series of failed attempts to deliver one.
+struct PhoneNotification {
+    using Kind = explain::NotificationKind;
+
+    Kind kind = Kind::Firing;
+    bool isResolved = false;
+    std::string title = {}, sender = {};
+    Time at = zeroTime;
+    /// For a failed notification: the number of consecutive failed send attempts that this entry represents.
+    int attempts = 1;
+    bool isFromEarlierStep = false;
+    std::string group = {}; ///< The key of the alert group.
+
+    bool operator==(const PhoneNotification&) const = default;
+};
+
+/// The state of a receiver, which the topology view draws as a phone.
+struct PhoneState {
+    int receivedCount = 0; ///< The number of notifications that the receiver has got since the start of the run.
+    std::vector<PhoneNotification> recentNotifications = {}; ///< The receiver's latest notifications, newest first.
+    /// True if the receiver's phone icon is shown ringing, because a notification arrived less than
+    /// recentHighlightDuration ago.
+    bool isRinging = false;
+    Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
+    int firingCount = 0, resolvedCount = 0; ///< Notifications received during the current step, by their status.
+
+    int stepCount() const { return firingCount + resolvedCount; }
+    bool operator==(const PhoneState&) const = default;
+};
+
+/// Something that a node holds, such as an alert, with what the node is doing about it.
+struct CardToken {
+    QString title; ///< For example "AppDown · app-2".
+    QString status; ///< For example "waits 3 s, 1.8 left".
+    QString colorName = {}; ///< The name of a semantic theme colour.
+    double waitFraction = -1; ///< The elapsed part of a countdown, from 0 to 1, or -1 if there is none.
+    bool hasLogEntry = false; ///< True if the node's notification log covers this alert.
+    bool isResolved = false;
+    bool isFiring = false; ///< True for a firing alert, whatever the node is doing about it.
+    /// For an alert: `status` in a few words without a countdown, for an audience. Otherwise empty.
+    QString briefStatus = {};
+    Time changedAt = zeroTime; ///< When the node last did something about it.
+
+    bool operator==(const CardToken&) const = default;
+};
+
+/// The number of an Alertmanager's active silences in its two places. A count may be NodeView::unknown.
+struct SilenceCopies {
+    int inMemory = 0, onDisk = 0;
+
+    bool operator==(const SilenceCopies&) const = default;
+};
+
+/// The state displayed on one node's card. Parts that are std::nullopt or empty are not shown.
+struct NodeCardState {
+    std::optional<SampleStrip> strip = {};
+    std::vector<ScrapeCount> scrapeCounts = {};
+    std::optional<StoredRecords> log = {}, silences = {};
+    std::optional<PhoneState> phone = {};
+    std::optional<SilenceCopies> copies = {}; ///< Replaces `silences` on the card.
+
+    bool operator==(const NodeCardState&) const = default;
+};
+
+/// A gossip message that was lost because its network link was cut. It is listed only while that link remains cut.
+struct LostGossip {
+    std::string from, to;
+    /// True if the lost gossip message carried a silence, false if it carried a notification log entry.
+    bool isSilence = false;
+
+    bool operator==(const LostGossip&) const = default;
+};
+
+/// A short text on a link, about what happens there.
+struct LinkNote {
+    enum class Kind { Name, Silence, LogEntry, FailedScrape };
+
+    Kind kind = Kind::Name;
+    std::string from, to;
+    lab::LinkLayer layer = lab::LinkLayer::Gossip;
+    QStringList texts; ///< Alternatives, longest first.
+
+    bool operator==(const LinkNote&) const = default;
+};
+
+/// The internal state of all nodes that the topology view displays at one time.
+struct TopologyState {
+    lab::TopologyDisplayOptions parts = {};
+    Time labStartTime = zeroTime;
+    /// The Prometheus servers. The index determines each one's marker shape and colour.
+    std::vector<std::string> servers = {};
+    /// The state shown on each node's card, keyed by node name. Nodes that display no state are omitted.
+    std::map<std::string, NodeCardState> cards = {};
+    std::vector<LostGossip> lostGossip = {};
+    std::vector<LinkNote> linkNotes = {};
+    std::string sampleTarget = {}; ///< The target whose scrapes are shown.
+    /// The tokens of each node that can have any, most recent first. On a card they replace the status badge.
+    std::map<std::string, std::vector<CardToken>> tokens = {};
+    std::map<std::string, QString> actions = {}; ///< What was done to each node in this step, such as "restarted".
+    Time stepStart = zeroTime; ///< State up to this time belongs to earlier steps.
+    /// When the phones began to count, if they leave out notifications of the same step. Otherwise zeroTime.
+    Time countStart = zeroTime;
+    std::vector<lab::StepChart> charts = {}; ///< The charts that the step offers.
+    // An audience sees a node at the instant of an event, when its polled counts do not include that event yet.
+    std::map<std::string, int> failedScrapes = {}; ///< By Prometheus: the targets whose latest scrape has failed.
+    /// By Alertmanager, if its members have just changed: true if it has found a peer, false if it has lost one.
+    std::map<std::string, bool> memberChanges = {};
+
+    /// Returns for how many tokens the cards should have room: 1 or 2.
+    int tokenSlotsWanted() const;
+
+    /// Returns the state that the card of `node` displays, or nullptr if that card displays no state.
+    const NodeCardState* findCard(const std::string& node) const;
+    /// Returns the index of `server` in `servers`, or -1.
+    int serverIndexOf(const std::string& server) const;
+    /// Returns true if every node card has the same sections in `other`, such as silences or the notification log. The
+    /// cards then keep their sizes.
+    bool hasSameParts(const TopologyState& other) const;
+};
+
+/// How long a new silence or notification log entry stays highlighted, in lab time. A receiver's phone icon rings for
+/// the same time.
+inline constexpr std::chrono::seconds recentHighlightDuration{3};
+/// How long a gossip link names the silence or log entry that it has carried, in lab time.
+inline constexpr std::chrono::seconds gossipNoteDuration{6};
+
+/// Returns a title for the notification or alert group of `event`, such as "AppDown · app-2". Returns an empty string
+/// if the event has no alert name.
+std::string alertTitle(const Event& event);
+
+} // namespace halab::app

@@ -1,0 +1,288 @@
+#include "lab/demo/demo_director.h"
+
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "exercise/question.h"
+#include "host/vocabulary.h"
+#include "lab/demo/event_captions.h"
+#include "lab/loading/theory.h"
+#include "lab/runner/expected_commands.h"
+#include "lab/words/event_text.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace {
+
+constexpr std::size_t keptScenesMax = 64, topicsMax = 2000;
+/// A solution that gives no scene for this long has failed. The window stops waiting after half an hour.
+constexpr std::chrono::minutes solutionSilenceMax{25};
+
+bool isOwnAction(const Event& event, bool isLabActing)
+{
+    const auto by = event.fieldText("by");
+    const bool isByApi = by == "api" || (event.kind == kind::alertReceived && event.fieldText("from") == "student");
+    return by == "student" || (isByApi && !isLabActing);
+}
+
+} // namespace
+
+DemoDirector::DemoDirector(const Runner& runner, Evidence& evidence, const DemoStart& start)
+    : m_runner(runner)
+    , m_evidence(evidence)
+    , m_start(start)
+    , m_intervention(evidence.exercise().isCluster() ? Intervention::OwnFault : Intervention::None)
+{
+}
+
+int DemoDirector::findStep(const std::string& id) const
+{
+    return int(std::ranges::find(m_exercise.steps, id, &Step::id) - m_exercise.steps.begin());
+}
+
+bool DemoDirector::isNew(const std::string& topic)
+{
+    return m_topics.size() < topicsMax && m_topics.insert(topic).second;
+}
+
+/// Returns how long the consequences of a fault can take, from a failed scrape to the last Alertmanager's decision.
+Duration DemoDirector::quietTime() const
+{
+    constexpr std::chrono::seconds margin{10};
+    const auto times = intervalsOf(m_exercise);
+    return std::min<Duration>(solutionSilenceMax,
+        margin + times.detectionDelayMax() + times.holdDuration + times.groupWait + times.groupInterval +
+            times.peerTimeout);
+}
+
+Scene& DemoDirector::cue(Scene::Kind kind, const Event& event, std::string id)
+{
+    const int last = int(m_exercise.steps.size()) - 1;
+    const int step = m_intervention == Intervention::OwnFault ? m_interventionStep : m_runner.currentStep();
+    m_lastCueAt = m_evidence.now();
+    m_cues.push_back({.scene = {.kind = kind,
+                          .step = step < 0 ? last : step,
+                          .event = event,
+                          .lead = m_actions.takeSentence(),
+                          .noteKeys = std::exchange(m_omittedNoteKeys, {})},
+        .id = std::move(id)});
+    return m_cues.back().scene;
+}
+
+void DemoDirector::cueOpening()
+{
+    m_hasOpened = true;
+    const int step = m_runner.currentStep();
+    if (m_runner.isFinished())
+        return cueSummary();
+    if (m_start.isStepBegun && step >= 0)
+        return cueInterruption(I18n::tr("This step has already been begun."), step);
+    auto& scene = cue(Scene::Kind::Opening);
+    const auto& title = m_exercise.shown(m_exercise.title);
+    scene.noteKeys = {title};
+    scene.caption = step > 0 ? formatText(I18n::tr("The demo goes on with step %1 of %2."),
+                                   {std::to_string(step + 1), std::to_string(m_exercise.steps.size())})
+                             : fillText(m_exercise.demoIntro, {}, m_evidence);
+    (scene.caption.empty() ? scene.caption : scene.lead) = title;
+    if (m_exercise.isCluster())
+        scene.remark = I18n::tr("Click a node or a link to cause a fault. Space runs to the next event.");
+}
+
+void DemoDirector::cueSummary()
+{
+    auto& scene = cue(Scene::Kind::Summary);
+    scene.lead = m_exercise.shown(m_exercise.title);
+    scene.caption = m_exercise.demoSummary.empty() ? I18n::tr("This is the end of the demo.")
+                                                   : fillText(m_exercise.demoSummary, {}, m_evidence);
+    for (const auto& step : m_exercise.steps)
+        if (!step.takeaway.empty())
+            scene.lessons.push_back(fillText(step.takeaway, {}, m_evidence));
+    scene.subject = scene.lessons.empty() ? SceneSubject::Picture : SceneSubject::Lessons;
+    scene.noteKeys = {I18n::tr("End", "of a demo")};
+    scene.remark = fillText(m_exercise.finishText, {}, m_evidence);
+}
+
+/// Announces that the demo returns to the start of `step`, or skips it if that has not helped before.
+void DemoDirector::cueInterruption(std::string caption, int step)
+{
+    const bool isHopeless = m_intervention == Intervention::None && step == m_start.repeatedStep;
+    m_announcedMove = {.kind = isHopeless ? DemoMove::Kind::SkipStep : DemoMove::Kind::ReturnToStep, .step = step};
+    auto& scene = cue(Scene::Kind::Interruption);
+    scene.caption = std::move(caption);
+    scene.details = isHopeless
+        ? I18n::tr("Next, the demo goes on without this step.")
+        : formatText(I18n::tr("Next, the clock goes back to the start of step %1."), {std::to_string(step + 1)});
+    scene.noteKeys = {I18n::tr("Trouble")};
+}
+
+bool DemoDirector::onEvent(const Event& event, bool isLabActing)
+{
+    if (!m_hasOpened)
+        return false;
+    const bool isAction = m_actions.add(event);
+    if (isAction && isOwnAction(event, isLabActing))
+        return onOwnAction(event);
+    if (m_announcedMove)
+        return false;
+    return m_intervention == Intervention::OwnFault ? onImprovisedEvent(event) : onScriptedEvent(event);
+}
+
+/// Replaces the current caption at once, because the action may have made it false.
+bool DemoDirector::onOwnAction(const Event& event)
+{
+    const auto* step = m_runner.step();
+    if (m_intervention != Intervention::OwnFault) {
+        const bool isAsked = step && !m_announcedMove && m_solvedStep != m_runner.currentStep() &&
+            isAcceptedByStep(*step, asCompletedCommand(event), m_evidence);
+        m_intervention = isAsked ? Intervention::AsTheStepAsks : Intervention::OwnFault;
+        m_interventionStep = m_runner.currentStep();
+    }
+    if (m_intervention == Intervention::OwnFault)
+        m_topics.clear();
+    m_announcedMove.reset();
+    auto& scene = cue(Scene::Kind::Event, event);
+    scene.caption = std::exchange(scene.lead, {});
+    return true;
+}
+
+bool DemoDirector::onImprovisedEvent(const Event& event)
+{
+    auto caption = findEventCaption(event);
+    if (!caption || !isNew(caption->topic))
+        return false;
+    cue(Scene::Kind::Event, event).caption = std::move(caption->text);
+    return true;
+}
+
+bool DemoDirector::onScriptedEvent(const Event& event)
+{
+    if (event.kind == kind::stepPassed) {
+        cue(Scene::Kind::Takeaway, event).step = findStep(event.fieldText("step"));
+        m_intervention = Intervention::None;
+        return true; // also without a scene, because the next step has to be solved
+    }
+    if (event.kind == kind::labFinished) {
+        cueSummary();
+        return true;
+    }
+    if (event.kind == kind::checkChanged)
+        return event.fieldText("verdict") == verdictName(ExerciseVerdict::Pass) && onCheckPassed(event);
+    return m_runner.step() && cueAuthoredCaption(event);
+}
+
+/// Reveals the answers to the check's questions, or the result of the round that the check completes.
+bool DemoDirector::onCheckPassed(const Event& event)
+{
+    const auto* step = m_runner.step();
+    const auto* check = m_exercise.check(event.fieldText("check"));
+    if (!step || !check || step->id != event.fieldText("step") || step->kind == "predict")
+        return false;
+    const auto before = m_cues.size();
+    for (const auto* question : check->predicate->questions())
+        if (m_topics.contains("question " + question->id) && isNew("answer " + question->id))
+            cue(Scene::Kind::Answer, event, question->id);
+    const auto isOpen = [&](const Check& other) {
+        const auto* judge = m_runner.judge(other.id);
+        return other.round == check->round && judge && judge->verdict() != ExerciseVerdict::Pass;
+    };
+    if (!check->round.empty() && std::ranges::none_of(step->checks, isOpen) && isNew("round " + check->round))
+        cue(Scene::Kind::Narration, event, check->round);
+    return m_cues.size() > before;
+}
+
+/// Cues the pause or the narration that begins with `event`. A pause tells the student what to do, so an audience gets
+/// the event's own caption instead, unless the lab has one for demos.
+bool DemoDirector::cueAuthoredCaption(const Event& event)
+{
+    const auto& step = *m_runner.step();
+    const std::map<std::string, std::string> facts{
+        {"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}};
+    const auto add = [&](const std::string& key, const std::optional<std::string>& own, std::string fallback) {
+        auto caption = own ? fillText(*own, facts, m_evidence) : std::move(fallback);
+        if (!isNew(step.id + '\n' + key))
+            return false;
+        m_omittedNoteKeys.push_back(key);
+        if (caption.empty())
+            return false;
+        auto& scene = cue(Scene::Kind::Narration, event);
+        scene.caption = std::move(caption);
+        if (auto text = fillText(key, facts, m_evidence); text != scene.caption)
+            scene.remark = std::move(text);
+        return true;
+    };
+    for (const auto& pause : step.pauses) {
+        if (!fits(event, pause.on, m_evidence) ||
+            (pause.when && pause.when->evaluate({}, m_evidence).truth != Truth::True))
+            continue;
+        const auto caption = findEventCaption(event);
+        if (add(pause.say, pause.demoCaption, caption ? caption->text : describeEvent(event) + '.'))
+            return true;
+    }
+    const auto* line = m_runner.narrationAt(event.id);
+    return line && add(line->say, line->demoCaption, m_runner.narration());
+}
+
+bool DemoDirector::onQuestion(const std::string& question)
+{
+    const auto* step = m_runner.step();
+    if (!m_hasOpened || m_intervention == Intervention::OwnFault || m_announcedMove || !step ||
+        !step->demo.asksQuestions || !isNew("question " + question))
+        return false;
+    cue(Scene::Kind::Question, {}, question);
+    return true;
+}
+
+bool DemoDirector::poll(bool isSolving, const std::string& solveError)
+{
+    if (!m_runner.isReady() || m_announcedMove)
+        return false;
+    if (!m_hasOpened) {
+        cueOpening();
+        return true;
+    }
+    const auto silence = m_evidence.now() - m_lastCueAt;
+    if (m_intervention != Intervention::None && silence > quietTime()) {
+        auto caption = formatText(I18n::tr("Nothing new has happened for %1."),
+            {formatHumanDuration(std::chrono::floor<std::chrono::seconds>(silence))});
+        if (m_interventionStep < 0) // there is no step to return to
+            cue(Scene::Kind::Event).caption = std::move(caption);
+        else
+            cueInterruption(std::move(caption), m_interventionStep);
+        return true;
+    }
+    const int step = m_runner.currentStep();
+    const bool isSolved = m_solvedStep == step;
+    const bool hasFailed = (!isSolving && (m_runner.hasFailed() || m_runner.isDoubtful())) ||
+        (isSolved && ((!isSolving && !solveError.empty()) || silence > solutionSilenceMax));
+    if (step < 0 || m_intervention == Intervention::OwnFault || (!isSolved && m_intervention == Intervention::None) ||
+        !hasFailed)
+        return false;
+    cueInterruption(I18n::tr("This step has not gone as planned."), step);
+    return true;
+}
+
+DemoMove DemoDirector::takeMove()
+{
+    if (m_announcedMove)
+        return *std::exchange(m_announcedMove, std::nullopt);
+    const int step = m_runner.currentStep();
+    if (!m_hasOpened || step < 0 || m_intervention != Intervention::None || std::exchange(m_solvedStep, step) == step)
+        return {};
+    return {.kind = DemoMove::Kind::SolveStep};
+}
+
+SceneList DemoDirector::scenes(const GuideView& guide)
+{
+    if (m_cues.empty())
+        return m_scenes;
+    auto all = *m_scenes;
+    for (auto& scene : m_writer.write(std::exchange(m_cues, {}), guide)) {
+        scene.number = all.empty() ? 1 : all.back().number + 1;
+        all.push_back(std::move(scene));
+    }
+    all.erase(all.begin(), all.end() - std::ptrdiff_t(std::min(all.size(), keptScenesMax)));
+    return m_scenes = std::make_shared<const std::vector<Scene>>(std::move(all));
+}
+
+} // namespace halab::lab
