@@ -72,7 +72,7 @@ void DemoPlayer::deliverScenes()
 }
 
 /// Queries the chart's node. That takes a little lab time, during which the lab may pause for further scenes.
-void DemoPlayer::fetchChart(PlayedScene& played)
+void DemoPlayer::fetchChart(PlayedScene& played) const
 {
     constexpr std::chrono::seconds timeout{2};
     const auto& target = played.chart.query.target;

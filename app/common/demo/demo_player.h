@@ -38,7 +38,7 @@ public:
 private:
     void onRunFailed(const Error& error) override { m_openStatus = tl::unexpected(error); }
     void deliverScenes();
-    void fetchChart(PlayedScene& played);
+    void fetchChart(PlayedScene& played) const;
     std::string describeFailure(const lab::GuideView& guide) const;
 
     Callbacks m_callbacks;

@@ -2,6 +2,7 @@
 
 #include "cluster/picture/columns.h"
 #include "common/node_state/state_texts.h"
+#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
