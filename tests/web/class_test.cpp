@@ -116,6 +116,8 @@ private Q_SLOTS:
         joinClass(first, "A");
         QVERIFY2(waitForProgress(1, 0, 0), first.log().constData());
         first.clickInOrder({"Who is paged? Our team"});
+        QVERIFY(waitForProgress(1, 0, 40)); // the student still reads the finished step
+        first.clickInOrder({"Next step"});
         QVERIFY(waitForProgress(1, 1, 40));
         {
             // The second tab opens the first tab's URL, including its exercise.
