@@ -20,13 +20,13 @@ halab_exclude_from_quick_tier(slow
     app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
-    app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo
+    app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo app.drawing
     deploy.drill_fidelity deploy.drill_mutants deploy.export_meaning deploy.export_trial deploy.secret_outputs
     deploy.unreadable installed.programs
     lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
-    lab.present_state lab.undo app.lesson_help
+    lab.present_state lab.undo lab.drawing app.lesson_help
     lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways)
 
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
@@ -44,6 +44,7 @@ halab_quick_subset(deploy export_meaning writesPlatformSettings listsWhatItCanno
 halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMachine twoWorldsDoNotMeet
     eachHostCallsFromItsOwnAddress aHalfClosedClientGetsItsAnswer nothingIsLeftBehind)
 halab_quick_subset(installed programs installsWorldReadableFiles printsVersionAndCommit opensWindowWithRunningLab)
+halab_quick_subset(lab drawing editsOnlyTheLinesOfTheLink drawnPairNotifiesOnceWhenMachineFails)
 halab_quick_subset(lab near_misses nearMissesDoNotPass:silence-sync nearMissesDoNotPass:lose-one-prometheus)
 halab_quick_subset(prometheus api_vector whatLaterReleasesAnswer writesValuesAsTheRealOne)
 halab_quick_subset(promql series_vector notation endlessRepetitionsAreRefused)

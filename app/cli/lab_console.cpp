@@ -156,7 +156,7 @@ CommandResponse runHintCommand(lab::Session& session)
 }
 
 CommandResponse applyTopologyChange(
-    lab::Session& session, const lab::SiteEdit& change, const std::string& successPrefix)
+    lab::Session& session, const lab::DesignEdit& change, const std::string& successPrefix)
 {
     const auto result = session.redesign(change, lab::Actor::Student);
     return result ? CommandResponse(result->empty() ? "" : successPrefix + *result + ".")
@@ -175,7 +175,7 @@ CommandResponse runMoveCommand(lab::Session& session, const std::string& argumen
     const auto [name, to] = splitFirstWord(arguments);
     return to.empty()
         ? rejectCommand("Name a node and a machine or zone: move NODE PLACE.")
-        : applyTopologyChange(session, {.verb = lab::SiteEdit::move, .name = name, .to = to}, "Moved to ");
+        : applyTopologyChange(session, {.verb = lab::DesignEdit::move, .name = name, .to = to}, "Moved to ");
 }
 
 CommandResponse runRemoveCommand(lab::Session& session, const std::string& name)
@@ -183,7 +183,7 @@ CommandResponse runRemoveCommand(lab::Session& session, const std::string& name)
     const auto& exercise = session.exercise();
     const bool isMachineOrZone = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
     return isMachineOrZone && !exercise.node(name)
-        ? applyTopologyChange(session, {.verb = lab::SiteEdit::remove, .name = name}, "Removed ")
+        ? applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, "Removed ")
         : toCommandResponse(session.removeNode(name, lab::Actor::Student));
 }
 
@@ -305,7 +305,7 @@ Result<std::string> LabConsole::executeLine(lab::Session& session, const std::st
     if (verb == "move")
         return runMoveCommand(session, arguments);
     if (verb == "undo")
-        return applyTopologyChange(session, {.verb = lab::SiteEdit::undo}, {});
+        return applyTopologyChange(session, {.verb = lab::DesignEdit::undo}, {});
     if (verb == "restore")
         return toCommandResponse(session.restoreNode(arguments, lab::Actor::Student));
     if (verb == "save")

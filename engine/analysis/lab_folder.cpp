@@ -1,6 +1,7 @@
 #include "analysis/lab_folder.h"
 
 #include "base/ranges.h"
+#include "cluster/design/lab_text.h"
 #include "cluster/design/workshop.h"
 #include "lab/loading/loader.h"
 
@@ -13,8 +14,15 @@ Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder)
     const auto exercise = lab::loadExercise(disk, folder);
     auto out = makeLabDeployment(*nodes, folder, exercise ? exercise->site : lab::Site{});
     if (exercise)
-        out.isLab = hasLabTimings(*exercise);
+        setLabProperties(out, *exercise);
     return out;
+}
+
+void setLabProperties(Deployment& deployment, const lab::Exercise& exercise)
+{
+    deployment.isLab = hasLabTimings(exercise);
+    if (deployment.isLab && exercise.isCluster() && exercise.title != lab::workshopTitle)
+        deployment.clusterName = lab::labIdFromTitle(exercise.title);
 }
 
 bool hasLabTimings(const lab::Exercise& exercise)

@@ -14,5 +14,7 @@ Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder);
 /// Returns true if the intervals were chosen for teaching, as in an exercise or the workshop. Returns false for a
 /// cluster made from a user's own files, whose intervals are the user's choice.
 bool hasLabTimings(const lab::Exercise& exercise);
+/// Sets Deployment::isLab and Deployment::clusterName.
+void setLabProperties(Deployment& deployment, const lab::Exercise& exercise);
 
 } // namespace halab::deploy

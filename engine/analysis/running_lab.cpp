@@ -282,7 +282,7 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
     const auto exercise = loadUntimedLab(disk, folder, timing, files, pendingEdits);
     HALAB_TRY(exercise);
     auto deployment = makeLabDeployment(exercise->nodes, folder, exercise->site);
-    deployment.isLab = hasLabTimings(*exercise);
+    setLabProperties(deployment, *exercise);
     return deployment;
 }
 

@@ -241,6 +241,8 @@ struct IgnoredSetting {
 
 struct Deployment {
     bool isLab = false; ///< read from a lab, whose intervals are shortened for teaching
+    /// The name that the user gave to a cluster built in HA Lab, as a label value. Empty if there is none.
+    std::string clusterName;
     std::vector<DeployedServer> servers;
     std::vector<WorkloadResource> resources;
     std::vector<ServiceFrontend> frontends;

@@ -70,6 +70,8 @@ struct DrillStoryLine {
     Duration at{};
     std::string text;
     bool isViolation = false;
+    /// What rounding has cut off `at`. A recording shows the event at `at + remainder`. Links do not store it.
+    Duration remainder{};
 };
 
 /// One reason why the cluster violates a guarantee that the drill tests (DrillPromise), with a run that demonstrates

@@ -102,8 +102,11 @@ void normalizeStoryTimes(DrillFinding& finding)
     const Duration first = finding.story.front().at,
                    at = finding.run.failures.empty() ? first : finding.run.failureStart;
     finding.storyStart = at - std::chrono::ceil<std::chrono::minutes>(at - first);
-    for (DrillStoryLine& line : finding.story)
-        line.at = std::chrono::round<std::chrono::seconds>(line.at - finding.storyStart);
+    for (DrillStoryLine& line : finding.story) {
+        const Duration exact = line.at - finding.storyStart;
+        line.at = std::chrono::round<std::chrono::seconds>(exact);
+        line.remainder = exact - line.at;
+    }
 }
 
 std::string reportHeadline(const DrillFinding& worst)

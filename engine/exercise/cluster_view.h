@@ -79,6 +79,7 @@ struct NodeView {
     std::string webUrl = {};
     /// The number of active silences in an Alertmanager's snapshot file. Read only for labs that show the disk.
     int silencesOnDisk = unknown;
+    bool isInvented = false; ///< See NodeSpec::isInvented. Recordings do not store it.
 
     /// Replaces `name` on the node's card if it is not empty. Set by picture::planDiagram().
     std::string cardTitle = {};

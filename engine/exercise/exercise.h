@@ -43,6 +43,7 @@ struct NodeSpec {
     bool hasOwnLocalhost = false; ///< a container or a pod: it does not share localhost with the others of its machine
     bool hasVolume = true; ///< its data outlast a stop, a restart and its machine's failure. A kill never loses them
     bool mayShareMachine = false; ///< its place is not known: it may run on one machine with another such node
+    bool isInvented = false; ///< HA Lab added it to a deployment that has no such node
     Duration replay{}; ///< of a Prometheus: so long it is not ready when it starts with data
 };
 

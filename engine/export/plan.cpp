@@ -304,6 +304,7 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
     plan.platform = platform;
     plan.redactor = std::move(redactor);
     plan.isLab = deployment.isLab;
+    plan.clusterName = deployment.clusterName.empty() ? "high-availability" : deployment.clusterName;
     plan.originalAddresses.emplace(deployment);
     for (const DeployedServer* other : deployment.serversOfKind(ServerKind::Other))
         plan.otherServiceNames.insert(plan.otherServiceNames.end(), other->names.begin(), other->names.end());

@@ -135,6 +135,7 @@ struct ExportPlan {
     redact::Redactor redactor;
     ServerGroup prometheus{.kind = ServerKind::Prometheus}, alertmanager{.kind = ServerKind::Alertmanager};
     bool isLab = false; ///< The source is a lab, whose intervals are shortened for teaching.
+    std::string clusterName; ///< The value of the external label `cluster`, if the export adds that.
     std::string labReceiverHost; ///< Host name of the lab's notification receiver.
     /// Host names of the deployment's services other than Prometheus and Alertmanager.
     std::vector<std::string> otherServiceNames;

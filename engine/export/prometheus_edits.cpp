@@ -260,7 +260,7 @@ Status PrometheusConfigEditor::ensureReplicaLabel(bool isShared)
     if (file.at(externalLabelsPath / "replica") != nullptr) // it has the same value on all servers
         return file.replace(externalLabelsPath / "replica", "${REPLICA}", reasons::replicaLabel);
     return file.addMembers(externalLabelsPath,
-        std::string(existingLabels.empty() ? "cluster: high-availability\n" : "") +
+        (existingLabels.empty() ? "cluster: " + yaml::quoteScalar(plan.clusterName) + "\n" : "") +
             "# Tells the servers apart in remote write, Thanos and federation. It also makes them scrape at different\n"
             "# times.\nreplica: ${REPLICA}\n",
         reasons::replicaLabel);

@@ -85,6 +85,8 @@ public:
     /// addresses among its aliases, nobody answers any more.
     virtual Status renumber(const std::string& host) = 0;
     virtual void setMachine(const std::string& host, const std::string& machine) = 0; ///< HostSpec::machine
+    /// Replaces HostSpec::aliases of the host that `spec` names. Real programs keep the aliases that they have.
+    virtual void setAliases(const HostSpec& spec) = 0;
 
     virtual std::vector<PortInfo> ports() const = 0;
     /// "loopback", "simulated" or "binaries".

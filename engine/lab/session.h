@@ -10,7 +10,7 @@
 #include "host/world.h"
 #include "exercise/lab_command.h"
 #include "exercise/node_state.h"
-#include "exercise/site_edit.h"
+#include "exercise/design_edit.h"
 #include "lab/saved_run.h"
 
 #include <functional>
@@ -147,8 +147,8 @@ public:
     virtual Result<std::string> addNode(NodeKind kind, Actor by) = 0;
     virtual Status removeNode(const std::string& node, Actor by) = 0;  ///< stops it, and takes it out of the others' configuration
     virtual Status restoreNode(const std::string& node, Actor by) = 0; ///< undoes removeNode
-    /// Changes its machines and zones; nodes run on. Returns the machine or zone that was added, or that something went to.
-    virtual Result<std::string> redesign(const SiteEdit& change, Actor by) = 0;
+    /// Changes its nodes, links, machines or zones. Returns the name of what was added, or that something went to.
+    virtual Result<std::string> redesign(const DesignEdit& change, Actor by) = 0;
     /// The cluster as it is now, as the files of a lab folder: "lab.yaml", "conf/alertmanager.yml".
     virtual std::map<std::string, std::string> asLabFiles() const = 0;
 

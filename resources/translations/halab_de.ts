@@ -1102,22 +1102,6 @@
         <translation>Zone entfernen, ihre Maschinen behalten</translation>
     </message>
     <message>
-        <source>%1 stands by itself now.</source>
-        <translation>%1 steht jetzt für sich.</translation>
-    </message>
-    <message>
-        <source>%1 was moved to %2.</source>
-        <translation>%1 wurde nach %2 verschoben.</translation>
-    </message>
-    <message>
-        <source>%1 was removed.</source>
-        <translation>%1 wurde entfernt.</translation>
-    </message>
-    <message>
-        <source>%1 was added. Drag a node onto it, or use the node&apos;s menu.</source>
-        <translation>%1 wurde hinzugefügt. Zieh einen Knoten darauf, oder nutze das Menü des Knotens.</translation>
-    </message>
-    <message>
         <source>1 zone</source>
         <translation>1 Zone</translation>
     </message>
@@ -1178,8 +1162,107 @@
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>The new name is %1.</source>
-        <translation>Der neue Name ist %1.</translation>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>Rückgängig: %1</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Redo: %1</source>
+        <translation>Wiederholen: %1</translation>
+    </message>
+</context>
+<context>
+    <name>EditText</name>
+    <message>
+        <source>Add the link “%1”</source>
+        <translation>Verbindung „%1“ hinzufügen</translation>
+    </message>
+    <message>
+        <source>Take %1 out of the gossip</source>
+        <translation>%1 aus dem Gossip nehmen</translation>
+    </message>
+    <message>
+        <source>Delete the link “%1”</source>
+        <translation>Verbindung „%1“ löschen</translation>
+    </message>
+    <message>
+        <source>%1 scrapes %2</source>
+        <translation>%1 scrapt %2</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts to %2</source>
+        <translation>%1 sendet Alarme an %2</translation>
+    </message>
+    <message>
+        <source>%1 gossips with %2</source>
+        <translation>%1 tauscht Gossip mit %2</translation>
+    </message>
+    <message>
+        <source>%1 notifies %2</source>
+        <translation>%1 benachrichtigt %2</translation>
+    </message>
+    <message>
+        <source>%1 writes its samples to %2</source>
+        <translation>%1 schreibt seine Samples in %2</translation>
+    </message>
+    <message>
+        <source>Add a node: %1</source>
+        <translation>Knoten hinzufügen: %1</translation>
+    </message>
+    <message>
+        <source>Let %1 stand by itself</source>
+        <translation>%1 für sich stellen</translation>
+    </message>
+    <message>
+        <source>Move %1 to %2</source>
+        <translation>%1 nach %2 verschieben</translation>
+    </message>
+    <message>
+        <source>Rename the cluster to %1</source>
+        <translation>Cluster in %1 umbenennen</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>%1 in %2 umbenennen</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>Add a replica of %1</source>
+        <translation>Replikat von %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Swap %1 and %2</source>
+        <translation>%1 und %2 tauschen</translation>
+    </message>
+    <message>
+        <source>Move a replica away from %1</source>
+        <translation>Ein Replikat aus %1 verlegen</translation>
+    </message>
+    <message>
+        <source>Add a zone</source>
+        <translation>Zone hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add a machine</source>
+        <translation>Maschine hinzufügen</translation>
+    </message>
+    <message>
+        <source>Drag a card into %1 to move its node there.</source>
+        <translation>Zieh eine Karte in %1, um ihren Knoten dorthin zu verschieben.</translation>
+    </message>
+    <message>
+        <source>%1 has no links yet. Drag from the dot on its card to another card.</source>
+        <translation>%1 hat noch keine Verbindungen. Zieh vom Punkt an seiner Karte zu einer anderen Karte.</translation>
     </message>
 </context>
 <context>
@@ -1199,10 +1282,6 @@
     <message>
         <source>Cut only what %1 sends</source>
         <translation>Nur trennen, was %1 sendet</translation>
-    </message>
-    <message>
-        <source>Link to %1</source>
-        <translation>Verbindung zu %1</translation>
     </message>
     <message>
         <source>Actions for %1</source>
@@ -1239,6 +1318,10 @@
     <message>
         <source>Send a third of the packets twice</source>
         <translation>Ein Drittel der Pakete doppelt senden</translation>
+    </message>
+    <message>
+        <source>Faults of its links</source>
+        <translation>Störungen seiner Verbindungen</translation>
     </message>
 </context>
 <context>
@@ -9763,6 +9846,57 @@
         <source>The demo has paused the lab.</source>
         <translation>Die Demo hat das Lab angehalten.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n weak spot|%n weak spots</source>
+        <translation>
+            <numerusform>%n Schwachstelle</numerusform>
+            <numerusform>%n Schwachstellen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Another node had the name “%1” in this run. Choose another name.</source>
+        <translation>Ein anderer Knoten hieß in diesem Lauf „%1“. Wähle einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>No kind of server has all its replicas on %1.</source>
+        <translation>Keine Art von Server hat alle Replikate auf %1.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was edited since. Take that edit back first.</source>
+        <translation>Die Konfiguration von %1 wurde seither geändert. Nimm zuerst diese Änderung zurück.</translation>
+    </message>
+    <message>
+        <source>This link comes from service discovery (%1), so it cannot be deleted here. Change the discovery or its list of targets.</source>
+        <translation>Diese Verbindung stammt aus der Service Discovery (%1) und lässt sich hier nicht löschen. Ändere die Discovery oder ihre Liste der Targets.</translation>
+    </message>
+    <message>
+        <source>This link has no line of its own that HA Lab could delete. Edit the configuration.</source>
+        <translation>Diese Verbindung hat keine eigene Zeile, die HA Lab löschen könnte. Bearbeite die Konfiguration.</translation>
+    </message>
+    <message>
+        <source>%1 has no configuration file.</source>
+        <translation>%1 hat keine Konfigurationsdatei.</translation>
+    </message>
+    <message>
+        <source>%1 already has this link to %2, or cannot have it.</source>
+        <translation>%1 hat diese Verbindung zu %2 schon oder kann sie nicht haben.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 has an error. Correct it first.</source>
+        <translation>Die Konfiguration von %1 hat einen Fehler. Korrigiere ihn zuerst.</translation>
+    </message>
+    <message>
+        <source>%1 has no such link to %2.</source>
+        <translation>%1 hat keine solche Verbindung zu %2.</translation>
+    </message>
+    <message>
+        <source>alertmanager.yml has no default receiver. Correct it first.</source>
+        <translation>alertmanager.yml hat keinen Standardempfänger. Korrigiere das zuerst.</translation>
+    </message>
+    <message>
+        <source>not in your files</source>
+        <translation>nicht in deinen Dateien</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10887,6 +11021,41 @@
     <message>
         <source>HA Lab only reads from running servers</source>
         <translation>HA Lab liest nur von laufenden Servern</translation>
+    </message>
+</context>
+<context>
+    <name>ReceiverLinkDialog</name>
+    <message>
+        <source>All alerts</source>
+        <translation>Alle Alarme</translation>
+    </message>
+    <message>
+        <source>Only alerts with these labels</source>
+        <translation>Nur Alarme mit diesen Labels</translation>
+    </message>
+    <message>
+        <source>Link a receiver</source>
+        <translation>Empfänger verbinden</translation>
+    </message>
+    <message>
+        <source>Which alerts does %1 get?</source>
+        <translation>Welche Alarme bekommt %1?</translation>
+    </message>
+    <message>
+        <source>Add the link</source>
+        <translation>Verbindung hinzufügen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Other receivers keep the alerts that they get now.</source>
+        <translation>Andere Empfänger behalten die Alarme, die sie jetzt bekommen.</translation>
+    </message>
+    <message>
+        <source>Write labels like this: severity=&quot;page&quot;, team=&quot;db&quot;</source>
+        <translation>Schreib Labels so: severity=&quot;page&quot;, team=&quot;db&quot;</translation>
     </message>
 </context>
 <context>
@@ -12152,8 +12321,8 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Der Kurs hat %1 Übungen und %2 Challenges. Du hast %3 davon geschafft.</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -12400,10 +12569,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
 <context>
     <name>halab::app::BuildCard</name>
     <message>
-        <source>ready in a few seconds</source>
-        <translation>in wenigen Sekunden bereit</translation>
-    </message>
-    <message>
         <source>%1, targets: %2</source>
         <translation>%1, Targets: %2</translation>
     </message>
@@ -12468,8 +12633,16 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Zonen</translation>
     </message>
     <message>
-        <source>It comes with a working configuration. You can add and stop nodes while it runs.</source>
-        <translation>Er hat schon eine funktionierende Konfiguration. Während er läuft, kannst du Knoten hinzufügen und stoppen.</translation>
+        <source>It comes with a working configuration. You can add nodes and draw links while it runs.</source>
+        <translation>Er hat schon eine Konfiguration, die funktioniert. Während er läuft, kannst du Knoten hinzufügen und Verbindungen ziehen.</translation>
+    </message>
+    <message>
+        <source>Start empty</source>
+        <translation>Leer beginnen</translation>
+    </message>
+    <message>
+        <source>Opens an empty canvas, on which you add the nodes and draw their links.</source>
+        <translation>Öffnet eine leere Fläche, auf der du die Knoten hinzufügst und ihre Verbindungen ziehst.</translation>
     </message>
 </context>
 <context>
@@ -12546,6 +12719,29 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Enter your name. It stands on the certificate.</source>
         <translation>Gib deinen Namen ein. Er steht auf dem Zertifikat.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ChangesView</name>
+    <message>
+        <source>Flags of %1, applied by a restart</source>
+        <translation>Flags von %1, wirksam durch einen Neustart</translation>
+    </message>
+    <message>
+        <source>Flags of %1, for its next start</source>
+        <translation>Flags von %1, für den nächsten Start</translation>
+    </message>
+    <message>
+        <source>Changed lines</source>
+        <translation>Geänderte Zeilen</translation>
+    </message>
+    <message>
+        <source>%1, used by %2</source>
+        <translation>%1, verwendet von %2</translation>
+    </message>
+    <message>
+        <source>No existing file or flag changes.</source>
+        <translation>Keine vorhandene Datei und kein Flag ändert sich.</translation>
     </message>
 </context>
 <context>
@@ -12821,6 +13017,45 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ClusterEditing</name>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>The lines that your edits change appear here.</source>
+        <translation>Hier erscheinen die Zeilen, die du änderst.</translation>
+    </message>
+    <message>
+        <source>You cannot change the cluster in the past. Go back to live first.</source>
+        <translation>In der Vergangenheit kannst du den Cluster nicht ändern. Geh zuerst zurück zu live.</translation>
+    </message>
+    <message>
+        <source>Preview: %1</source>
+        <translation>Vorschau: %1</translation>
+    </message>
+    <message>
+        <source>Done: %1</source>
+        <translation>Erledigt: %1</translation>
+    </message>
+    <message>
+        <source>Undone: %1</source>
+        <translation>Zurückgenommen: %1</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be undone. Undo again to take back what came before it.</source>
+        <translation>„%1“ lässt sich nicht rückgängig machen. Ein weiteres Rückgängig nimmt zurück, was davor war.</translation>
+    </message>
+    <message>
+        <source>Change the flags of %1</source>
+        <translation>Flags von %1 ändern</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation>%1 von %2 ändern</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ClusterPage</name>
     <message>
         <source>All exercises</source>
@@ -12870,10 +13105,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
 <context>
     <name>halab::app::ClusterPanel</name>
     <message>
-        <source>Add a node</source>
-        <translation>Knoten hinzufügen</translation>
-    </message>
-    <message>
         <source>Ctrl+O</source>
         <translation>Ctrl+O</translation>
     </message>
@@ -12922,20 +13153,12 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>%1 Hinweise</translation>
     </message>
     <message>
-        <source>Click one, or drag it into the picture. It starts at once.</source>
-        <translation>Klick auf einen, oder zieh ihn ins Bild. Er startet sofort.</translation>
-    </message>
-    <message>
         <source>Your files are not changed</source>
         <translation>Deine Dateien bleiben unverändert</translation>
     </message>
     <message>
         <source>Open other files…</source>
         <translation>Andere Dateien öffnen…</translation>
-    </message>
-    <message>
-        <source>✓ No problems found in these files.</source>
-        <translation>✓ Keine Probleme in diesen Dateien gefunden.</translation>
     </message>
     <message>
         <source>✓ No problems found in this cluster.</source>
@@ -12970,16 +13193,28 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>halab check nennt die übrigen %1.</translation>
     </message>
     <message>
-        <source>Machines and zones…</source>
-        <translation>Maschinen und Zonen…</translation>
-    </message>
-    <message>
-        <source>Add or remove a machine or a zone. To move a node, drag it or use its menu.</source>
-        <translation>Maschine oder Zone hinzufügen oder entfernen. Einen Knoten verschiebst du durch Ziehen oder mit seinem Menü.</translation>
-    </message>
-    <message>
         <source>Without %1, this cluster does not behave like yours.</source>
         <translation>Ohne %1 verhält sich dieser Cluster nicht wie deiner.</translation>
+    </message>
+    <message>
+        <source>It runs with short intervals. Findings, weak spots, the drill and the export do not use them.</source>
+        <translation>Er läuft mit kurzen Intervallen. Befunde, Schwachstellen, Ausfalltest und Export verwenden sie nicht.</translation>
+    </message>
+    <message>
+        <source>It runs with the intervals of its files, so an alert can take minutes.</source>
+        <translation>Er läuft mit den Intervallen seiner Dateien, ein Alarm kann also Minuten brauchen.</translation>
+    </message>
+    <message>
+        <source>✓ No problems found in these files. “Weak spots” also tries what a failure would do.</source>
+        <translation>✓ Keine Probleme in diesen Dateien gefunden. „Schwachstellen“ probiert auch, was ein Ausfall bewirkt.</translation>
+    </message>
+    <message>
+        <source>How this copy differs (%1)</source>
+        <translation>Was an dieser Kopie anders ist (%1)</translation>
+    </message>
+    <message>
+        <source>The export adds a heartbeat alert and its route.</source>
+        <translation>Der Export fügt einen Heartbeat-Alarm und seine Route hinzu.</translation>
     </message>
 </context>
 <context>
@@ -12991,38 +13226,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Guide</source>
         <translation>Anleitung</translation>
-    </message>
-    <message>
-        <source>Remove &amp;from the cluster</source>
-        <translation>Aus dem &amp;Cluster entfernen</translation>
-    </message>
-    <message>
-        <source>Stops this node and removes it from the configuration of the others.</source>
-        <translation>Stoppt diesen Knoten und entfernt ihn aus der Konfiguration der anderen.</translation>
-    </message>
-    <message>
-        <source>You cannot add a node in the past. Go back to live first.</source>
-        <translation>In der Vergangenheit kannst du keinen Knoten hinzufügen. Geh zuerst zurück zu live.</translation>
-    </message>
-    <message>
-        <source>%1 was added to the cluster and to the configuration of the others.</source>
-        <translation>%1 wurde zum Cluster und zur Konfiguration der anderen hinzugefügt.</translation>
-    </message>
-    <message>
-        <source>%1 was removed from the cluster and from the configuration of the others.</source>
-        <translation>%1 wurde aus dem Cluster und aus der Konfiguration der anderen entfernt.</translation>
-    </message>
-    <message>
-        <source>%1 was added. A new route of the Alertmanagers sends all alerts to it, too.</source>
-        <translation>%1 wurde hinzugefügt. Eine neue Route der Alertmanager sendet alle Alerts auch dorthin.</translation>
-    </message>
-    <message>
-        <source>You cannot change machines and zones in the past. Go back to live first.</source>
-        <translation>In der Vergangenheit kannst du Maschinen und Zonen nicht ändern. Geh zuerst zurück zu live.</translation>
-    </message>
-    <message>
-        <source>%1 was removed. Of the routes to it, only one that HA Lab has added is removed.</source>
-        <translation>%1 wurde entfernt. Von den Routen dorthin wird nur die von HA Lab hinzugefügte entfernt.</translation>
     </message>
     <message>
         <source>Fire an alert</source>
@@ -13449,6 +13652,37 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::DesignPalette</name>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Maschine</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zone</translation>
+    </message>
+    <message>
+        <source>Add a machine</source>
+        <translation>Maschine hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add a zone</source>
+        <translation>Zone hinzufügen</translation>
+    </message>
+    <message>
+        <source>Arrange…</source>
+        <translation>Anordnen…</translation>
+    </message>
+    <message>
+        <source>Rename the cluster, or move, rename and remove its machines and zones.</source>
+        <translation>Benenne den Cluster um, oder verschiebe, benenne und entferne seine Maschinen und Zonen.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::DrillDetailsView</name>
     <message>
         <source>Why</source>
@@ -13722,6 +13956,66 @@ ausgefallen für %2</translation>
     <message>
         <source>your answer: %1 s</source>
         <translation>deine Antwort: %1 s</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::EditCommands</name>
+    <message>
+        <source>Add a link</source>
+        <translation>Verbindung hinzufügen</translation>
+    </message>
+    <message>
+        <source>Delete a link</source>
+        <translation>Verbindung löschen</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>Nach oben</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>Nach unten</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Paste as a replica</source>
+        <translation>Als Replikat einfügen</translation>
+    </message>
+    <message>
+        <source>It has every link that it can have</source>
+        <translation>Er hat schon jede mögliche Verbindung</translation>
+    </message>
+    <message>
+        <source>Remove &amp;from the cluster	Del</source>
+        <translation>Aus dem Cluster ent&amp;fernen	Entf</translation>
+    </message>
+    <message>
+        <source>Select a node and copy it first.</source>
+        <translation>Wähle zuerst einen Knoten und kopiere ihn.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::EditorOverlay</name>
+    <message>
+        <source>Add a Prometheus, an Alertmanager and a receiver.
+Then drag from the dot on one card to another card.</source>
+        <translation>Füge einen Prometheus, einen Alertmanager und einen Empfänger hinzu.
+Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
+    </message>
+    <message>
+        <source>%1 leads nowhere</source>
+        <translation>%1 führt ins Leere</translation>
+    </message>
+    <message>
+        <source>%1 addresses lead nowhere</source>
+        <translation>%1 Adressen führen ins Leere</translation>
     </message>
 </context>
 <context>
@@ -15234,13 +15528,6 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LabExport</name>
-    <message>
-        <source>Your own cluster</source>
-        <translation>Dein eigener Cluster</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LabHeader</name>
     <message>
         <source>Time since the lab started.
@@ -15726,6 +16013,22 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
         <translation>Die Prometheus-Server einen Alarm senden lassen (Strg+Umschalt+F)</translation>
+    </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Schwachstellen</translation>
+    </message>
+    <message>
+        <source>Mark each part whose failure loses or delays an alert</source>
+        <translation>Markiert jedes Teil, dessen Ausfall einen Alarm verliert oder verzögert</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Write the files for real servers (Ctrl+Shift+S)</source>
+        <translation>Schreibt die Dateien für echte Server (Strg+Umschalt+S)</translation>
     </message>
 </context>
 <context>
@@ -16247,6 +16550,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Save as sli&amp;des…</source>
         <translation>Als Fol&amp;ien speichern…</translation>
     </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Schwachstellen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -16257,13 +16564,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab hat keine Übungen gefunden. Installiere es neu.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::MessageBar</name>
-    <message>
-        <source>Undo</source>
-        <translation>Rückgängig</translation>
     </message>
 </context>
 <context>
@@ -19078,6 +19378,37 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TopologyEditor</name>
+    <message>
+        <source>Drag to another card to draw a link</source>
+        <translation>Zieh zu einer anderen Karte, um sie zu verbinden</translation>
+    </message>
+    <message>
+        <source>Click to watch or fix it</source>
+        <translation>Klicke zum Ansehen oder Beheben</translation>
+    </message>
+    <message>
+        <source>It has every link that it can have</source>
+        <translation>Er hat schon jede mögliche Verbindung</translation>
+    </message>
+    <message>
+        <source>Drop it on a card with a green outline</source>
+        <translation>Lass auf einer grün umrandeten Karte los</translation>
+    </message>
+    <message>
+        <source>The file is shared, so this applies to %1, too</source>
+        <translation>Die Datei ist gemeinsam, also gilt das auch für %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are linked already.</source>
+        <translation>%1 und %2 sind schon verbunden.</translation>
+    </message>
+    <message>
+        <source>No link can be drawn between %1 and %2.</source>
+        <translation>Zwischen %1 und %2 lässt sich keine Verbindung ziehen.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TopologyLegend</name>
     <message>
         <source>Legend of the picture</source>
@@ -19180,10 +19511,6 @@ Klick, um eins davon zu wählen</translation>
     <message>
         <source>Nothing says where it runs. It may share a machine with another such node.</source>
         <translation>Nichts legt fest, wo er läuft. Er kann eine Maschine mit einem anderen solchen Knoten teilen.</translation>
-    </message>
-    <message>
-        <source>Drag it to another machine or zone</source>
-        <translation>Ziehe ihn auf eine andere Maschine oder Zone</translation>
     </message>
     <message>
         <source>Click to switch it off or on, or to cut it off</source>
@@ -19461,6 +19788,80 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
         <translation>Jeden Ausfall durchspielen und den finden, bei dem ein Alarm verloren geht (Strg+D)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::WeakSpotFinder</name>
+    <message>
+        <source>! failure loses all alerts</source>
+        <translation>! Ausfall verliert alle Alarme</translation>
+    </message>
+    <message>
+        <source>! failure loses alerts</source>
+        <translation>! Ausfall verliert Alarme</translation>
+    </message>
+    <message>
+        <source>! failure delays alerts</source>
+        <translation>! Ausfall verzögert Alarme</translation>
+    </message>
+    <message>
+        <source>Without any failure</source>
+        <translation>Ohne jeden Ausfall</translation>
+    </message>
+    <message>
+        <source>Tried %1 of %2 failures, each at one moment.</source>
+        <translation>%1 von %2 Ausfällen probiert, jeden zu einem Zeitpunkt.</translation>
+    </message>
+    <message>
+        <source>No failure was tried.</source>
+        <translation>Kein Ausfall wurde probiert.</translation>
+    </message>
+    <message>
+        <source>Trying the cluster without a failure.</source>
+        <translation>Der Cluster wird ohne Ausfall probiert.</translation>
+    </message>
+    <message>
+        <source>Looking for weak spots…</source>
+        <translation>Suche Schwachstellen…</translation>
+    </message>
+    <message>
+        <source>No weak spot found</source>
+        <translation>Keine Schwachstelle gefunden</translation>
+    </message>
+    <message>
+        <source>This cluster cannot be judged</source>
+        <translation>Dieser Cluster lässt sich nicht beurteilen</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Beheben</translation>
+    </message>
+    <message>
+        <source>A running cluster cannot get this fix. Change your files.</source>
+        <translation>Ein laufender Cluster kann diese Korrektur nicht bekommen. Ändere deine Dateien.</translation>
+    </message>
+    <message>
+        <source>Marked: %1.</source>
+        <translation>Markiert: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::WeakSpotList</name>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Abhilfe: %1</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Beheben</translation>
     </message>
 </context>
 <context>

@@ -371,6 +371,13 @@
             <numerusform>scrapes %n targets</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n weak spot|%n weak spots</source>
+        <translation>
+            <numerusform>%n weak spot</numerusform>
+            <numerusform>%n weak spots</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

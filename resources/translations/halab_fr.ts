@@ -1102,22 +1102,6 @@
         <translation>Retirer la zone et garder ses machines</translation>
     </message>
     <message>
-        <source>%1 stands by itself now.</source>
-        <translation>%1 est maintenant à part.</translation>
-    </message>
-    <message>
-        <source>%1 was moved to %2.</source>
-        <translation>%1 a été déplacé vers %2.</translation>
-    </message>
-    <message>
-        <source>%1 was removed.</source>
-        <translation>%1 a été retiré.</translation>
-    </message>
-    <message>
-        <source>%1 was added. Drag a node onto it, or use the node&apos;s menu.</source>
-        <translation>%1 a été ajouté. Faites-y glisser un nœud, ou utilisez le menu du nœud.</translation>
-    </message>
-    <message>
         <source>1 zone</source>
         <translation>1 zone</translation>
     </message>
@@ -1178,8 +1162,107 @@
         <translation>Annuler</translation>
     </message>
     <message>
-        <source>The new name is %1.</source>
-        <translation>Le nouveau nom est %1.</translation>
+        <source>Undo</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>Annuler&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Rétablir</translation>
+    </message>
+    <message>
+        <source>Redo: %1</source>
+        <translation>Rétablir&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>EditText</name>
+    <message>
+        <source>Add the link “%1”</source>
+        <translation>Ajouter la liaison «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Take %1 out of the gossip</source>
+        <translation>Sortir %1 du gossip</translation>
+    </message>
+    <message>
+        <source>Delete the link “%1”</source>
+        <translation>Supprimer la liaison «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>%1 scrapes %2</source>
+        <translation>%1 collecte %2</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts to %2</source>
+        <translation>%1 envoie ses alertes à %2</translation>
+    </message>
+    <message>
+        <source>%1 gossips with %2</source>
+        <translation>%1 échange le gossip avec %2</translation>
+    </message>
+    <message>
+        <source>%1 notifies %2</source>
+        <translation>%1 notifie %2</translation>
+    </message>
+    <message>
+        <source>%1 writes its samples to %2</source>
+        <translation>%1 écrit ses échantillons dans %2</translation>
+    </message>
+    <message>
+        <source>Add a node: %1</source>
+        <translation>Ajouter un nœud : %1</translation>
+    </message>
+    <message>
+        <source>Let %1 stand by itself</source>
+        <translation>Mettre %1 à part</translation>
+    </message>
+    <message>
+        <source>Move %1 to %2</source>
+        <translation>Déplacer %1 vers %2</translation>
+    </message>
+    <message>
+        <source>Rename the cluster to %1</source>
+        <translation>Renommer le cluster en %1</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>Renommer %1 en %2</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>Retirer %1</translation>
+    </message>
+    <message>
+        <source>Add a replica of %1</source>
+        <translation>Ajouter un réplica de %1</translation>
+    </message>
+    <message>
+        <source>Swap %1 and %2</source>
+        <translation>Échanger %1 et %2</translation>
+    </message>
+    <message>
+        <source>Move a replica away from %1</source>
+        <translation>Déplacer un réplica hors de %1</translation>
+    </message>
+    <message>
+        <source>Add a zone</source>
+        <translation>Ajouter une zone</translation>
+    </message>
+    <message>
+        <source>Add a machine</source>
+        <translation>Ajouter une machine</translation>
+    </message>
+    <message>
+        <source>Drag a card into %1 to move its node there.</source>
+        <translation>Glissez une carte dans %1 pour y déplacer son nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has no links yet. Drag from the dot on its card to another card.</source>
+        <translation>%1 n&apos;a pas encore de liaison. Glissez du point de sa carte vers une autre carte.</translation>
     </message>
 </context>
 <context>
@@ -1199,10 +1282,6 @@
     <message>
         <source>Cut only what %1 sends</source>
         <translation>Couper seulement ce qu&apos;envoie %1</translation>
-    </message>
-    <message>
-        <source>Link to %1</source>
-        <translation>Liaison vers %1</translation>
     </message>
     <message>
         <source>Actions for %1</source>
@@ -1239,6 +1318,10 @@
     <message>
         <source>Send a third of the packets twice</source>
         <translation>Envoyer en double un tiers des paquets</translation>
+    </message>
+    <message>
+        <source>Faults of its links</source>
+        <translation>Pannes de ses liaisons</translation>
     </message>
 </context>
 <context>
@@ -9763,6 +9846,57 @@
         <source>The demo has paused the lab.</source>
         <translation>La démo a mis le lab en pause.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n weak spot|%n weak spots</source>
+        <translation>
+            <numerusform>%n point faible</numerusform>
+            <numerusform>%n points faibles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Another node had the name “%1” in this run. Choose another name.</source>
+        <translation>Un autre nœud s&apos;appelait «&#xa0;%1&#xa0;» dans cette exécution. Choisissez un autre nom.</translation>
+    </message>
+    <message>
+        <source>No kind of server has all its replicas on %1.</source>
+        <translation>Aucun type de serveur n&apos;a tous ses réplicas sur %1.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was edited since. Take that edit back first.</source>
+        <translation>La configuration de %1 a été modifiée depuis. Annulez d&apos;abord cette modification.</translation>
+    </message>
+    <message>
+        <source>This link comes from service discovery (%1), so it cannot be deleted here. Change the discovery or its list of targets.</source>
+        <translation>Cette liaison vient de la découverte de services (%1) et ne peut pas être supprimée ici. Modifiez la découverte ou sa liste de cibles.</translation>
+    </message>
+    <message>
+        <source>This link has no line of its own that HA Lab could delete. Edit the configuration.</source>
+        <translation>Cette liaison n&apos;a pas de ligne propre que HA Lab pourrait supprimer. Modifiez la configuration.</translation>
+    </message>
+    <message>
+        <source>%1 has no configuration file.</source>
+        <translation>%1 n&apos;a pas de fichier de configuration.</translation>
+    </message>
+    <message>
+        <source>%1 already has this link to %2, or cannot have it.</source>
+        <translation>%1 a déjà cette liaison vers %2, ou ne peut pas l&apos;avoir.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 has an error. Correct it first.</source>
+        <translation>La configuration de %1 contient une erreur. Corrigez-la d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>%1 has no such link to %2.</source>
+        <translation>%1 n&apos;a pas de telle liaison vers %2.</translation>
+    </message>
+    <message>
+        <source>alertmanager.yml has no default receiver. Correct it first.</source>
+        <translation>alertmanager.yml n&apos;a pas de destinataire par défaut. Corrigez-le d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>not in your files</source>
+        <translation>absent de vos fichiers</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -10887,6 +11021,41 @@
     <message>
         <source>HA Lab only reads from running servers</source>
         <translation>HA Lab ne fait que lire les serveurs en production</translation>
+    </message>
+</context>
+<context>
+    <name>ReceiverLinkDialog</name>
+    <message>
+        <source>All alerts</source>
+        <translation>Toutes les alertes</translation>
+    </message>
+    <message>
+        <source>Only alerts with these labels</source>
+        <translation>Seulement les alertes avec ces labels</translation>
+    </message>
+    <message>
+        <source>Link a receiver</source>
+        <translation>Relier un destinataire</translation>
+    </message>
+    <message>
+        <source>Which alerts does %1 get?</source>
+        <translation>Quelles alertes %1 reçoit-il&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Add the link</source>
+        <translation>Ajouter la liaison</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Other receivers keep the alerts that they get now.</source>
+        <translation>Les autres destinataires gardent les alertes qu&apos;ils reçoivent déjà.</translation>
+    </message>
+    <message>
+        <source>Write labels like this: severity=&quot;page&quot;, team=&quot;db&quot;</source>
+        <translation>Écrivez les labels ainsi&#xa0;: severity=&quot;page&quot;, team=&quot;db&quot;</translation>
     </message>
 </context>
 <context>
@@ -12152,8 +12321,8 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Le cours compte %1 exercices et %2 défis. Vous en avez terminé %3.</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -12400,10 +12569,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
 <context>
     <name>halab::app::BuildCard</name>
     <message>
-        <source>ready in a few seconds</source>
-        <translation>prêt en quelques secondes</translation>
-    </message>
-    <message>
         <source>%1, targets: %2</source>
         <translation>%1, cibles : %2</translation>
     </message>
@@ -12468,8 +12633,16 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Zones</translation>
     </message>
     <message>
-        <source>It comes with a working configuration. You can add and stop nodes while it runs.</source>
-        <translation>Il a déjà une configuration qui fonctionne. Pendant qu&apos;il tourne, vous pouvez ajouter et arrêter des nœuds.</translation>
+        <source>It comes with a working configuration. You can add nodes and draw links while it runs.</source>
+        <translation>Il a déjà une configuration qui fonctionne. Pendant qu&apos;il tourne, vous pouvez ajouter des nœuds et tracer des liaisons.</translation>
+    </message>
+    <message>
+        <source>Start empty</source>
+        <translation>Partir de zéro</translation>
+    </message>
+    <message>
+        <source>Opens an empty canvas, on which you add the nodes and draw their links.</source>
+        <translation>Ouvre une surface vide, où vous ajoutez les nœuds et tracez leurs liaisons.</translation>
     </message>
 </context>
 <context>
@@ -12546,6 +12719,29 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Enter your name. It stands on the certificate.</source>
         <translation>Indiquez votre nom. Il figure sur le certificat.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ChangesView</name>
+    <message>
+        <source>Flags of %1, applied by a restart</source>
+        <translation>Options de %1, appliquées par un redémarrage</translation>
+    </message>
+    <message>
+        <source>Flags of %1, for its next start</source>
+        <translation>Options de %1, pour son prochain démarrage</translation>
+    </message>
+    <message>
+        <source>Changed lines</source>
+        <translation>Lignes modifiées</translation>
+    </message>
+    <message>
+        <source>%1, used by %2</source>
+        <translation>%1, utilisé par %2</translation>
+    </message>
+    <message>
+        <source>No existing file or flag changes.</source>
+        <translation>Aucun fichier ni aucune option ne change.</translation>
     </message>
 </context>
 <context>
@@ -12821,6 +13017,45 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ClusterEditing</name>
+    <message>
+        <source>Changes</source>
+        <translation>Modifications</translation>
+    </message>
+    <message>
+        <source>The lines that your edits change appear here.</source>
+        <translation>Les lignes que vous modifiez apparaissent ici.</translation>
+    </message>
+    <message>
+        <source>You cannot change the cluster in the past. Go back to live first.</source>
+        <translation>Vous ne pouvez pas modifier le cluster dans le passé. Revenez d&apos;abord au direct.</translation>
+    </message>
+    <message>
+        <source>Preview: %1</source>
+        <translation>Aperçu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Done: %1</source>
+        <translation>Fait&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Undone: %1</source>
+        <translation>Annulé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be undone. Undo again to take back what came before it.</source>
+        <translation>«&#xa0;%1&#xa0;» ne peut pas être annulé. Annulez encore pour défaire ce qui précède.</translation>
+    </message>
+    <message>
+        <source>Change the flags of %1</source>
+        <translation>Modifier les options de %1</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation>Modifier %1 de %2</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ClusterPage</name>
     <message>
         <source>All exercises</source>
@@ -12870,10 +13105,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
 <context>
     <name>halab::app::ClusterPanel</name>
     <message>
-        <source>Add a node</source>
-        <translation>Ajouter un nœud</translation>
-    </message>
-    <message>
         <source>Ctrl+O</source>
         <translation>Ctrl+O</translation>
     </message>
@@ -12922,20 +13153,12 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>%1 conseils</translation>
     </message>
     <message>
-        <source>Click one, or drag it into the picture. It starts at once.</source>
-        <translation>Cliquez sur un nœud, ou glissez-le dans l&apos;image. Il démarre aussitôt.</translation>
-    </message>
-    <message>
         <source>Your files are not changed</source>
         <translation>Vos fichiers ne sont pas modifiés</translation>
     </message>
     <message>
         <source>Open other files…</source>
         <translation>Ouvrir d&apos;autres fichiers…</translation>
-    </message>
-    <message>
-        <source>✓ No problems found in these files.</source>
-        <translation>✓ Aucun problème trouvé dans ces fichiers.</translation>
     </message>
     <message>
         <source>✓ No problems found in this cluster.</source>
@@ -12970,16 +13193,28 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>halab check liste les %1 autres.</translation>
     </message>
     <message>
-        <source>Machines and zones…</source>
-        <translation>Machines et zones…</translation>
-    </message>
-    <message>
-        <source>Add or remove a machine or a zone. To move a node, drag it or use its menu.</source>
-        <translation>Ajouter ou retirer une machine ou une zone. Pour déplacer un nœud, faites-le glisser ou utilisez son menu.</translation>
-    </message>
-    <message>
         <source>Without %1, this cluster does not behave like yours.</source>
         <translation>Sans %1, ce cluster ne se comporte pas comme le vôtre.</translation>
+    </message>
+    <message>
+        <source>It runs with short intervals. Findings, weak spots, the drill and the export do not use them.</source>
+        <translation>Il tourne avec des intervalles courts. Les constats, les points faibles, le test de pannes et l&apos;export ne les utilisent pas.</translation>
+    </message>
+    <message>
+        <source>It runs with the intervals of its files, so an alert can take minutes.</source>
+        <translation>Il tourne avec les intervalles de ses fichiers&#xa0;: une alerte peut prendre des minutes.</translation>
+    </message>
+    <message>
+        <source>✓ No problems found in these files. “Weak spots” also tries what a failure would do.</source>
+        <translation>✓ Aucun problème trouvé dans ces fichiers. «&#xa0;Points faibles&#xa0;» essaie aussi l&apos;effet d&apos;une panne.</translation>
+    </message>
+    <message>
+        <source>How this copy differs (%1)</source>
+        <translation>Ce qui diffère dans cette copie (%1)</translation>
+    </message>
+    <message>
+        <source>The export adds a heartbeat alert and its route.</source>
+        <translation>L&apos;export ajoute une alerte heartbeat et sa route.</translation>
     </message>
 </context>
 <context>
@@ -12991,38 +13226,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Guide</source>
         <translation>Guide</translation>
-    </message>
-    <message>
-        <source>Remove &amp;from the cluster</source>
-        <translation>Retirer &amp;du cluster</translation>
-    </message>
-    <message>
-        <source>Stops this node and removes it from the configuration of the others.</source>
-        <translation>Arrête ce nœud et le retire de la configuration des autres.</translation>
-    </message>
-    <message>
-        <source>You cannot add a node in the past. Go back to live first.</source>
-        <translation>Vous ne pouvez pas ajouter de nœud dans le passé. Revenez d&apos;abord au direct.</translation>
-    </message>
-    <message>
-        <source>%1 was added to the cluster and to the configuration of the others.</source>
-        <translation>%1 a été ajouté au cluster et à la configuration des autres.</translation>
-    </message>
-    <message>
-        <source>%1 was removed from the cluster and from the configuration of the others.</source>
-        <translation>%1 a été retiré du cluster et de la configuration des autres.</translation>
-    </message>
-    <message>
-        <source>%1 was added. A new route of the Alertmanagers sends all alerts to it, too.</source>
-        <translation>%1 a été ajouté. Une nouvelle route des Alertmanagers lui envoie aussi toutes les alertes.</translation>
-    </message>
-    <message>
-        <source>You cannot change machines and zones in the past. Go back to live first.</source>
-        <translation>Vous ne pouvez pas modifier les machines et les zones dans le passé. Revenez d&apos;abord au direct.</translation>
-    </message>
-    <message>
-        <source>%1 was removed. Of the routes to it, only one that HA Lab has added is removed.</source>
-        <translation>%1 a été retiré. Parmi les routes qui y mènent, seule celle ajoutée par HA Lab est retirée.</translation>
     </message>
     <message>
         <source>Fire an alert</source>
@@ -13449,6 +13652,37 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::DesignPalette</name>
+    <message>
+        <source>Add</source>
+        <translation>Ajouter</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Machine</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zone</translation>
+    </message>
+    <message>
+        <source>Add a machine</source>
+        <translation>Ajouter une machine</translation>
+    </message>
+    <message>
+        <source>Add a zone</source>
+        <translation>Ajouter une zone</translation>
+    </message>
+    <message>
+        <source>Arrange…</source>
+        <translation>Organiser…</translation>
+    </message>
+    <message>
+        <source>Rename the cluster, or move, rename and remove its machines and zones.</source>
+        <translation>Renommer le cluster, ou déplacer, renommer et retirer ses machines et ses zones.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::DrillDetailsView</name>
     <message>
         <source>Why</source>
@@ -13722,6 +13956,66 @@ arrêté pendant %2</translation>
     <message>
         <source>your answer: %1 s</source>
         <translation>votre réponse : %1 s</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::EditCommands</name>
+    <message>
+        <source>Add a link</source>
+        <translation>Ajouter une liaison</translation>
+    </message>
+    <message>
+        <source>Delete a link</source>
+        <translation>Supprimer une liaison</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>Monter</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>Descendre</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Renommer…</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+    <message>
+        <source>Paste as a replica</source>
+        <translation>Coller comme réplica</translation>
+    </message>
+    <message>
+        <source>It has every link that it can have</source>
+        <translation>Il a déjà toutes les liaisons possibles</translation>
+    </message>
+    <message>
+        <source>Remove &amp;from the cluster	Del</source>
+        <translation>Retirer &amp;du cluster	Suppr</translation>
+    </message>
+    <message>
+        <source>Select a node and copy it first.</source>
+        <translation>Sélectionnez d&apos;abord un nœud et copiez-le.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::EditorOverlay</name>
+    <message>
+        <source>Add a Prometheus, an Alertmanager and a receiver.
+Then drag from the dot on one card to another card.</source>
+        <translation>Ajoutez un Prometheus, un Alertmanager et un destinataire.
+Puis glissez du point d&apos;une carte vers une autre carte.</translation>
+    </message>
+    <message>
+        <source>%1 leads nowhere</source>
+        <translation>%1 ne mène nulle part</translation>
+    </message>
+    <message>
+        <source>%1 addresses lead nowhere</source>
+        <translation>%1 adresses ne mènent nulle part</translation>
     </message>
 </context>
 <context>
@@ -15234,13 +15528,6 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LabExport</name>
-    <message>
-        <source>Your own cluster</source>
-        <translation>Votre propre cluster</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LabHeader</name>
     <message>
         <source>Time since the lab started.
@@ -15726,6 +16013,22 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
         <translation>Faire envoyer une alerte par les serveurs Prometheus (Ctrl+Maj+F)</translation>
+    </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Points faibles</translation>
+    </message>
+    <message>
+        <source>Mark each part whose failure loses or delays an alert</source>
+        <translation>Marque chaque élément dont la panne perd ou retarde une alerte</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exporter…</translation>
+    </message>
+    <message>
+        <source>Write the files for real servers (Ctrl+Shift+S)</source>
+        <translation>Écrit les fichiers pour de vrais serveurs (Ctrl+Maj+S)</translation>
     </message>
 </context>
 <context>
@@ -16247,6 +16550,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Save as sli&amp;des…</source>
         <translation>Enregistrer en &amp;diapositives…</translation>
     </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Points faibles</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -16257,13 +16564,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab n&apos;a trouvé aucun exercice. Réinstallez-le.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::MessageBar</name>
-    <message>
-        <source>Undo</source>
-        <translation>Annuler</translation>
     </message>
 </context>
 <context>
@@ -19078,6 +19378,37 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TopologyEditor</name>
+    <message>
+        <source>Drag to another card to draw a link</source>
+        <translation>Glissez vers une autre carte pour tracer une liaison</translation>
+    </message>
+    <message>
+        <source>Click to watch or fix it</source>
+        <translation>Cliquez pour regarder ou corriger</translation>
+    </message>
+    <message>
+        <source>It has every link that it can have</source>
+        <translation>Il a déjà toutes les liaisons possibles</translation>
+    </message>
+    <message>
+        <source>Drop it on a card with a green outline</source>
+        <translation>Relâchez sur une carte au contour vert</translation>
+    </message>
+    <message>
+        <source>The file is shared, so this applies to %1, too</source>
+        <translation>Le fichier est partagé&#xa0;: cela vaut aussi pour %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are linked already.</source>
+        <translation>%1 et %2 sont déjà reliés.</translation>
+    </message>
+    <message>
+        <source>No link can be drawn between %1 and %2.</source>
+        <translation>Aucune liaison ne peut être tracée entre %1 et %2.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TopologyLegend</name>
     <message>
         <source>Legend of the picture</source>
@@ -19180,10 +19511,6 @@ Cliquez pour en choisir une</translation>
     <message>
         <source>Nothing says where it runs. It may share a machine with another such node.</source>
         <translation>Rien n&apos;indique où il tourne. Il peut partager une machine avec un autre nœud de ce type.</translation>
-    </message>
-    <message>
-        <source>Drag it to another machine or zone</source>
-        <translation>Faites-le glisser vers une autre machine ou zone</translation>
     </message>
     <message>
         <source>Click to switch it off or on, or to cut it off</source>
@@ -19461,6 +19788,80 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
         <translation>Essayer chaque panne et trouver celle qui fait perdre une alerte (Ctrl+D)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::WeakSpotFinder</name>
+    <message>
+        <source>! failure loses all alerts</source>
+        <translation>! sa panne perd toutes les alertes</translation>
+    </message>
+    <message>
+        <source>! failure loses alerts</source>
+        <translation>! sa panne perd des alertes</translation>
+    </message>
+    <message>
+        <source>! failure delays alerts</source>
+        <translation>! sa panne retarde des alertes</translation>
+    </message>
+    <message>
+        <source>Without any failure</source>
+        <translation>Sans aucune panne</translation>
+    </message>
+    <message>
+        <source>Tried %1 of %2 failures, each at one moment.</source>
+        <translation>%1 pannes essayées sur %2, chacune à un seul instant.</translation>
+    </message>
+    <message>
+        <source>No failure was tried.</source>
+        <translation>Aucune panne n&apos;a été essayée.</translation>
+    </message>
+    <message>
+        <source>Trying the cluster without a failure.</source>
+        <translation>Essai du cluster sans panne.</translation>
+    </message>
+    <message>
+        <source>Looking for weak spots…</source>
+        <translation>Recherche des points faibles…</translation>
+    </message>
+    <message>
+        <source>No weak spot found</source>
+        <translation>Aucun point faible trouvé</translation>
+    </message>
+    <message>
+        <source>This cluster cannot be judged</source>
+        <translation>Ce cluster ne peut pas être jugé</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Regarder</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Corriger</translation>
+    </message>
+    <message>
+        <source>A running cluster cannot get this fix. Change your files.</source>
+        <translation>Un cluster en marche ne peut pas recevoir cette correction. Modifiez vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Marked: %1.</source>
+        <translation>Marqués&#xa0;: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::WeakSpotList</name>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Correction&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Regarder</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Corriger</translation>
     </message>
 </context>
 <context>

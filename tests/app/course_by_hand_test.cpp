@@ -44,7 +44,7 @@ private Q_SLOTS:
             chooseFromLinkMenu("alertmanager-1", "alertmanager-2", "Cut");
         } else {
             selectNodeByKeyboard("alertmanager-1");
-            chooseByKeys({"Link to alertmanager-2", "Cut"});
+            chooseByKeys({"Faults of its links", "alertmanager-2", "Cut"});
         }
         QVERIFY2(m_student->waitFor([&] { return isAnyLinkCut(); }), m_student->story());
         m_window->picture(QStringLiteral("by-hand-cut"));

@@ -6,6 +6,7 @@
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/fire_panel.h"
+#include "gui/shell/cluster_editing.h"
 #include "gui/shell/cluster_tools.h"
 #include "gui/shell/node_commands.h"
 #include "gui/shell/teaching.h"
@@ -44,11 +45,11 @@ class DesignerTest : public QObject {
     bool reaches(const QString& expected, int historyIndex)
     {
         return m_student->waitFor(
-            [&] { return design() == expected && tools().history().stack().index() == historyIndex; });
+            [&] { return design() == expected && tools().editing().history().stack().index() == historyIndex; });
     }
     void redesign(const char* verb, const char* name = "", const char* to = "")
     {
-        Q_EMIT tools().panel()->redesignRequested({.verb = verb, .name = name, .to = to});
+        tools().editing().request({.verb = verb, .name = name, .to = to});
     }
     void perform(const char* fault, const char* zone)
     {
@@ -79,7 +80,7 @@ private Q_SLOTS:
     void undoesAndRedoesSeveralEdits()
     {
         redesign("rename", "zone-a", "east");
-        Q_EMIT tools().panel()->addNodeRequested(lab::NodeKind::Receiver);
+        redesign("add-node", "receiver");
         QVERIFY(reaches("7 east", 5));
         perform("zone.off", "east");
         QVERIFY(reaches("7 east off", 6));

@@ -118,7 +118,10 @@ private Q_SLOTS:
         m_student->click(find("drillWatch"));
         QVERIFY(m_student->waitFor([&] { return !isDrillPageShown(); }));
         const auto& playhead = m_lab->window().runFiles().page()->panes()->rewind()->playhead();
-        QCOMPARE(playhead.moment() - playhead.labStart(), report().findings.front().storyStart);
+        const auto& harm =
+            *std::ranges::find(report().findings.front().story, true, &lab::drill::DrillStoryLine::isViolation);
+        QCOMPARE(
+            playhead.moment() - playhead.labStart(), report().findings.front().storyStart + harm.at + harm.remainder);
         test::waitForStableLayout();
         const auto moments = m_lab->window().findChildren<QWidget*>(QStringLiteral("storyMoment"));
         QCOMPARE(std::size_t(moments.size()), report().findings.front().story.size());

@@ -5,6 +5,7 @@
 #include "app/synthetic_cluster.h"
 #include "cluster/picture/link_routing.h"
 #include "gui/kit/widgets/touch_gestures.h"
+#include "gui/operate/editor/topology_editor.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/topology_export.h"
 #include "gui/views/topology/topology_view.h"
@@ -256,7 +257,9 @@ private Q_SLOTS:
                     test::saveScreenshot(view, QStringLiteral("large-fault"));
                 QVERIFY2(problem.empty(),
                     (problem + ", in cluster " + std::to_string(i) + " of seed " + std::to_string(seed)).c_str());
-                QVERIFY(view.cardStyle().em() * view.scale() >= 8.4);
+                const bool showsAllNodes = std::ranges::all_of(view.plan().nodes,
+                    [&](const auto& node) { return QRectF(view.rect()).contains(view.cardRect(node.name.c_str())); });
+                QVERIFY(view.cardStyle().em() * view.scale() >= (showsAllNodes ? 5.2 : 8.4));
             }
         }
         QVERIFY(labels > 100);
@@ -406,9 +409,13 @@ private Q_SLOTS:
         QFETCH(QString, dragMode);
         QFETCH(bool, expectsMove);
         TopologyView view;
-        view.setMovable(dragMode != u"fixed");
+        auto* editor = new TopologyEditor(view);
+        editor->setEnabled(dragMode != u"fixed");
         showCluster(view, test::makeClusterSnapshot({.machines = 5, .zones = 2}));
-        const QSignalSpy dropped(&view, &TopologyView::nodeDropped);
+        QStringList dropped;
+        connect(editor, &TopologyEditor::editRequested, &view, [&](const lab::DesignEdit& edit) {
+            dropped << QString::fromStdString(edit.verb + " " + edit.name + " " + edit.to);
+        });
         const auto to = view.frameTitleRect(frameIndexOf(view, dropTarget.toStdString())).center();
         dragTo(view, view.cardRect("prometheus-1").center(), to);
         if (dropTarget == u"machine-5")
@@ -416,14 +423,13 @@ private Q_SLOTS:
         if (dragMode == u"escape")
             QTest::keyClick(&view, Qt::Key_Escape);
         QTest::mouseRelease(&view, Qt::LeftButton, {}, to.toPoint());
-        QCOMPARE(dropped.size(), expectsMove ? 1 : 0);
-        QVERIFY(!expectsMove || dropped.front() == (QVariantList{"prometheus-1", dropTarget}));
+        QCOMPARE(dropped, expectsMove ? QStringList{"move prometheus-1 " + dropTarget} : QStringList());
     }
 
     void zoomsAndPans()
     {
         TopologyView view;
-        showCluster(view, test::makeClusterSnapshot(large_picture::largestCluster), {704, 400});
+        showCluster(view, test::makeClusterSnapshot(large_picture::largestCluster), {704, 300});
         const auto isInView = [&](const char* node) { return QRectF(view.rect()).contains(view.cardRect(node)); };
         QVERIFY(!isInView("alertmanager-1"));
         view.setSelectedNode("alertmanager-1");

@@ -255,7 +255,8 @@ private Q_SLOTS:
         appendToConfig(tab, node, "sent and broken: [");
         configuration(tab)->sendAllEdits();
         appendToConfig(tab, node, " typed");
-        tab.window().controller().addNode(lab::NodeKind::Receiver, this, [](const QString&) {});
+        tab.window().controller().redesign(
+            {.verb = lab::DesignEdit::addNode, .name = "receiver"}, this, [](const auto&) {});
         QVERIFY(tab.student().waitFor([&] { return tab.student().snapshot()->nodes.size() > nodes.size(); }));
         tab.student().rest();
 

@@ -7,6 +7,7 @@
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/export/export_page.h"
+#include "gui/shell/cluster_editing.h"
 #include "gui/shell/own_clusters.h"
 #include "support/registry.h"
 
@@ -137,7 +138,7 @@ private Q_SLOTS:
             menu->close();
         };
         const auto undo = [&] {
-            QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("undo")) != nullptr; }));
+            QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("undo"))->isEnabled(); }));
             student.click(student.find(QStringLiteral("undo")));
         };
         QVERIFY(waitForSummary("2 zones · 2 machines · 2 Prometheus · 2 Alertmanagers · 1 target"));
@@ -181,8 +182,8 @@ private Q_SLOTS:
         lab.window().fileOpener().open({file.fileName()});
         QVERIFY2(student.waitFor([&] { return hasNode(student, "b") && findingCardFor(lab, "one-machine"); }),
             student.story());
-        Q_EMIT lab.page().cluster()->panel()->redesignRequested({.verb = lab::SiteEdit::addMachine});
-        Q_EMIT lab.page().topology()->nodeDropped(QStringLiteral("b"), QStringLiteral("machine-1"));
+        lab.page().cluster()->editing().request({.verb = lab::DesignEdit::addMachine});
+        lab.page().cluster()->editing().request({.verb = lab::DesignEdit::move, .name = "b", .to = "machine-1"});
         QVERIFY(student.waitFor([&] { return findingCardFor(lab, "one-machine") == nullptr; }));
         QVERIFY(findingCardFor(lab, "forgetful"));
     }
@@ -214,7 +215,7 @@ private Q_SLOTS:
             drag(*tile, lab.page().topology()->mapToGlobal(QPoint(100, 100)));
             QVERIFY2(student.waitFor([&] { return running() > before; }), student.story());
         }
-        QCOMPARE(dragged, 4);
+        QCOMPARE(dragged, 5);
     }
 
     /// Insert focuses the tiles that add nodes, and Enter adds a node. M opens the node's menu, in which F removes the

@@ -210,7 +210,8 @@ private Q_SLOTS:
     {
         window().resize(390, 760);
         openHaPair();
-        window().controller().addNode(lab::NodeKind::Alertmanager, this, [](const QString&) {});
+        window().controller().redesign(
+            {.verb = lab::DesignEdit::addNode, .name = "alertmanager"}, this, [](const auto&) {});
         window().links().copy();
         QVERIFY(waitForLink() && labelText("linkRemains").contains("Host names"));
         QVERIFY(find<QPlainTextEdit>("linkText")->toPlainText().contains("alertmanager.yml, line 4: url"));

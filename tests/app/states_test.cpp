@@ -85,7 +85,7 @@ private Q_SLOTS:
         QStringList verbs;
         for (const auto* action : menu->actions())
             verbs << (action->menu() ? action->menu()->title() : action->objectName());
-        QCOMPARE(verbs.join(u' '), QStringLiteral("Stop Pause Kill Restart Reload More faults  Link to alertmanager-1 Link to alertmanager-2"));
+        QCOMPARE(verbs.join(u' '), QStringLiteral("Stop Pause Kill Restart Reload More faults Faults of its links"));
         test::saveScreenshot(*menu, QStringLiteral("node-menu"));
         student.key(Qt::Key_Escape);
     }

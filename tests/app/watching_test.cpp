@@ -158,6 +158,7 @@ private Q_SLOTS:
         QVERIFY2(waitFor(isCopyRunning), qPrintable(errorLabel->text() + QString::fromUtf8(m_student->story())));
         QVERIFY(!page().link().snapshot()); // the real servers are no longer polled
         const auto* notes = m_lab->page().findChild<WrapLabel*>(QStringLiteral("clusterNotes"));
+        m_student->click(m_student->find(QStringLiteral("showNotes")));
         QVERIFY(notes->isVisible());
         QVERIFY2(notes->text().remove(QChar(0x200B)).contains(QStringLiteral("does not report its flags")),
             qPrintable(notes->text()));

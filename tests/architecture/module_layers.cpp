@@ -31,7 +31,7 @@ const std::vector<ModuleLayers>& layeredModules()
         {"app/gui/learn/", "gui/learn/", {{"course"}, {"guide"}, {"report"}}},
         {"app/gui/workspace/", "gui/workspace/", {{"panes"}, {"runs", "recordings"}}},
         {"app/gui/teach/", "gui/teach/", {{"present"}, {"classroom"}}},
-        {"app/gui/operate/", "gui/operate/", {{"cluster", "drill", "export", "watching", "sharing"}}},
+        {"app/gui/operate/", "gui/operate/", {{"cluster", "drill", "export", "watching", "sharing"}, {"editor"}}},
         {"engine/cluster/", "cluster/", {{"nodes"}, {"design", "picture"}}},
         {"engine/lab/", "lab/",
             {{"silence_file"}, {"evidence", "saved_run"}, {"session", "prepared_run"}, {"loading"}, {"predicates"},

@@ -79,10 +79,14 @@ private Q_SLOTS:
     {
         writeTexts({{"named/alertmanager.yml",
                        "route: {receiver: on-call}\n"
-                       "receivers: [{name: on-call, webhook_configs: [{url: 'http://192.0.2.1/'}]}]\n"}},
+                       "receivers: [{name: on-call, webhook_configs: [{url: 'http://192.0.2.1/'}]},\n"
+                       "  {name: desk, email_configs: [{to: a@b.c, from: a@b.c, smarthost: 'b.c:25'}]}]\n"}},
             m_folder.path());
         QCOMPARE(runDraw("@named --to=@named.svg").code, 0);
         QVERIFY(readOutputFile("named.svg").contains(">on-call<"));
+        QVERIFY(readOutputFile("named.svg").contains(">desk<"));
+        // The Prometheus, its target, and the second Alertmanager.
+        QCOMPARE(readOutputFile("named.svg").count(">not in your files<"), 3);
     }
 
     void countsStaticAndFileTargetsOfJob()

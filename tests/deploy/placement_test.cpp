@@ -103,7 +103,7 @@ FileTextsByPath twoMachinePackageFiles(const std::string& jobs)
 
 /// Builds a cluster with `counts`, applies `changes`, and returns it as a deployment.
 deploy::Deployment designedDeployment(
-    const deploy::ClusterCounts& counts, const std::vector<lab::SiteEdit>& changes = {})
+    const deploy::ClusterCounts& counts, const std::vector<lab::DesignEdit>& changes = {})
 {
     auto exercise = *saveAndLoadLab(deploy::buildCluster(counts));
     for (const auto& change : changes)
@@ -276,7 +276,7 @@ private Q_SLOTS:
     void findingsReflectMovedNodes()
     {
         using namespace placement_test;
-        const auto placementFindings = [](const std::vector<lab::SiteEdit>& changes) {
+        const auto placementFindings = [](const std::vector<lab::DesignEdit>& changes) {
             deploy::DeploymentInput input;
             input.deployment = designedDeployment({.machines = 4, .zones = 2}, changes);
             std::string out;

@@ -27,7 +27,7 @@ private Q_SLOTS:
     {
         test::OpenedCluster cluster(deploy::buildCluster({.machines = 2, .zones = 2}));
         Session& session = cluster.session();
-        const std::vector<std::pair<SiteEdit, std::string>> changes{
+        const std::vector<std::pair<DesignEdit, std::string>> changes{
             {{.verb = "add-zone"}, "zone-c"},
             {{.verb = "add-machine"}, "machine-3"},
             {{.verb = "move", .name = "alertmanager-2", .to = "zone-c"}, "machine-3"},
@@ -64,7 +64,7 @@ private Q_SLOTS:
         const auto snapshot = session.snapshot();
         QCOMPARE(std::ranges::find(snapshot.nodes, "app", &NodeView::name)->state, NodeState::Killed);
         const auto files = session.asLabFiles();
-        for (const auto& [change, expectedError] : std::vector<std::pair<SiteEdit, std::string>>{
+        for (const auto& [change, expectedError] : std::vector<std::pair<DesignEdit, std::string>>{
                  {{.verb = "move", .name = "app", .to = "machine-1"}, "machine-2 is switched off"},
                  {{.verb = "move", .name = "webhook", .to = "machine-2"}, "machine-2 is switched off"},
                  {{.verb = "undo"}, "machine-2 is switched off"},
@@ -126,8 +126,8 @@ private Q_SLOTS:
         QCOMPARE(valueOrError(session.addNode(NodeKind::Receiver, Actor::Student)), std::string("webhook-2"));
         cluster.stop("app");
         cluster.runFor(200s);
-        for (const char* receiver : {"web.hook", "webhook-2"})
-            QCOMPARE(cluster.count(kind::notificationSent, {{"receiver", receiver}}), 1);
+        QCOMPARE(cluster.count(kind::notificationSent), 2);
+        QCOMPARE(cluster.count(kind::notificationSent, {{"receiver", "webhook-2"}}), 1);
         const auto snapshot = session.snapshot();
         QCOMPARE(std::ranges::find(snapshot.nodes, "webhook-2", &NodeView::name)->notificationsFiring, 1);
         QVERIFY(session.removeNode("webhook-2", Actor::Student));

@@ -132,7 +132,7 @@ class TemplatesTest : public QObject {
             {"template", "render", QString("--template.glob=%1/*.tmpl").arg(halab::test::upstreamTemplatesDir()),
                 "--template.type=" + QString(html ? "html" : "text"), "--template.text=" + text,
                 "--template.data=" + m_folder.filePath("data.json")});
-        if (!process.waitForFinished(hangLimit))
+        if (!process.waitForFinished(halab::test::hangLimit))
             return "amtool did not end";
         if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
             return QString::fromUtf8(process.readAllStandardOutput());

@@ -30,7 +30,7 @@ public:
         const auto machine = makeMachineHost();
         const auto path = m_folder.path().toStdString();
         static const std::set<std::string> recordedKinds{kind::alertReceived, kind::alertFiring, kind::alertPostFailed,
-            kind::notificationSent, kind::targetDown, kind::targetUp, kind::silenceCreated};
+            kind::notificationSent, kind::targetDown, kind::targetUp, kind::silenceCreated, kind::configReloaded};
         const auto listener = [this](const Event& event) {
             if (recordedKinds.contains(event.kind))
                 m_events.push_back(event);

@@ -616,69 +616,32 @@ void LabController::resolveAlert(quint64 alertId)
     });
 }
 
-void LabController::addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done)
-{
-    callLater(m_worker, [this, kind, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        auto* session = m_worker->session();
-        if (!session)
-            return;
-        const auto added = session->addNode(kind, lab::Actor::Student);
-        if (!added)
-            return m_worker->report(tl::unexpected(added.error()));
-        postToGui([this, done, name = QString::fromStdString(*added)] {
-            Q_EMIT labModified();
-            done(name);
-        });
-    });
-}
-
-void LabController::removeNode(const QString& node, QObject* context, std::function<void()> done)
-{
-    callLater(
-        m_worker, [this, name = node.toStdString(), postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-            auto* session = m_worker->session();
-            if (!session)
-                return;
-            if (const auto removed = session->removeNode(name, lab::Actor::Student); !removed)
-                return m_worker->report(removed);
-            postToGui([this, done] {
-                Q_EMIT labModified();
-                done();
-            });
-        });
-}
-
-void LabController::restoreNode(const QString& node, QObject* context, std::function<void()> done)
-{
-    callLater(
-        m_worker, [this, name = node.toStdString(), postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-            auto* session = m_worker->session();
-            if (!session)
-                return;
-            if (const auto restored = session->restoreNode(name, lab::Actor::Student); !restored)
-                return m_worker->report(restored);
-            postToGui([this, done] {
-                Q_EMIT labModified();
-                done();
-            });
-        });
-}
-
 void LabController::redesign(
-    const lab::SiteEdit& change, QObject* context, std::function<void(const QString& result)> done)
+    const lab::DesignEdit& change, QObject* context, std::function<void(const RedesignResult&)> done)
 {
     callLater(m_worker, [this, change, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         auto* session = m_worker->session();
         if (!session)
             return;
-        const auto result = session->redesign(change, lab::Actor::Student);
-        if (!result)
-            return m_worker->report(tl::unexpected(result.error()));
-        postToGui([this, done, name = QString::fromStdString(*result)] {
+        RedesignResult result{.name = {}, .before = session->exercise().nodes, .after = {}};
+        const auto name = session->redesign(change, lab::Actor::Student);
+        if (!name)
+            return m_worker->report(tl::unexpected(name.error()));
+        result.name = QString::fromStdString(*name);
+        result.after = session->exercise().nodes;
+        postToGui([this, done, result = std::move(result)] {
             Q_EMIT labModified();
             Q_EMIT redesigned();
-            done(name);
+            done(result);
         });
+    });
+}
+
+void LabController::fetchNodes(QObject* context, std::function<void(const std::vector<lab::NodeSpec>&)> done)
+{
+    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+        if (const auto* session = m_worker->session())
+            postToGui([done, nodes = session->exercise().nodes] { done(nodes); });
     });
 }
 

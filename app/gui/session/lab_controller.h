@@ -5,6 +5,7 @@
 // on the GUI thread. All views get their updates from here, in step with the message animations of the topology view
 // (see PresentationQueue).
 
+#include "exercise/exercise.h"
 #include "exercise/snapshot.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/session/lab_access.h"
@@ -131,13 +132,13 @@ public:
     void resolveAlert(quint64 alertId);
 
     // Editing the cluster of a playground.
-    void addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done);
-    void removeNode(const QString& node, QObject* context, std::function<void()> done);
-    /// Undoes removeNode().
-    void restoreNode(const QString& node, QObject* context, std::function<void()> done);
-    /// Applies a change to the cluster's machines or zones. On success, calls `done` with the name of the added machine
-    /// or zone, or the destination of a move. On failure, reports the error and does not call `done`.
-    void redesign(const lab::SiteEdit& change, QObject* context, std::function<void(const QString& result)> done);
+    struct RedesignResult {
+        QString name; ///< What Session::redesign() returned.
+        std::vector<lab::NodeSpec> before, after;
+    };
+    /// Applies an edit of the cluster. On failure, reports the error and does not call `done`.
+    void redesign(const lab::DesignEdit& change, QObject* context, std::function<void(const RedesignResult&)> done);
+    void fetchNodes(QObject* context, std::function<void(const std::vector<lab::NodeSpec>&)> done);
     /// Exports the current cluster as a lab folder and calls `done` with the file contents by path.
     void fetchLabFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
 
@@ -150,7 +151,7 @@ public:
 Q_SIGNALS:
     /// Emitted when the engine has accepted a command that was given without a callback.
     void performed(const halab::lab::LabCommand& command);
-    void redesigned(); ///< Emitted after machines or zones have changed.
+    void redesigned(); ///< Emitted after redesign() has changed the cluster.
     /// Delivers each snapshot as the engine produced it, without waiting for animations. Meant for recording the
     /// history.
     void rawSnapshotReceived(const halab::lab::SnapshotPtr& snapshot);

@@ -4,19 +4,13 @@
 // and viewing findings. The bottom pane gets the tab "Fire an alert". This class also tracks unsaved work, for
 // exercises as well as clusters.
 
-#include "exercise/lab_command.h"
-#include "exercise/site_edit.h"
 #include "exercise/snapshot.h"
-#include "gui/operate/cluster/design_history.h"
 
 #include <QObject>
 
-#include <functional>
-
-class QMenu;
-
 namespace halab::app {
 
+class ClusterEditing;
 class ClusterPanel;
 class FirePanel;
 class LabController;
@@ -53,17 +47,10 @@ public:
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     /// Opens or closes the "Fire an alert" tab of the bottom pane.
     void setFirePanelVisible(bool on);
-    /// Adds the move and remove actions to a node's context menu. Does nothing in an exercise.
-    void fillMenu(QMenu* menu, const QString& node);
-
-    /// Makes a fault of a machine or zone undoable. Ignores other commands.
-    void recordFault(const lab::LabCommand& command);
-    DesignHistory& history() { return m_history; }
     /// Returns the folder that Save writes to, or an empty string if the cluster has none yet.
     const QString& savedFolder() const { return m_savedFolder; }
-    /// Undoes an edit if `direction` is -1, and redoes one if it is 1.
-    void stepHistory(int direction);
 
+    ClusterEditing& editing() const { return *m_editing; }
     ClusterPanel* panel() const { return m_panel; }
     FirePanel* firePanel() const { return m_firePanel; }
 
@@ -71,7 +58,6 @@ Q_SIGNALS:
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
     void statusMessage(const QString& message);
     void renamed(const QString& title);
-    void undoOffered(const QString& message, const std::function<void()>& undo);
     void firePanelVisibilityChanged(bool on);
     /// Emitted whenever a lab is opened or restarted. `isCluster` is true for a user's own cluster, and false for an
     /// exercise.
@@ -80,21 +66,13 @@ Q_SIGNALS:
 private:
     void setCluster(bool isCluster);
     void addShortcuts();
-    void recordEdit(const QString& message, DesignHistory::Operation undo, DesignHistory::Operation redo);
-    DesignHistory::Operation removalOf(const QString& node);
-    DesignHistory::Operation restorationOf(const QString& node);
     bool hasUnappliedEdits() const;
-    void addNode(lab::NodeKind kind);
-    void removeNode(const QString& node);
-    /// Applies a change to the machines or zones and offers to undo it.
-    void redesign(const lab::SiteEdit& change);
 
     LabController& m_controller;
     RunPanes& m_panes;
     ClusterPanel* m_panel;
     FirePanel* m_firePanel;
-    lab::SnapshotPtr m_snapshot;
-    DesignHistory m_history;
+    ClusterEditing* m_editing;
     QString m_savedFolder;
     std::string m_title; ///< The title in the latest snapshot.
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;

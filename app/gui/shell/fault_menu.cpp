@@ -208,10 +208,12 @@ QMenu* makeNodeMenu(
         if (link.from == name || link.to == name)
             others.insert(link.from == name ? link.to : link.from);
     }
-    if (!others.empty())
-        menu->addSeparator();
+    if (others.empty())
+        return menu;
+    auto* linkFaults = menu->addMenu(FaultText::tr("Faults of its links"));
+    linkFaults->setObjectName(QStringLiteral("linkFaults"));
     for (const auto& other : others) {
-        auto* links = menu->addMenu(sanitizeLabel(FaultText::tr("Link to %1").arg(sanitizeText(other))));
+        auto* links = linkFaults->addMenu(sanitizeLabel(sanitizeText(other)));
         links->setObjectName(sanitizeText(other));
         fillLinkMenu(*links, snapshot, name, other, perform);
     }

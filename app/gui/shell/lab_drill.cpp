@@ -18,6 +18,7 @@
 #include "gui/shell/lab_page.h"
 #include "gui/shell/run_files.h"
 #include "gui/shell/temporary_lab_folder.h"
+#include "gui/shell/weak_spot_finder.h"
 #include "gui/shell/window_pages.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/recordings/recording_page.h"
@@ -34,6 +35,7 @@ LabDrill::LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs
     , m_controller(controller)
     , m_pages(pages)
     , m_runs(runs)
+    , m_weakSpots(new WeakSpotFinder(controller, *pages.lab(), *this))
 {
     connect(pages.lab(), &LabPage::drillRequested, this, &LabDrill::show);
     connect(pages.lab()->guide(), &GuidePanel::watchTrialRequested, this, &LabDrill::watchTrial);
@@ -48,14 +50,20 @@ void LabDrill::watchTrial(int step, int trial)
     if (!trials || trial >= std::ssize(trials->runs))
         return;
     const auto& run = trials->runs[std::size_t(trial)];
+    watch([run] { return lab::drill::beginRecording(run); }, run.finding, std::nullopt);
+}
+
+void LabDrill::watch(const std::function<lab::drill::RecordingSteps()>& begin, const lab::drill::DrillFinding& finding,
+    const std::optional<deploy::RootCause>& cause)
+{
     delete std::exchange(m_trialRecorder, new AsyncDrillRunner(this));
     connect(m_trialRecorder, &AsyncDrillRunner::recordingFailed, &m_controller, &LabController::refused);
-    connect(m_trialRecorder, &AsyncDrillRunner::recorded, this, [this, run](const QByteArray& recording) {
+    connect(m_trialRecorder, &AsyncDrillRunner::recorded, this, [this, finding, cause](const QByteArray& recording) {
         if (m_pages.isInLab())
-            openFindingRecording(recording, run.finding, std::nullopt);
+            openFindingRecording(recording, finding, cause);
     });
     Q_EMIT m_controller.notice(tr("The trial is being recorded. It opens in a few seconds."));
-    m_trialRecorder->record([run] { return lab::drill::beginRecording(run); });
+    m_trialRecorder->record(begin);
 }
 
 DrillPage* LabDrill::page()
@@ -96,27 +104,30 @@ void LabDrill::show()
             ? void()
             : showMessageBox(m_pages.window(), tr("Open an exercise or a cluster first."));
     const auto* tools = m_pages.lab()->cluster();
+    const auto title = m_pages.lab()->header()->title()->text();
+    fetchInput([this, title, isCluster = tools->isCluster()](Result<deploy::DrillInput> input) {
+        if (m_pages.isInLab())
+            open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
+    });
+}
+
+void LabDrill::fetchInput(const std::function<void(Result<deploy::DrillInput>)>& done)
+{
+    const auto* tools = m_pages.lab()->cluster();
     const auto& start = tools->panel()->start();
-    const bool isCluster = tools->isCluster();
-    const auto title = isCluster ? start.title : m_pages.lab()->header()->title()->text();
     m_timed = m_untimed = {};
     // so that findings refer to lines in the user's files
-    if (isCluster && start.files && !start.files->isLab() && !tools->isChanged())
-        return open(title, deploy::makeDrillInput(start.files->input()), true);
-    const auto notes = isCluster ? start.lab.notes : std::vector<std::string>();
-    m_controller.fetchLabFiles(this, [this, title, isCluster, notes](const std::map<std::string, std::string>& files) {
-        // Like the export, the drill ignores the short intervals of a classroom timing.
-        const auto& options = m_controller.options();
-        const auto untimed =
-            deploy::withoutTiming(makeMachineHost()->host().disk(), options.labFolder, options.timing, files);
-        auto input = deploy::loadLabDrillInput(untimed.value_or(files));
+    if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
+        return done(deploy::makeDrillInput(start.files->input()));
+    const auto notes = tools->isCluster() ? start.lab.notes : std::vector<std::string>();
+    m_controller.fetchLabFiles(this, [this, notes, done](const std::map<std::string, std::string>& files) {
+        auto input = deploy::loadLabDrillInput(untimedLabFiles(m_controller.options(), files));
         if (const auto timed = deploy::loadLabDrillInput(files); input && timed) {
             input->cluster.notes = notes;
             m_timed = timed->cluster;
             m_untimed = input->cluster;
         }
-        if (m_pages.isInLab())
-            open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
+        done(std::move(input));
     });
 }
 
@@ -137,8 +148,6 @@ void LabDrill::open(const QString& title, Result<deploy::DrillInput> input, bool
     m_pages.showOverlay(m_page);
 }
 
-/// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is open
-/// or the nodes differ in structure, because a running node cannot gain a file, volume or machine.
 bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after)
 {
     const auto hasSameStructure = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {
@@ -175,6 +184,7 @@ void LabDrill::openFindingRecording(
     if (m_pages.currentWidget() != page)
         return;
     page->showFinding(finding);
+    page->goToViolation(finding);
     auto* topology = page->panes()->topology();
     if (!cause || !topology->snapshot())
         return;

@@ -3,6 +3,7 @@
 #include "analysis/causes/deployment_drill.h"
 #include "analysis/causes/drill_input.h"
 #include "drill/report.h"
+#include "lab/live/drill_recording.h"
 
 #include <QObject>
 
@@ -15,6 +16,7 @@ class DrillPage;
 class LabController;
 class RunFiles;
 class TemporaryLabFolder;
+class WeakSpotFinder;
 class WindowPages;
 
 /// Opens the drill page, which tests the displayed cluster against simulated failures. The cluster may be an exercise,
@@ -31,15 +33,22 @@ public:
     DrillPage* page(); ///< Returns the drill page, creating it on first use.
     /// Returns true if the drill page, or the recording of one of its findings, is on screen.
     bool isShown() const;
+    WeakSpotFinder& weakSpots() const { return *m_weakSpots; }
+
+    /// Calls `done` with the open lab as a drill's input, without the short intervals of its timing.
+    void fetchInput(const std::function<void(Result<deploy::DrillInput>)>& done);
+    /// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is
+    /// open or the nodes differ in structure, because a running node cannot gain a file, volume or machine.
+    bool applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after);
+    /// Records the run of `finding` that `begin` starts, and opens the recording if the lab is still shown.
+    void watch(const std::function<lab::drill::RecordingSteps()>& begin, const lab::drill::DrillFinding& finding,
+        const std::optional<deploy::RootCause>& cause);
 
 Q_SIGNALS:
     void linkRequested(); ///< The user wants a link to the selected finding.
 
 private:
     void open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes);
-    /// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is
-    /// open or the nodes differ in structure.
-    bool applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after);
     void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding,
         const std::optional<deploy::RootCause>& cause);
 
@@ -51,6 +60,7 @@ private:
     RunFiles& m_runs;
     /// The lab's nodes when the drill began, with and without the timing preset. A fix must not change the lab's pace.
     lab::drill::DrillCluster m_timed, m_untimed;
+    WeakSpotFinder* m_weakSpots;
     DrillPage* m_page = nullptr;
     AsyncDrillRunner* m_trialRecorder = nullptr;
     /// The temporary folder with the recording of the drill run that the user is viewing.

@@ -50,7 +50,7 @@ void LabExport::show()
         return;
     const auto& options = m_controller.options();
     const auto title = m_pages.lab()->cluster()->isCluster()
-        ? tr("Your own cluster")
+        ? m_pages.lab()->header()->title()->text()
         : readLabInfo(QString::fromStdString(options.labFolder)).title;
     // Export the current state, including edits that have not been applied to a node yet.
     const auto unappliedEdits = m_pages.lab()->inspector()->configurationPage()->unsentCommands();

@@ -15,7 +15,9 @@
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/editor/edit_commands.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/cluster_editing.h"
 #include "gui/shell/cluster_tools.h"
 #include "gui/shell/failure_page.h"
 #include "gui/shell/lab_status.h"
@@ -195,7 +197,7 @@ void LabPage::connectParts()
 {
     m_nodeCommands = new NodeCommands(m_controller, *m_run, this);
     connect(m_nodeCommands, &NodeCommands::rejected, m_message, &MessageBar::showMessage);
-    connect(m_nodeCommands, &NodeCommands::nodeMenuAboutToShow, m_cluster, &ClusterTools::fillMenu);
+    connectEditing();
     connect(m_branching, &BranchController::restarting, this, &LabPage::resetRunState);
     connect(m_branching, &BranchController::branchRejected, m_message, &MessageBar::showMessage);
     connect(m_branching, &BranchController::comparisonReady, this, [this] { showPage(QStringLiteral("runs")); });
@@ -217,21 +219,41 @@ void LabPage::connectParts()
     });
     connect(m_cluster, &ClusterTools::openFilesRequested, this, &LabPage::openFilesRequested);
     connect(m_cluster, &ClusterTools::statusMessage, m_message, &MessageBar::showMessage);
-    connect(&m_controller, &LabController::performed, m_cluster, &ClusterTools::recordFault);
     connect(
         m_cluster, &ClusterTools::renamed, this, [this](const QString& title) { m_header->title()->setText(title); });
-    connect(
-        &m_cluster->history().stack(), &QUndoStack::canRedoChanged, m_message, &QWidget::hide); // its Undo is outdated
-    connect(m_cluster, &ClusterTools::undoOffered, m_message, &MessageBar::offerUndo);
     connect(m_cluster, &ClusterTools::firePanelVisibilityChanged, m_layers->fireButton(), &QToolButton::setChecked);
     connect(m_layers->fireButton(), &QToolButton::clicked, m_cluster, &ClusterTools::setFirePanelVisible);
     connect(m_layers->drillButton(), &QToolButton::clicked, this, &LabPage::drillRequested);
+    connect(m_layers->exportButton(), &QToolButton::clicked, this, &LabPage::exportRequested);
     connect(m_layers->tableButton(), &QToolButton::clicked, m_run, &RunPanes::toggleTable);
     connect(m_run, &RunPanes::tableToggled, m_layers->tableButton(), &QToolButton::setChecked);
     connect(m_message, &MessageBar::messageShown, m_announcer, &Announcer::announce);
-    connect(m_message, &MessageBar::undone, m_run, &RunPanes::focusCanvas);
     connect(m_failure, &FailurePage::retryRequested, this, &LabPage::restart);
     connect(m_failure, &FailurePage::homeRequested, this, &LabPage::backRequested);
+}
+
+void LabPage::connectEditing()
+{
+    auto* editing = &m_cluster->editing();
+    auto* commands = &editing->commands();
+    connect(editing, &ClusterEditing::announced, m_announcer, &Announcer::announce);
+    connect(&m_controller, &LabController::redesigned, m_message, &QWidget::hide); // an earlier refusal is outdated
+    connect(editing, &ClusterEditing::lineRequested, this, &LabPage::showLine);
+    connect(
+        m_nodeCommands, &NodeCommands::nodeMenuAboutToShow, this, [this, commands](QMenu* menu, const QString& node) {
+            if (m_cluster->isCluster())
+                commands->fillNodeMenu(*menu, node.toStdString());
+        });
+    connect(m_nodeCommands, &NodeCommands::linkMenuAboutToShow, this,
+        [this, commands](QMenu* menu, const QString& nodeA, const QString& nodeB) {
+            if (m_cluster->isCluster())
+                commands->fillLinkMenu(*menu, nodeA.toStdString(), nodeB.toStdString());
+        });
+    connect(
+        m_nodeCommands, &NodeCommands::placeMenuAboutToShow, this, [this, commands](QMenu* menu, const QString& name) {
+            if (m_cluster->isCluster())
+                commands->fillPlaceMenu(*menu, name.toStdString());
+        });
 }
 
 /// Connects the step story (the diagram of what happened during a step) to the same updates as the guide. Clicking an

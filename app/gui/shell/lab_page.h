@@ -81,6 +81,7 @@ public:
     BottomPane* bottomPane() const { return m_run->bottomPane(); }
     RewindController* rewind() const { return m_run->rewind(); }
     GuidePanel* guide() const { return m_guide; }
+    LayerBar* layers() const { return m_layers; }
     ClusterTools* cluster() const { return m_cluster; }
     NodeCommands* nodeCommands() const { return m_nodeCommands; }
     LabHeader* header() const { return m_header; }
@@ -108,6 +109,7 @@ private:
     void connectLab();
     void connectGuide();
     void connectParts();
+    void connectEditing();
     void connectStory();
     void prepareForNewRun();
     void resetRunState();

@@ -16,10 +16,14 @@ LayerBar::LayerBar(TopologyView& topology, QWidget* parent)
     : QFrame(parent)
     , m_fire(makeButton(
           "fireAlert", tr("Fire an alert"), tr("Make the Prometheus servers send an alert (Ctrl+Shift+F)"), "toggle"))
+    , m_weakSpots(makeButton(
+          "weakSpots", tr("Weak spots"), tr("Mark each part whose failure loses or delays an alert"), "toggle"))
     , m_drill(
           makeButton("drill", tr("Drill…"), tr("Try each failure, and find the one that loses an alert (Ctrl+D)"), ""))
+    , m_export(makeButton("exportCluster", tr("Export…"), tr("Write the files for real servers (Ctrl+Shift+S)"), ""))
 {
     m_drill->setCheckable(false);
+    m_export->setCheckable(false);
     setObjectName(QStringLiteral("canvasBar"));
     makeLayerToggles(topology);
     m_table = makeButton("table", tr("Table"), platformKeys(tr("Show the picture as a table (Ctrl+L)")), "chip");
@@ -28,7 +32,9 @@ LayerBar::LayerBar(TopologyView& topology, QWidget* parent)
     row->setContentsMargins(12, 8, 12, 6);
     row->setSpacing(6);
     row->addWidget(m_fire);
+    row->addWidget(m_weakSpots);
     row->addWidget(m_drill);
+    row->addWidget(m_export);
     row->addStretch(1);
     for (auto* chip : m_layerToggles)
         row->addWidget(chip);
@@ -88,19 +94,21 @@ void LayerBar::resizeEvent(QResizeEvent* event)
 }
 
 /// Reduces the toggles to icons if their texts do not fit; the tooltips still name them. If the bar is still too wide,
-/// hides the drill button, whose command is also in the menu.
+/// hides the buttons for the export, the drill and the weak spots, which are also in the menu.
 void LayerBar::updateLayout()
 {
     const auto setToggleStyle = [this](Qt::ToolButtonStyle style) {
         for (auto* chip : m_layerToggles)
             chip->setToolButtonStyle(style);
     };
-    m_drill->setVisible(!m_fire->isHidden());
+    for (auto* button : {m_weakSpots, m_drill, m_export})
+        button->setVisible(!m_fire->isHidden());
     setToggleStyle(Qt::ToolButtonTextBesideIcon);
     if (layout()->minimumSize().width() > width())
         setToggleStyle(Qt::ToolButtonIconOnly);
-    if (layout()->minimumSize().width() > width())
-        m_drill->hide();
+    for (auto* button : {m_export, m_drill, m_weakSpots})
+        if (layout()->minimumSize().width() > width())
+            button->hide();
 }
 
 void LayerBar::applyTheme()

@@ -10,7 +10,7 @@ namespace halab::app {
 class TopologyView;
 
 /// The toolbar above the topology view. Its buttons show or hide each kind of message, and switch to the table view.
-/// For a user's own cluster it also has buttons to fire an alert and start a drill.
+/// For a user's own cluster it also has buttons to fire an alert, show the weak spots, start a drill and export.
 class LayerBar : public QFrame {
     Q_OBJECT
 
@@ -19,6 +19,8 @@ public:
 
     void setCluster(bool isCluster);
     QToolButton* drillButton() const { return m_drill; }
+    QToolButton* weakSpotsButton() const { return m_weakSpots; }
+    QToolButton* exportButton() const { return m_export; }
     QToolButton* fireButton() const { return m_fire; }
     QToolButton* tableButton() const { return m_table; }
     /// Returns the toggle buttons, one per kind of message.
@@ -34,7 +36,9 @@ private:
     void applyTheme();
 
     QToolButton* m_fire;
+    QToolButton* m_weakSpots;
     QToolButton* m_drill;
+    QToolButton* m_export;
     QList<QToolButton*> m_layerToggles;
     QToolButton* m_table = nullptr;
 };

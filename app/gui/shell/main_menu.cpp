@@ -6,8 +6,10 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/learn/guide/guide_panel.h"
+#include "gui/operate/cluster/design_menu.h"
 #include "gui/operate/watching/watch_page.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/cluster_editing.h"
 #include "gui/shell/cluster_tools.h"
 #include "gui/shell/course_day.h"
 #include "gui/shell/explainer.h"
@@ -19,6 +21,7 @@
 #include "gui/shell/lab_opener.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/language_menu.h"
+#include "gui/shell/layer_bar.h"
 #include "gui/shell/link_controller.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/own_labs_menu.h"
@@ -142,10 +145,20 @@ void MainMenu::fillLabMenu(QMenu& menu)
     m_exerciseActions << solve << next;
     m_clusterActions << menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
         onlyInLab([](LabPage& lab) { lab.cluster()->setFirePanelVisible(true); }));
-    m_clusterActions << menu.addAction(tr("Undo"), QKeySequence(Qt::CTRL | Qt::Key_Z), this,
-        onlyInLab([](LabPage& lab) { lab.cluster()->stepHistory(-1); }));
-    m_clusterActions << menu.addAction(tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this,
-        onlyInLab([](LabPage& lab) { lab.cluster()->stepHistory(1); }));
+    auto* toggle = m_pages.lab()->layers()->weakSpotsButton();
+    auto* weakSpots = menu.addAction(tr("Weak spots"), toggle, &QToolButton::setChecked);
+    weakSpots->setCheckable(true);
+    connect(toggle, &QToolButton::toggled, weakSpots, &QAction::setChecked);
+    auto* undo = menu.addAction(tr("Undo"), QKeySequence(Qt::CTRL | Qt::Key_Z), this,
+        onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(-1); }));
+    auto* redo = menu.addAction(tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this,
+        onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(1); }));
+    const auto* history = &m_pages.lab()->cluster()->editing().history().stack();
+    connect(history, &QUndoStack::undoTextChanged, undo,
+        [undo](const QString& name) { undo->setText(sanitizeLabel(undoLabel(name))); });
+    connect(history, &QUndoStack::redoTextChanged, redo,
+        [redo](const QString& name) { redo->setText(sanitizeLabel(redoLabel(name))); });
+    m_clusterActions << weakSpots << undo << redo;
 }
 
 void MainMenu::fillViewMenu(QMenu& menu)

@@ -106,6 +106,7 @@ void NodeCommands::showLinkMenu(const QString& nodeA, const QString& nodeB, cons
         return;
     auto* menu = makeLinkMenu(
         *snapshot, nodeA, nodeB, menuParent(), [this](const lab::LabCommand& command) { perform(command); });
+    Q_EMIT linkMenuAboutToShow(menu, nodeA, nodeB);
     disableIfViewingPast(*menu);
     auto* title = new QAction(sanitizeLabel(QStringLiteral("%1 – %2").arg(nodeA, nodeB)), menu); // links may cross
     title->setEnabled(false);
@@ -126,6 +127,7 @@ void NodeCommands::showMachineOrZoneMenu(const QString& name, bool isZone, const
     fillMachineOrZoneMenu(*menu, *snapshot,
         isZone ? lab::FaultDefinition::Target::Zone : lab::FaultDefinition::Target::Machine, name,
         [this](const lab::LabCommand& command) { perform(command); });
+    Q_EMIT placeMenuAboutToShow(menu, name);
     disableIfViewingPast(*menu);
     menu->popup(globalPosition);
 }

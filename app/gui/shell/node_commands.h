@@ -28,6 +28,8 @@ Q_SIGNALS:
     void rejected(const QString& reason);
     /// Emitted before a node's context menu opens, so that other components can add actions.
     void nodeMenuAboutToShow(QMenu* menu, const QString& node);
+    void linkMenuAboutToShow(QMenu* menu, const QString& nodeA, const QString& nodeB);
+    void placeMenuAboutToShow(QMenu* menu, const QString& machineOrZone);
 
 private:
     void openInBrowser(const QString& node);

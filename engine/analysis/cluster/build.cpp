@@ -4,6 +4,7 @@
 #include "cluster/design/cluster_scaling.h"
 #include "cluster/design/design.h"
 #include "cluster/design/lab_text.h"
+#include "cluster/design/node_rename.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 
@@ -48,9 +49,9 @@ lab::Site spreadOverMachines(std::vector<NodeSpec>& nodes, const ClusterCounts& 
     lab::Site site;
     const int machines = std::clamp(counts.machines, 0, clusterMachinesMax), zones = std::min(counts.zones, machines);
     for (int i = 0; zones > 1 && i < std::min(zones, clusterCountMax); ++i)
-        (void)lab::applySiteEdit(site, nodes, {.verb = lab::SiteEdit::addZone});
+        (void)lab::applySiteEdit(site, nodes, {.verb = lab::DesignEdit::addZone});
     for (int i = 0; i < machines; ++i)
-        (void)lab::applySiteEdit(site, nodes, {.verb = lab::SiteEdit::addMachine});
+        (void)lab::applySiteEdit(site, nodes, {.verb = lab::DesignEdit::addMachine});
     for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager}) {
         std::vector<std::string> chosen;
         for (NodeSpec& node : nodes)
@@ -99,12 +100,22 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
     addWorkshopNodes(nodes, NodeKind::Alertmanager, counts.alertmanagers);
     addWorkshopNodes(nodes, NodeKind::Prometheus, counts.prometheus);
     setFullPeerLists(nodes);
+    const std::string receiver = nodes.front().name;
+    lab::renameNode(nodes, receiver, receiver); // alertmanager.yml now calls it by its node's name
     std::ranges::stable_sort(
         nodes, {}, [](const NodeSpec& node) { return std::ranges::find(nodeKindOrder, node.kind); });
     const lab::ClusterMetadata head{.title = lab::workshopTitle,
         .timingsYaml = formatTimingsYaml(counts.alertmanagers),
         .site = spreadOverMachines(nodes, counts)};
     return {.files = lab::generateLabFiles(head, nodes), .notes = {}};
+}
+
+ClusterFiles buildEmptyCluster()
+{
+    // The preset marks the intervals of the nodes to come as the workshop's, which an export replaces.
+    return {
+        .files = lab::generateLabFiles({.title = lab::workshopTitle, .timingsYaml = "timings:\n  workshop: {}\n"}, {}),
+        .notes = {}};
 }
 
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files)

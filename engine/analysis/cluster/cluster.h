@@ -49,6 +49,8 @@ struct NotificationReplaySpec {
 };
 ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec);
 
+ClusterFiles buildEmptyCluster(); ///< Returns a cluster without nodes, to draw in.
+
 /// Converts a deployment into the files of a lab folder. The servers keep their configuration files, and the addresses
 /// in these files resolve to lab nodes. An address that is unreachable in the deployment stays unreachable. Receivers
 /// and scrape targets are replaced by simulated nodes. If our Prometheus or Alertmanager rejects a configuration, the

@@ -51,6 +51,20 @@ std::vector<std::string> distinctServiceHosts(const std::vector<lab::Notificatio
     return hosts;
 }
 
+/// Returns the receivers that send to `host`, as on the card of its stand-in. Adds the node's name if that differs.
+std::string standInTitle(
+    const std::string& node, const std::string& host, const std::vector<lab::NotificationEndpoint>& services)
+{
+    std::vector<std::string> receivers;
+    for (const lab::NotificationEndpoint& service : services)
+        for (const std::string& receiver : service.receivers)
+            if (service.endpoint.host == host && std::ranges::count(receivers, receiver) == 0)
+                receivers.push_back(receiver);
+    return receivers.empty() || receivers == std::vector{node}
+        ? node
+        : joinAbbreviated({receivers.begin(), receivers.end()}) + " (" + node + ")";
+}
+
 std::string formatTargetCount(std::size_t count)
 {
     return I18n::tr("%n target|%n targets", nullptr, static_cast<int>(count));
@@ -99,7 +113,8 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
                 hosts.begin() + static_cast<std::ptrdiff_t>(dedicatedCount), hosts.end());
             notes.push_back(formatText(I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
                                                 "machine."),
-                {out.back().name, isShared ? joined(sharedHosts) : host}));
+                {isShared ? out.back().name : standInTitle(out.back().name, host, services),
+                    isShared ? joined(sharedHosts) : host}));
         }
         NodeSpec* const node = &out[std::min(hostIndex, dedicatedCount)];
         const auto nodePort = isMail(service) ? lab::kindOf(NodeKind::Receiver).secondaryPort : node->webPort;

@@ -54,6 +54,7 @@ void DeploymentTranslator::addMissingNodes()
     const auto addNode = [&](NodeKind kind) -> NodeSpec& {
         auto node = lab::workshopNode(kind, m_nodes);
         node.name = claimNodeName(node.name, m_takenNames);
+        node.isInvented = true;
         return m_nodes.emplace_back(std::move(node));
     };
     const auto hasKind = [&](NodeKind kind) {

@@ -64,6 +64,7 @@ void DeploymentTranslator::addInstances(const DeployedServer& server, const Node
     std::vector<std::string> peers;
     for (std::size_t i = 0; i < count; ++i) {
         NodeSpec instance = node;
+        instance.isInvented = isPair && i > 0 && isConfigOnly(server);
         m_machines.assignPlacement(server, instance);
         if (count > 1) // The files describe the machine of only one instance.
             instance.machine.clear();

@@ -2,10 +2,12 @@
 
 #include "base/edit/yaml_editor.h"
 #include "base/url.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
+#include "cluster/nodes/wiring.h"
 
 #include <algorithm>
 #include <functional>
@@ -16,8 +18,6 @@ namespace halab::lab {
 namespace {
 
 using namespace edit;
-
-constexpr std::string_view peerFlag = "cluster.peer";
 
 std::vector<const NodeSpec*> nodesOfKind(const std::vector<NodeSpec>& nodes, NodeKind kind)
 {
@@ -49,21 +49,6 @@ std::string nextFreeName(const std::string& last, const std::function<bool(const
     for (int next = number == 0 ? 2 : number + 1;; ++next)
         if (auto name = stem + std::to_string(next); !isTaken(name))
             return name;
-}
-
-std::vector<std::string> flagValuesOf(const NodeSpec& node, std::string_view flag)
-{
-    const std::string prefix = "--" + std::string(flag) + "=";
-    std::vector<std::string> out;
-    for (const std::string& argument : node.arguments)
-        if (argument.starts_with(prefix))
-            out.push_back(argument.substr(prefix.size()));
-    return out;
-}
-
-void setFlagValues(NodeSpec& node, std::string_view flag, std::vector<std::string> values)
-{
-    node.arguments = withFlags(std::move(node.arguments), {{std::string(flag), std::move(values)}});
 }
 
 /// Chooses host ports for a new node that publishes the same ports as the existing node `sibling`. Returns a map from
@@ -159,22 +144,6 @@ void assignReplicaLabels(const std::vector<const NodeSpec*>& siblings, NodeSpec&
     }
 }
 
-/// Calls `visit` with each static target list of a prometheus.yml, and with the job or Alertmanager entry that owns it.
-void forEachTargetList(
-    const YamlEditor& file, const std::function<void(const YamlPath& owner, const YamlPath& list)>& visit)
-{
-    for (const YamlPath& section : {YamlPath{"alerting", "alertmanagers"}, YamlPath{"scrape_configs"}}) {
-        const auto* owners = file.at(section);
-        for (std::size_t i = 0; owners && i < owners->items.size(); ++i) {
-            const YamlPath groups = section / i / "static_configs";
-            const auto* staticConfigs = file.at(groups);
-            for (std::size_t k = 0; staticConfigs && k < staticConfigs->items.size(); ++k)
-                if (file.at(groups / k / "targets"))
-                    visit(section / i, groups / k / "targets");
-        }
-    }
-}
-
 /// A planned edit of prometheus.yml: the address `target` is to be added to the target list at the YAML path `list`.
 struct TargetInsertion {
     YamlPath list;
@@ -182,9 +151,9 @@ struct TargetInsertion {
 };
 
 /// Finds the target lists in `file` to which `node` must be added. A scrape job or `alertmanagers` entry needs an
-/// insertion if it lists another node of the same kind, but not `node`.
-std::vector<TargetInsertion> findTargetInsertions(
-    const YamlEditor& file, const NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+/// insertion if it lists one of `siblings`, but not `node`.
+std::vector<TargetInsertion> findTargetInsertions(const YamlEditor& file, const NodeSpec& server,
+    const std::vector<NodeSpec>& nodes, const NodeSpec& node, const std::set<std::string>& siblings)
 {
     const NodeNameResolver names(nodes);
     std::map<YamlPath, TargetInsertion> out;
@@ -194,10 +163,9 @@ std::vector<TargetInsertion> findTargetInsertions(
             if (kernel::HostAliasTable::isLocalhost(target.scalar.substr(0, target.scalar.rfind(':'))))
                 continue; // each server scrapes itself at localhost
             for (const std::string& name : names.resolve(server, target.scalar)) {
-                const auto sibling = std::ranges::find(nodes, name, &NodeSpec::name);
                 if (name == node.name)
                     alreadyListed.insert(owner);
-                else if (sibling != nodes.end() && sibling->kind == node.kind)
+                else if (siblings.contains(name))
                     out[owner] = {.list = list, .target = node.name + ":" + std::to_string(node.webPort)};
             }
         }
@@ -228,37 +196,55 @@ Status addFirstTargetOfKind(YamlEditor& file, const NodeSpec& node)
     return file.at(jobs) ? file.addItem(jobs, job, {}) : file.addMembers({}, "scrape_configs:\n" + job, {});
 }
 
-Status addToTargetLists(NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+/// Applies `change` to each prometheus.yml of `server`. `change` returns whether it modified the file.
+Status editPrometheusConfig(NodeSpec& server, const std::function<Result<bool>(YamlEditor&)>& change)
 {
     for (auto& [path, text] : server.files) {
         auto file = YamlEditor::open(text, path);
         if (!file || !isPrometheusConfig(file->root()))
             continue;
-        const auto insertions = findTargetInsertions(*file, server, nodes, node);
-        for (const TargetInsertion& insertion : insertions)
-            HALAB_TRY(file->addItem(insertion.list, "- " + insertion.target + "\n", {}));
-        bool isNamed = !insertions.empty();
-        forEachTargetList(*file, [&](const YamlPath&, const YamlPath& list) {
-            for (const yaml::Node& target : file->at(list)->items)
-                isNamed = isNamed || target.scalar.starts_with(node.name + ":");
-        });
-        if (!isNamed)
-            HALAB_TRY(addFirstTargetOfKind(*file, node));
-        text = edit::textOf(file->lines());
+        const auto isChanged = change(*file);
+        HALAB_TRY(isChanged);
+        if (*isChanged)
+            text = edit::textOf(file->lines());
     }
     return {};
 }
 
+/// Adds `node` to the target lists that have one of `siblings`. Returns true if there was such a list.
+Result<bool> joinTargetLists(YamlEditor& file, const NodeSpec& server, const std::vector<NodeSpec>& nodes,
+    const NodeSpec& node, const std::set<std::string>& siblings)
+{
+    const auto insertions = findTargetInsertions(file, server, nodes, node, siblings);
+    for (const TargetInsertion& insertion : insertions)
+        HALAB_TRY(file.addItem(insertion.list, "- " + insertion.target + "\n", {}));
+    return !insertions.empty();
+}
+
+Status addToTargetLists(
+    NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node, const std::set<std::string>& siblings)
+{
+    return editPrometheusConfig(server, [&](YamlEditor& file) -> Result<bool> {
+        const auto hasJoined = joinTargetLists(file, server, nodes, node, siblings);
+        HALAB_TRY(hasJoined);
+        bool isNamed = *hasJoined;
+        forEachTargetList(file, [&](const YamlPath&, const YamlPath& list) {
+            for (const yaml::Node& target : file.at(list)->items)
+                isNamed = isNamed || target.scalar.starts_with(node.name + ":");
+        });
+        if (!isNamed)
+            HALAB_TRY(addFirstTargetOfKind(file, node));
+        return true;
+    });
+}
+
 Status removeFromTargetLists(NodeSpec& server, const NodeNameResolver& names, const std::string& node)
 {
-    for (auto& [path, text] : server.files) {
-        auto file = YamlEditor::open(text, path);
-        if (!file || !isPrometheusConfig(file->root()))
-            continue;
+    return editPrometheusConfig(server, [&](YamlEditor& file) -> Result<bool> {
         const auto next = [&] {
             std::optional<YamlPath> found;
-            forEachTargetList(*file, [&](const YamlPath&, const YamlPath& list) {
-                const auto& items = file->at(list)->items;
+            forEachTargetList(file, [&](const YamlPath&, const YamlPath& list) {
+                const auto& items = file.at(list)->items;
                 for (std::size_t i = 0; !found && i < items.size(); ++i)
                     if (names.resolve(server, items[i].scalar) == std::vector{node})
                         found = list / i;
@@ -267,33 +253,24 @@ Status removeFromTargetLists(NodeSpec& server, const NodeNameResolver& names, co
         };
         bool isChanged = false;
         for (auto item = next(); item; item = next()) {
-            HALAB_TRY(file->removeItem(*item, {}));
+            HALAB_TRY(file.removeItem(*item, {}));
             isChanged = true;
         }
-        if (isChanged)
-            text = edit::textOf(file->lines());
-    }
-    return {};
+        return isChanged;
+    });
 }
 
 /// Returns the name of the flag in which the node lists Alertmanagers: its peers, or a load balancer's backends.
 /// Returns an empty string if this kind of node has no such flag.
 std::string_view alertmanagerListFlag(const NodeSpec& node)
 {
-    return node.kind == NodeKind::Alertmanager ? peerFlag : kindOf(node.kind).targetFlag;
+    return node.kind == NodeKind::Alertmanager ? clusterPeerFlag : kindOf(node.kind).targetFlag;
 }
 
-/// Returns true if the Alertmanager's --cluster.listen-address is explicitly set to an empty value. Such an
-/// Alertmanager gets no peers.
-bool hasGossipDisabled(const NodeSpec& member)
+/// Makes a new Alertmanager a peer of `peers`, and adds it to the backends of the load balancers.
+void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added, std::set<std::string> peers)
 {
-    const auto listen = flagValuesOf(member, "cluster.listen-address");
-    return !listen.empty() && listen.back().empty();
-}
-
-/// Adds a new Alertmanager to the peer lists of the cluster and to the backends of its load balancers.
-void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added)
-{
+    peers.insert(added.name);
     const NodeNameResolver names(nodes);
     const auto listsNode = [&](const NodeSpec& other, const std::vector<std::string>& values, const std::string& name) {
         return std::ranges::any_of(
@@ -302,23 +279,32 @@ void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added)
     // If a member lists itself, the members are assumed to share one peer list.
     const bool peersListThemselves = std::ranges::any_of(nodes, [&](const NodeSpec& other) {
         return other.kind == added.kind && other.name != added.name &&
-            listsNode(other, flagValuesOf(other, peerFlag), other.name);
+            listsNode(other, flagValuesOf(other, clusterPeerFlag), other.name);
     });
     for (NodeSpec& other : nodes) {
         const auto flag = alertmanagerListFlag(other);
         auto values = flag.empty() ? std::vector<std::string>{} : flagValuesOf(other, flag);
         const bool isMember = other.kind == added.kind;
-        if (flag.empty() || (isMember ? hasGossipDisabled(other) : values.empty()))
+        if (flag.empty() || (isMember ? hasGossipDisabled(other) || !peers.contains(other.name) : values.empty()))
             continue;
         const std::string port = std::to_string(isMember ? kindOf(added.kind).secondaryPort : added.webPort);
         for (const NodeSpec* member : nodesOfKind(nodes, added.kind)) {
             const bool isWanted = member->name == other.name ? peersListThemselves
                                                              : other.name == added.name || member->name == added.name;
-            if (isWanted && !hasGossipDisabled(*member) && !listsNode(other, values, member->name))
+            if (isWanted && peers.contains(member->name) && !hasGossipDisabled(*member) &&
+                !listsNode(other, values, member->name))
                 values.push_back(member->name + ":" + port);
         }
         setFlagValues(other, flag, values);
     }
+}
+
+std::function<bool(const std::string&)> makeNameTest(
+    const std::vector<NodeSpec>& nodes, const std::set<std::string>& reservedNames)
+{
+    return [&](const std::string& name) {
+        return reservedNames.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
+    };
 }
 
 } // namespace
@@ -329,27 +315,41 @@ NodeSpec makeAdditionalNode(
     auto siblings = nodesOfKind(nodes, kind);
     if (kind == NodeKind::Receiver) // a new receiver is not a stand-in
         std::erase_if(siblings, [](const NodeSpec* other) { return !other->plays.empty(); });
-    const auto isTaken = [&](const std::string& name) {
-        return reservedNames.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
-    };
-    if (siblings.empty()) {
-        auto node = workshopNode(kind, nodes);
-        if (isTaken(node.name))
-            node.name = nextFreeName(node.name, isTaken);
-        node.publish = allocatePublishedPorts(nodes, node);
-        return node;
-    }
-    const NodeSpec& sibling = *siblings.back();
-    NodeSpec node = sibling;
-    node.name = nextFreeName(sibling.name, isTaken);
-    node.publish = allocatePublishedPorts(nodes, sibling);
+    if (!siblings.empty())
+        return makeReplica(nodes, *siblings.back(), reservedNames);
+    auto node = workshopNode(kind, nodes);
+    if (const auto isTaken = makeNameTest(nodes, reservedNames); isTaken(node.name))
+        node.name = nextFreeName(node.name, isTaken);
+    node.publish = allocatePublishedPorts(nodes, node);
+    return node;
+}
+
+NodeSpec makeUnlinkedNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames)
+{
+    std::string name(kindOf(kind).firstNodeName);
+    if (const auto isTaken = makeNameTest(nodes, reservedNames); isTaken(name))
+        name = nextFreeName(name, isTaken);
+    auto node = unlinkedWorkshopNode(kind, name);
+    node.publish = allocatePublishedPorts(nodes, node);
+    return node;
+}
+
+NodeSpec makeReplica(
+    const std::vector<NodeSpec>& nodes, const NodeSpec& model, const std::set<std::string>& reservedNames)
+{
+    auto siblings = nodesOfKind(nodes, model.kind);
+    std::ranges::stable_partition(siblings, [&](const NodeSpec* other) { return other->name != model.name; });
+    NodeSpec node = model;
+    node.name = nextFreeName(model.name, makeNameTest(nodes, reservedNames));
+    node.publish = allocatePublishedPorts(nodes, model);
+    node.isInvented = false;
     node.names.clear();
     node.start = true;
     node.plays.clear();
     node.blocked.clear();
     node.machine.clear(); // the caller chooses the machine
     node.mayShareMachine = false;
-    if (kind == NodeKind::Prometheus)
+    if (node.kind == NodeKind::Prometheus)
         assignReplicaLabels(siblings, node);
     return node;
 }
@@ -358,14 +358,37 @@ Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpe
 {
     nodes.push_back(std::move(node));
     const NodeSpec added = nodes.back();
+    std::set<std::string> siblings;
+    for (const NodeSpec* other : nodesOfKind(nodes, added.kind))
+        siblings.insert(other->name);
     for (NodeSpec& other : nodes) {
         if (other.kind == NodeKind::Prometheus)
-            HALAB_TRY(addToTargetLists(other, nodes, added));
+            HALAB_TRY(addToTargetLists(other, nodes, added, siblings));
         if (other.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver && added.plays.empty())
             HALAB_TRY(addReceiverRoute(other, added));
     }
     if (added.kind == NodeKind::Alertmanager)
-        addToPeerLists(nodes, added);
+        addToPeerLists(nodes, added, siblings);
+    return nodes;
+}
+
+Result<std::vector<NodeSpec>> withReplicaAdded(
+    std::vector<NodeSpec> nodes, const NodeSpec& replica, const std::string& original)
+{
+    Exercise exercise;
+    exercise.nodes = nodes;
+    const auto groups = peerGroupsOf(exercise);
+    std::set<std::string> peers;
+    for (const auto& [name, group] : groups)
+        if (group == groups.at(original))
+            peers.insert(name);
+    nodes.push_back(replica);
+    for (NodeSpec& other : nodes)
+        if (other.kind == NodeKind::Prometheus)
+            HALAB_TRY(editPrometheusConfig(
+                other, [&](YamlEditor& file) { return joinTargetLists(file, other, nodes, replica, {original}); }));
+    if (replica.kind == NodeKind::Alertmanager)
+        addToPeerLists(nodes, replica, peers);
     return nodes;
 }
 

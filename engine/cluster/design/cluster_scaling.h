@@ -17,6 +17,16 @@ namespace halab::lab {
 NodeSpec makeAdditionalNode(
     const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames);
 
+/// Returns a copy of `model`, which is one of `nodes`, with a name, ports and replica labels of its own.
+NodeSpec makeReplica(
+    const std::vector<NodeSpec>& nodes, const NodeSpec& model, const std::set<std::string>& reservedNames);
+/// Returns a default node that refers to no other node.
+NodeSpec makeUnlinkedNode(
+    const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames);
+
+/// Returns `nodes` with `replica` added to each scrape, Alertmanager and peer list that has the node `original`.
+Result<std::vector<NodeSpec>> withReplicaAdded(
+    std::vector<NodeSpec> nodes, const NodeSpec& replica, const std::string& original);
 /// Returns `nodes` with `node` added and connected. The new node joins the scrape, Alertmanager and peer lists that
 /// contain other nodes of its kind. A new receiver gets a route. Returns an error with the line if a file cannot be
 /// edited.

@@ -117,7 +117,7 @@ Result<std::string> moveNode(Site& site, Nodes& nodes, NodeSpec& node, const std
     return machine;
 }
 
-Result<std::string> moveNodeOrMachine(Site& site, Nodes& nodes, const SiteEdit& change)
+Result<std::string> moveNodeOrMachine(Site& site, Nodes& nodes, const DesignEdit& change)
 {
     if (const auto node = std::ranges::find(nodes, change.name, &NodeSpec::name); node != nodes.end())
         return moveNode(site, nodes, *node, change.to);
@@ -148,17 +148,9 @@ Result<std::string> removeMachineOrZone(Site& site, const Nodes& nodes, const st
 
 Result<std::string> renameMachineOrZone(Site& site, Nodes& nodes, const std::string& name, const std::string& to)
 {
-    constexpr std::size_t lengthMax = 63;
-    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
-    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == '-'; };
     if (site.machine(name) == nullptr && !isZone(site, name))
         return notFoundError("machine or zone", name);
-    if (to.empty() || to.size() > lengthMax || !isLetter(to.front()) || to.back() == '-' ||
-        !std::ranges::all_of(to, isAllowed))
-        return fail(
-            ErrorKind::InvalidInput, "a name has at most 63 lower-case letters, digits and dashes, as in eu-west-1");
-    if (isNameTaken(site, nodes, to))
-        return fail(ErrorKind::InvalidInput, "the name “" + to + "” is already in use");
+    HALAB_TRY(validateNewName(site, nodes, to));
     std::ranges::replace(site.zones, name, to);
     for (MachineSpec& machine : site.machines)
         for (std::string* field : {&machine.name, &machine.zone})
@@ -172,17 +164,31 @@ Result<std::string> renameMachineOrZone(Site& site, Nodes& nodes, const std::str
 
 } // namespace
 
-Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change)
+Status validateNewName(const Site& site, const std::vector<NodeSpec>& nodes, const std::string& name)
 {
-    if (change.verb == SiteEdit::move)
+    constexpr std::size_t lengthMax = 63;
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == '-'; };
+    if (name.empty() || name.size() > lengthMax || !isLetter(name.front()) || name.back() == '-' ||
+        !std::ranges::all_of(name, isAllowed))
+        return fail(
+            ErrorKind::InvalidInput, "a name has at most 63 lower-case letters, digits and dashes, as in eu-west-1");
+    if (isNameTaken(site, nodes, name) || name == "localhost")
+        return fail(ErrorKind::InvalidInput, "the name “" + name + "” is already in use");
+    return {};
+}
+
+Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const DesignEdit& change)
+{
+    if (change.verb == DesignEdit::move)
         return moveNodeOrMachine(site, nodes, change);
-    if (change.verb == SiteEdit::addMachine)
+    if (change.verb == DesignEdit::addMachine)
         return addMachine(site, nodes, change.to);
-    if (change.verb == SiteEdit::addZone)
+    if (change.verb == DesignEdit::addZone)
         return addZone(site, nodes);
-    if (change.verb == SiteEdit::rename)
+    if (change.verb == DesignEdit::rename)
         return renameMachineOrZone(site, nodes, change.name, change.to);
-    if (change.verb == SiteEdit::remove)
+    if (change.verb == DesignEdit::remove)
         return removeMachineOrZone(site, nodes, change.name);
     return fail(ErrorKind::InvalidInput, "“" + change.verb + "” is no change of a design");
 }

@@ -3,8 +3,8 @@
 // Edits the placement of a cluster's nodes on machines and zones. It changes only specs, not a running lab.
 
 #include "base/result.h"
+#include "exercise/design_edit.h"
 #include "exercise/exercise.h"
-#include "exercise/site_edit.h"
 
 #include <string>
 #include <vector>
@@ -16,7 +16,10 @@ inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///
 /// Applies `change` to the cluster's machines and zones. Undo is not supported. Returns the name of the added or
 /// removed machine or zone, or the destination of a move. A node that moves to a zone gets an empty or new machine in
 /// that zone. After an error, `site` and `nodes` may be partly modified and must be discarded.
-Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change);
+Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const DesignEdit& change);
+
+/// Returns an error unless `name` is a valid and unused name for a node, machine or zone.
+Status validateNewName(const Site& site, const std::vector<NodeSpec>& nodes, const std::string& name);
 
 /// Returns the best machine for a new node of this kind, or an empty string if there are no machines. The best machine
 /// has the fewest nodes of that kind. Ties go to the machine whose zone has the fewest such nodes, and then to the

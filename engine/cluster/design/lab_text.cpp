@@ -156,6 +156,8 @@ std::string formatNodeYaml(const NodeSpec& node, const NodeYamlSections& setting
         out += "      localhost: own\n";
     if (node.mayShareMachine)
         out += "      may_share_machine: true\n";
+    if (node.isInvented)
+        out += "      invented: true\n";
     if (!node.hasVolume)
         out += "      volume: false\n";
     if (node.replay > Duration::zero())
@@ -253,7 +255,7 @@ std::map<std::string, std::string> generateLabFiles(const ClusterMetadata& metad
         text +=
             "  # names: how the configurations call a node. These names work only in this lab, so nothing is sent to "
             "your real servers.\n";
-    text += "  nodes:\n";
+    text += nodes.empty() ? "  nodes: {}\n" : "  nodes:\n";
     for (std::size_t i = 0; i < nodes.size(); ++i)
         text += formatNodeYaml(nodes[i], settings[i], nodes);
     files["lab.yaml"] = text;

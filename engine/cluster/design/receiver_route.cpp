@@ -1,7 +1,10 @@
 #include "cluster/design/receiver_route.h"
 
-#include "base/edit/yaml_editor.h"
+#include "alertmanager/config/matcher_parser.h"
+#include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/nodes/services.h"
 
 #include <algorithm>
 #include <functional>
@@ -11,17 +14,11 @@ namespace halab::lab {
 
 namespace {
 
-using edit::YamlEditor;
+using edit::YamlEditor, edit::YamlPath, edit::operator/;
 
 /// The YAML text of a final catch-all route, up to the receiver name. This route sends the remaining alerts to the root
 /// route's receiver. It is needed because Alertmanager no longer uses that receiver once a child route matches.
 constexpr char fallbackRoutePrefix[] = "# All that the routes above do not take.\n- receiver: ";
-
-std::string scalarAtKey(const yaml::Node& map, std::string_view key)
-{
-    const auto* value = map.find(key);
-    return value == nullptr ? std::string() : value->scalar;
-}
 
 bool usesReceiver(const yaml::Node& route, const std::string& receiver)
 {
@@ -92,21 +89,36 @@ Status nestRoutes(YamlEditor& file, const std::string& path)
     return {};
 }
 
-Result<bool> addReceiverTo(YamlEditor& file, const NodeSpec& receiver)
+std::optional<std::size_t> findReceiverIndex(const YamlEditor& file, const std::string& name)
 {
-    const std::string url = "http://" + receiver.name + ":" + std::to_string(receiver.webPort) + "/";
-    const auto matches = [&](const yaml::Node& item) { return scalarAtKey(item, "name") == receiver.name; };
-    if (edit::textOf(file.lines()).find("//" + receiver.name + ":") != std::string::npos)
-        return false;
-    if (std::ranges::any_of(file.at({"receivers"})->items, matches))
-        return fail(ErrorKind::InvalidInput, "the Alertmanagers already have another receiver “" + receiver.name + "”");
-    const std::string name = yaml::quoteScalar(receiver.name), first = "- receiver: " + name + "\n  continue: true\n";
+    const auto* receivers = file.at({"receivers"});
+    for (std::size_t i = 0; receivers && i < receivers->items.size(); ++i)
+        if (scalarAtKey(receivers->items[i], "name") == name)
+            return i;
+    return std::nullopt;
+}
+
+bool hasIntegrations(const yaml::Node& receiver)
+{
+    return std::ranges::any_of(
+        receiver.members, [](const yaml::Member& member) { return !member.value.items.empty(); });
+}
+
+std::string formatWebhookItem(const NodeSpec& receiver) { return "- url: http://" + webAddressOf(receiver) + "/\n"; }
+
+/// Returns a route that sends copies of alerts to the receiver `name`. `matcherLines` is its `matchers` member, if any.
+std::string formatCopyRoute(const std::string& name, const std::string& matcherLines)
+{
+    return "- receiver: " + yaml::quoteScalar(name) + "\n" + matcherLines + "  continue: true\n";
+}
+
+/// Adds that route, and keeps the alerts that it matches going to the root route's receiver, too.
+Status addCopyRoute(YamlEditor& file, const std::string& name, const std::string& matcherLines)
+{
+    const std::string first = formatCopyRoute(name, matcherLines);
     const std::string last = fallbackRoutePrefix + yaml::quoteScalar(file.at({"route", "receiver"})->scalar) + "\n";
-    HALAB_TRY(file.addItem({"receivers"}, "- name: " + name + "\n  webhook_configs:\n  - url: " + url + "\n", {}));
-    if (file.at({"route", "routes"}) == nullptr) {
-        HALAB_TRY(file.addMembers({"route"}, "routes:\n" + first + last, {}));
-        return true;
-    }
+    if (file.at({"route", "routes"}) == nullptr)
+        return file.addMembers({"route"}, "routes:\n" + first + last, {});
     const auto continues = [](const yaml::Node& item) {
         return item.find("continue") != nullptr && scalarAtKey(item, "continue") != "false";
     };
@@ -115,7 +127,86 @@ Result<bool> addReceiverTo(YamlEditor& file, const NodeSpec& receiver)
     HALAB_TRY(file.addItem({"route", "routes"}, first, {}, YamlEditor::InsertAt::First));
     if (!hasFallbackRoute(file))
         HALAB_TRY(file.addItem({"route", "routes"}, last, {}));
+    return {};
+}
+
+Status addWebhookReceiver(YamlEditor& file, const std::string& name, const NodeSpec& receiver)
+{
+    return file.addItem({"receivers"},
+        "- name: " + yaml::quoteScalar(name) + "\n  webhook_configs:\n  " + formatWebhookItem(receiver), {});
+}
+
+Result<bool> addReceiverTo(YamlEditor& file, const NodeSpec& receiver)
+{
+    if (edit::textOf(file.lines()).find("//" + receiver.name + ":") != std::string::npos)
+        return false;
+    if (findReceiverIndex(file, receiver.name))
+        return fail(ErrorKind::InvalidInput, "the Alertmanagers already have another receiver “" + receiver.name + "”");
+    HALAB_TRY(addWebhookReceiver(file, receiver.name, receiver));
+    HALAB_TRY(addCopyRoute(file, receiver.name, {}));
     return true;
+}
+
+/// Returns the `matchers` member of a route, or an empty string if `text` has no matchers.
+Result<std::string> formatMatcherLines(const std::string& text)
+{
+    const auto matchers = text.empty() ? std::vector<model::Matcher>() : alertmanager::parseMatchers(text);
+    HALAB_TRY(matchers);
+    std::string out = matchers->empty() ? "" : "  matchers:\n";
+    for (const model::Matcher& matcher : *matchers)
+        out += "  - " + yaml::quoteScalar(matcher.toString()) + "\n";
+    return out;
+}
+
+std::size_t countIntegrations(const YamlEditor& file, const std::function<bool(const Endpoint&)>& isTarget)
+{
+    std::size_t count = 0;
+    for (const auto& service : notificationEndpointsOf(edit::textOf(file.lines())))
+        count += isTarget(service.endpoint) ? service.receivers.size() : 0;
+    return count;
+}
+
+/// Removes the integrations of one receiver that send to the target. An endpoint may come from global settings or from
+/// defaults, so each removal is tried on a copy.
+void removeIntegrations(
+    YamlEditor& file, const YamlPath& receiver, const std::function<bool(const Endpoint&)>& isTarget)
+{
+    for (const yaml::Member& member : std::vector(file.at(receiver)->members)) {
+        const auto list = receiver / member.key.scalar;
+        for (std::size_t i = member.value.items.size(); i-- > 0;) {
+            auto trial = file;
+            const bool isLast = trial.at(list)->items.size() == 1;
+            const bool isRemoved = (isLast && trial.removeMember(list)) || removeListItem(trial, list, i);
+            if (isRemoved && countIntegrations(trial, isTarget) + 1 == countIntegrations(file, isTarget))
+                file = std::move(trial);
+        }
+    }
+}
+
+/// Removes a receiver without integrations, and the top-level routes that only copy alerts to it.
+void removeEmptyReceiver(YamlEditor& file, const std::string& name)
+{
+    const YamlPath routes{"route", "routes"};
+    for (std::size_t i = file.at(routes) ? file.at(routes)->items.size() : 0; i-- > 0;) {
+        const yaml::Node& route = file.at(routes)->items[i];
+        if (scalarAtKey(route, "receiver") == name && scalarAtKey(route, "continue") == "true" && !route.find("routes"))
+            (void)file.removeItem(routes / i, {}); // a route to an empty receiver is harmless
+    }
+    const auto* left = file.at(routes);
+    if (left &&
+        (left->items.empty() ||
+            (left->items.size() == 1 && hasFallbackRoute(file) && !left->items.front().find("routes"))))
+        (void)file.removeMember(routes);
+    if (!usesReceiver(*file.at({"route"}), name))
+        (void)file.removeItem(YamlPath{"receivers"} / findReceiverIndex(file, name).value_or(0), {});
+}
+
+void renameInRoute(YamlEditor& file, const YamlPath& route, const std::string& name, const std::string& newName)
+{
+    if (const auto* receiver = file.at(route / "receiver"); receiver && receiver->scalar == name)
+        (void)file.replace(route / "receiver", newName, {});
+    for (std::size_t i = 0; file.at(route / "routes") && i < file.at(route / "routes")->items.size(); ++i)
+        renameInRoute(file, route / "routes" / i, name, newName);
 }
 
 Result<bool> removeReceiverFrom(YamlEditor& file, const std::string& receiver)
@@ -149,6 +240,62 @@ Status removeReceiverRoute(NodeSpec& alertmanager, const std::string& receiver)
 {
     return editAlertmanagerConfig(
         alertmanager, [&](edit::YamlEditor& file) { return removeReceiverFrom(file, receiver); });
+}
+
+Status linkReceiver(YamlEditor& file, const NodeSpec& receiver, const std::string& matchers)
+{
+    const auto matcherLines = formatMatcherLines(matchers);
+    HALAB_TRY(matcherLines);
+    const auto* rootName = file.at({"route", "receiver"});
+    const auto root = rootName ? findReceiverIndex(file, rootName->scalar) : std::nullopt;
+    if (!root)
+        return fail(ErrorKind::InvalidInput, I18n::tr("alertmanager.yml has no default receiver. Correct it first."));
+    const auto rootPath = YamlPath{"receivers"} / *root;
+    if (matcherLines->empty() && !file.at({"route", "routes"}) && !hasIntegrations(*file.at(rootPath))) {
+        renameReceiver(file, rootName->scalar, receiver.name);
+        return appendListItem(file, rootPath / "webhook_configs", formatWebhookItem(receiver));
+    }
+    std::string name = receiver.name;
+    for (int number = 2; findReceiverIndex(file, name); ++number)
+        name = receiver.name + "-" + std::to_string(number);
+    const bool dropsOtherAlerts = !hasIntegrations(*file.at(rootPath));
+    HALAB_TRY(addWebhookReceiver(file, name, receiver));
+    if (!dropsOtherAlerts)
+        return addCopyRoute(file, name, *matcherLines);
+    const auto route = formatCopyRoute(name, *matcherLines); // a fallback route would have no effect
+    return file.at({"route", "routes"}) ? file.addItem({"route", "routes"}, route, {}, YamlEditor::InsertAt::First)
+                                        : appendListItem(file, {"route", "routes"}, route);
+}
+
+Status unlinkReceiver(YamlEditor& file, const std::function<bool(const Endpoint&)>& isTarget)
+{
+    for (const auto& service : notificationEndpointsOf(edit::textOf(file.lines()))) {
+        for (const std::string& name : isTarget(service.endpoint) ? service.receivers : std::vector<std::string>()) {
+            const auto index = findReceiverIndex(file, name);
+            if (!index)
+                continue;
+            const auto path = YamlPath{"receivers"} / *index;
+            removeIntegrations(file, path, isTarget);
+            if (hasIntegrations(*file.at(path)))
+                continue;
+            removeEmptyReceiver(file, name);
+            renameReceiver(file, name, "unlinked"); // if routes still lead to it
+        }
+    }
+    return {};
+}
+
+void renameReceiver(YamlEditor& file, const std::string& name, const std::string& newName)
+{
+    const auto index = findReceiverIndex(file, name);
+    if (!index || findReceiverIndex(file, newName))
+        return;
+    auto renamed = file;
+    renameInRoute(renamed, {"route"}, name, newName);
+    const auto* route = renamed.at({"route"});
+    // A route that inherits the name through a merge key cannot be edited.
+    if (route && !usesReceiver(*route, name) && renamed.replace(YamlPath{"receivers"} / *index / "name", newName, {}))
+        file = std::move(renamed);
 }
 
 } // namespace halab::lab

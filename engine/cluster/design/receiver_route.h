@@ -1,11 +1,14 @@
 #pragma once
 
-// Adds a lab receiver to an Alertmanager configuration, or removes it. The receiver gets a copy of every alert, and the
+// Adds a lab receiver to an Alertmanager configuration, or removes it. The receiver gets copies of the alerts, and the
 // routing to other receivers is unchanged.
 
+#include "base/edit/yaml_editor.h"
 #include "base/result.h"
 #include "exercise/exercise.h"
+#include "host/address.h"
 
+#include <functional>
 #include <string>
 
 namespace halab::lab {
@@ -16,5 +19,13 @@ Status addReceiverRoute(NodeSpec& alertmanager, const NodeSpec& receiver);
 /// Undoes addReceiverRoute(). Removes the receiver's route that has no matchers and `continue: true`. All other routes
 /// stay, including the fallback route. The receiver is removed too, unless another route uses it.
 Status removeReceiverRoute(NodeSpec& alertmanager, const std::string& receiver);
+
+/// Makes the alertmanager.yml `file` send to `receiver` the alerts that `matchers` selects, or all if it is empty.
+Status linkReceiver(edit::YamlEditor& file, const NodeSpec& receiver, const std::string& matchers);
+/// Removes the integrations that send to an endpoint that `isTarget` accepts. A receiver that is left without any is
+/// removed with its routes, if that changes the routing of no other alert.
+Status unlinkReceiver(edit::YamlEditor& file, const std::function<bool(const Endpoint&)>& isTarget);
+/// Renames a receiver, also in its routes. Does nothing if another receiver has the new name.
+void renameReceiver(edit::YamlEditor& file, const std::string& name, const std::string& newName);
 
 } // namespace halab::lab

@@ -1,6 +1,7 @@
 #include "cluster/design/workshop.h"
 
 #include "base/edit/yaml_editor.h"
+#include "cluster/design/receiver_route.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
 #include "conf/high_availability/alertmanager.yml.h"
@@ -111,6 +112,22 @@ NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others)
     if (!info.targetFlag.empty())
         for (const auto& address : webAddressesOf(others, {NodeKind::Alertmanager}))
             node.arguments.push_back(formatFlagArgument(std::string(info.targetFlag), address));
+    return node;
+}
+
+NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name)
+{
+    NodeSpec node = workshopNode(kind, {});
+    node.name = name;
+    if (kind == NodeKind::Prometheus)
+        addNodeFile(node, prometheusConfigPath, prometheusConfigFor({node}));
+    if (kind != NodeKind::Alertmanager)
+        return node;
+    if (auto file = YamlEditor::open(node.files.at(alertmanagerConfigPath), "alertmanager.yml")) {
+        (void)file->removeMember({"receivers", "0", "webhook_configs"});
+        renameReceiver(*file, file->at({"route", "receiver"})->scalar, "unlinked");
+        addNodeFile(node, alertmanagerConfigPath, edit::textOf(file->lines()));
+    }
     return node;
 }
 

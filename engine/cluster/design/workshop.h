@@ -18,5 +18,8 @@ inline constexpr char workshopTitle[] = "Your own cluster";
 /// "alertmanager-1", "webhook" or "app", for example. Its configuration refers to the nodes in `others`, as scrape
 /// targets or as destinations for alerts and notifications.
 NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others);
+/// Creates the default spec for a node that refers to no other node. Its Alertmanager has one receiver, which drops all
+/// alerts.
+NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name);
 
 } // namespace halab::lab

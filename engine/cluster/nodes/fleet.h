@@ -89,6 +89,9 @@ public:
     /// Applies the files, flags, machine and placement settings of `newSpec` to the node of that name, without a
     /// restart. A running node reloads changed files. A move fails while either machine is off.
     Status applySpec(const NodeSpec& newSpec, Actor by);
+    /// Makes the aliases of the current nodes resolve, and those of the removed nodes not. Also blocks the links to
+    /// `addedNodes` that NodeSpec::blocked lists.
+    void syncAddresses(const std::set<std::string>& addedNodes);
     /// Starts the node. If its machine is off, the start is deferred until the machine is switched on.
     Status startWhenPowered(const std::string& node, Actor by);
     void recordNodeEvent(const std::string& node, std::string_view kind, Actor by);

@@ -1,6 +1,7 @@
 // The Fleet methods that add, remove and change nodes while a cluster runs.
 
 #include "cluster/nodes/fleet.h"
+#include "cluster/nodes/names.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -43,6 +44,7 @@ Status Fleet::applySpec(const NodeSpec& newSpec, Actor by)
     slot.spec->hasOwnLocalhost = newSpec.hasOwnLocalhost;
     slot.spec->mayShareMachine = newSpec.mayShareMachine;
     slot.spec->hasVolume = newSpec.hasVolume;
+    slot.spec->blocked = newSpec.blocked;
     if (moves)
         syncSite();
     bool haveFilesChanged = false;
@@ -58,6 +60,21 @@ Status Fleet::applySpec(const NodeSpec& newSpec, Actor by)
     if (haveFilesChanged && isUp(newSpec.name))
         return reload(newSpec.name, by);
     return {};
+}
+
+void Fleet::syncAddresses(const std::set<std::string>& addedNodes)
+{
+    for (const NodeSlot& slot : m_removedSlots)
+        m_world.setAliases({.name = slot.spec->name});
+    for (const NodeSlot& slot : m_slots) {
+        const NodeSpec& spec = *slot.spec;
+        if (addedNodes.contains(spec.name))
+            m_world.setAliases({.name = spec.name, .aliases = aliasesOf(spec), .machine = localhostOf(spec)});
+        for (const auto& [other, what] : spec.blocked)
+            if (addedNodes.contains(other))
+                m_world.links().set(spec.name, other, {.cut = what == Blocked::All, .blocksUdp = what != Blocked::All});
+    }
+    m_world.linksChanged();
 }
 
 Status Fleet::startWhenPowered(const std::string& node, Actor by)

@@ -100,8 +100,11 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
     Names stores;
     for (const auto& write : itemsOf(&config, "remote_write"))
         if (const auto* address = write.find("url"))
-            if (const auto url = parseUrl(address->scalar))
-                add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), stores);
+            if (const auto url = parseUrl(address->scalar)) {
+                const Endpoint endpoint{url->host, url->portOrDefault()};
+                add(names.resolve(node, endpoint), stores);
+                notePort(LinkLayer::Write, endpoint.toString(), names.resolve(node, endpoint));
+            }
     const auto firstLink = out.size();
     addLinks(node.name, stores, LinkLayer::Write, out);
     addLinks(node.name, scraped, LinkLayer::Scrape, out);
@@ -120,8 +123,13 @@ void alertmanagerLinks(const NodeSpec& node, const std::string& config, const No
 {
     Names receivers;
     std::map<std::string, std::vector<std::string>> configuredNames; // by node
+    std::map<std::string, std::uint16_t> wrongPorts; // by node; 0 once any address of the node is right
     for (const auto& service : notificationEndpointsOf(config)) {
         add(names.resolve(node, service.endpoint), receivers);
+        const auto port = service.integration == "email" ? std::uint16_t{0} : names.findWrongWebPort(node, service.endpoint.toString());
+        for (const auto& target : names.resolve(node, service.endpoint))
+            if (const auto [entry, isFirst] = wrongPorts.try_emplace(target, port); !isFirst && port == 0)
+                entry->second = 0;
         for (const auto& target : names.resolve(node, service.endpoint))
             for (const auto& name : service.receivers)
                 if (std::ranges::count(configuredNames[target], name) == 0)
@@ -133,8 +141,10 @@ void alertmanagerLinks(const NodeSpec& node, const std::string& config, const No
                 add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), receivers);
     const auto firstLink = out.size();
     addLinks(node.name, receivers, LinkLayer::Notification, out);
-    for (auto i = firstLink; i < out.size(); ++i)
+    for (auto i = firstLink; i < out.size(); ++i) {
         out[i].receivers = joined(configuredNames[out[i].to]);
+        out[i].wrongPort = wrongPorts[out[i].to];
+    }
 }
 
 /// Of a node that passes alerts on.

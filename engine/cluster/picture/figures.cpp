@@ -116,6 +116,8 @@ std::string nodeTagsText(const NodeView& node)
     const auto add = [&](const std::string& mark) { out += (out.empty() ? "" : " · ") + mark; };
     if (!node.standsInFor.empty())
         add(I18n::tr("stand-in"));
+    if (node.isInvented)
+        add(I18n::tr("not in your files"));
     if (!node.hasVolume)
         add(I18n::tr("no volume"));
     if (node.mayShareMachine)

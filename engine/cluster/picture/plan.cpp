@@ -25,6 +25,15 @@ bool actsAsScrapeTarget(const Snapshot& snapshot, const NodeView& node)
         !hasIncomingLink(LinkLayer::Notification);
 }
 
+std::string receiverTitleOf(const Snapshot& snapshot, const NodeView& node)
+{
+    constexpr std::size_t titleMax = 40;
+    for (const auto& link : snapshot.links)
+        if (!node.standsInFor.empty() && link.to == node.name && !link.receivers.empty())
+            return link.receivers == node.name ? "" : alertmanager::truncateInRunes(link.receivers, titleMax).text;
+    return {};
+}
+
 Snapshot staticSnapshotOf(const Exercise& exercise)
 {
     Snapshot out;
@@ -42,6 +51,7 @@ Snapshot staticSnapshotOf(const Exercise& exercise)
         node.machine = spec.machine;
         node.hasVolume = spec.hasVolume;
         node.mayShareMachine = spec.mayShareMachine;
+        node.isInvented = spec.isInvented;
     }
     const auto site = exercise.site.completedBy(exercise.nodes);
     for (const auto& machine : site.machines)
@@ -320,13 +330,8 @@ DiagramPlan planDiagram(const Snapshot& snapshot)
 {
     DiagramPlan plan;
     planCards(snapshot, plan);
-    // A stand-in for a webhook has a made-up name. Finding IDs contain that name, so only its card is renamed.
-    constexpr std::size_t titleMax = 40;
     for (auto& node : plan.nodes)
-        if (!node.standsInFor.empty() && node.name.starts_with("webhook"))
-            for (const auto& link : snapshot.links)
-                if (link.to == node.name && !link.receivers.empty())
-                    node.cardTitle = alertmanager::truncateInRunes(link.receivers, titleMax).text;
+        node.cardTitle = receiverTitleOf(snapshot, node);
     planLinks(snapshot, plan);
     bundleLinks(plan);
     std::vector<std::string> peers;

@@ -15,6 +15,10 @@ struct Snapshot;
 
 struct Exercise;
 
+/// Returns the names that alertmanager.yml gives to a stand-in for a notification service, or an empty string. The node
+/// keeps its made-up name, because finding IDs contain it.
+std::string receiverTitleOf(const Snapshot& snapshot, const NodeView& node);
+
 /// Returns a snapshot of the nodes as the lab's files describe them, with all of them running.
 Snapshot staticSnapshotOf(const Exercise& exercise);
 

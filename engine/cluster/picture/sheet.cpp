@@ -86,7 +86,7 @@ void addCard(const DiagramScene& scene, const NodeView& node, Figures& out)
         isUp ? DiagramColor::Text : DiagramColor::Muted, true));
     for (auto& text : cardDetailLines(node)) {
         line.y += sheetLineHeight;
-        const bool warns = !node.hasVolume || node.mayShareMachine;
+        const bool warns = !node.hasVolume || node.mayShareMachine || node.isInvented;
         const DiagramColor color = warns && text == nodeTagsText(node) ? DiagramColor::Pending : DiagramColor::Muted;
         out.push_back(textFigure(line, std::move(text), smallFontSize, color));
     }

@@ -30,6 +30,7 @@ bool HostAliasTable::isLocalhost(std::string_view name)
 
 void HostAliasTable::add(const HostSpec& host)
 {
+    std::erase_if(m_entries, [&](const auto& entry) { return entry.second.host == host.name; });
     for (const HostAlias& alias : host.aliases)
         m_entries.emplace(normalizeHostName(alias.name),
             Entry{.host = host.name, .machine = host.machine, .port = alias.port, .targetPort = alias.inside});

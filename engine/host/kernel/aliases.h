@@ -24,7 +24,7 @@ public:
     /// releaseAddress(). Endpoint::port is the host's own port, after any port mapping.
     using Endpoints = std::vector<Endpoint>;
 
-    void add(const HostSpec& host);
+    void add(const HostSpec& host); ///< Replaces the aliases that the host had before.
     void setMachine(std::string_view host, const std::string& machine);
     /// Called when `host` moves away from `address`. If an alias of the host is itself an IP address, that alias keeps
     /// pointing to the old address.

@@ -175,6 +175,7 @@ public:
             host->place.machine = machine;
         m_fabric->aliases().setMachine(name, machine);
     }
+    void setAliases(const HostSpec& spec) override { m_fabric->aliases().add(spec); }
 
     std::vector<PortInfo> ports() const override
     {

@@ -91,6 +91,8 @@ template <class Io> void fields(Io& io, RedesignInput& input)
     io("verb", input.change.verb);
     io("name", input.change.name);
     io("to", input.change.to);
+    io("layer", input.change.layer);
+    io("matchers", input.change.matchers);
     io("by", input.by);
 }
 

@@ -88,9 +88,9 @@ struct RestoreNodeInput {
     std::string node;
     Actor by = Actor::Student;
 };
-/// A journal input that records an edit of the cluster's machines or zones.
+/// A journal input that records an edit of the cluster.
 struct RedesignInput {
-    SiteEdit change;
+    DesignEdit change;
     Actor by = Actor::Student;
 };
 

@@ -152,7 +152,7 @@ Status JournaledSession::restoreNode(const std::string& node, Actor by)
     return m_session->restoreNode(node, by);
 }
 
-Result<std::string> JournaledSession::redesign(const SiteEdit& change, Actor by)
+Result<std::string> JournaledSession::redesign(const DesignEdit& change, Actor by)
 {
     const auto scope = recordInput(RedesignInput{.change = change, .by = by});
     return m_session->redesign(change, by);

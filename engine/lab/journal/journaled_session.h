@@ -63,7 +63,7 @@ public:
     Result<std::string> addNode(NodeKind kind, Actor by) override;
     Status removeNode(const std::string& node, Actor by) override;
     Status restoreNode(const std::string& node, Actor by) override;
-    Result<std::string> redesign(const SiteEdit& change, Actor by) override;
+    Result<std::string> redesign(const DesignEdit& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override { return m_session->asLabFiles(); }
     /// Returns a recording of the run, with this session's journal (its log of inputs) embedded. The journal passed as
     /// `other` is ignored. Passwords in edited files are removed.

@@ -43,6 +43,11 @@ void redactInput(FireAlertInput& input, redact::Redactor& redactor)
         value = redactor.redactValue(I18n::tr("an alert"), label, value);
 }
 
+void redactInput(RedesignInput& input, redact::Redactor& redactor)
+{
+    input.change.matchers = redactor.redactValue(input.change.to, {}, input.change.matchers);
+}
+
 void redactInput(AnswerInput& input, redact::Redactor& redactor)
 {
     input.value = redactor.redactValue(input.question, {}, input.value);

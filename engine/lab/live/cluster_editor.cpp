@@ -1,7 +1,6 @@
 #include "lab/live/cluster_editor.h"
 
 #include "cluster/design/cluster_scaling.h"
-#include "cluster/design/design.h"
 #include "cluster/design/vocabulary.h"
 #include "cluster/nodes/fleet.h"
 #include "lab/live/session_view.h"
@@ -11,8 +10,6 @@
 namespace halab::lab {
 
 namespace {
-
-constexpr std::size_t nodesMax = 60; ///< Maximum number of nodes in a cluster, because all of them run on one computer.
 
 auto findNodeByName(std::vector<NodeSpec>& nodes, const std::string& name)
 {
@@ -29,22 +26,12 @@ bool areNodesUnchanged(const std::vector<NodeSpec>& current, const std::vector<N
     });
 }
 
-/// Picks a running machine for a new Prometheus or Alertmanager, preferring the one with the fewest nodes of that kind.
-/// Returns an empty string for other node kinds, or if the cluster has no running machine.
-std::string chooseMachineForNewNode(NodeKind kind, const Exercise& exercise, const Fleet& fleet)
-{
-    const bool isServer = kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
-    Site site = isServer ? exercise.site : Site{};
-    std::erase_if(site.machines, [&](const MachineSpec& machine) { return fleet.isOff(machine.name); });
-    return safestMachine(site, exercise.nodes, kind);
-}
-
 constexpr std::size_t undoDepthMax = 100;
 
 /// Rejects edits to machines and zones that are switched off or isolated from the network. Returns an error if the new
 /// layout (`site` and `nodes`) does any of the following:
 /// - Removes such a machine or zone.
-/// - Changes which nodes run on such a machine.
+/// - Moves a node to or from such a machine.
 /// - Changes the number of machines in such a zone.
 Status checkFaultySitePartsUnchanged(
     const SiteView& currentSite, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
@@ -53,11 +40,12 @@ Status checkFaultySitePartsUnchanged(
         return fail(ErrorKind::InvalidInput, name + " is switched off or cut off. Switch it on or reconnect it first");
     };
     for (const MachineView& machine : currentSite.machines) {
-        const auto hasSamePlacement = [&](const NodeSpec& a, const NodeSpec& b) {
-            return (a.machine == machine.name) == (b.machine == machine.name);
+        const auto hasSamePlacement = [&](const NodeSpec& node) {
+            const auto* old = before.node(node.name);
+            return !old || (old->machine == machine.name) == (node.machine == machine.name);
         };
         if ((machine.isOff || machine.isCutOff) &&
-            (site.machine(machine.name) == nullptr || !std::ranges::equal(before.nodes, nodes, hasSamePlacement)))
+            (site.machine(machine.name) == nullptr || !std::ranges::all_of(nodes, hasSamePlacement)))
             return reject(machine.name);
     }
     for (const ZoneView& zone : currentSite.zones) {
@@ -112,28 +100,47 @@ Status ClusterEditor::applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor b
     return {};
 }
 
+ClusterDesign ClusterEditor::currentDesign() const
+{
+    return {.title = m_exercise.title, .site = m_exercise.site, .nodes = m_exercise.nodes};
+}
+
+DesignConstraints ClusterEditor::constraints() const
+{
+    DesignConstraints out;
+    for (const auto& [name, node] : m_removedSpecs)
+        out.formerNodes.push_back(node);
+    for (const auto& name : m_world.hostNames())
+        out.hostNames.insert(name);
+    for (const MachineSpec& machine : m_exercise.site.machines)
+        if (m_fleet.isOff(machine.name))
+            out.unavailableMachines.insert(machine.name);
+    return out;
+}
+
+Status ClusterEditor::retireNode(const NodeSpec& node, Actor by)
+{
+    if (m_fleet.find(node.name)->node)
+        m_removedWhileDown.erase(node.name);
+    else
+        m_removedWhileDown.insert(node.name);
+    m_fleet.recordNodeEvent(node.name, kind::nodeRemoved, by);
+    m_removedSpecs[node.name] = node;
+    std::erase_if(m_baseline, [&](const NodeSpec& baseline) { return baseline.name == node.name; });
+    if (m_fleet.isUp(node.name))
+        return m_fleet.stop(node.name, by);
+    return m_fleet.find(node.name)->state == NodeState::Paused ? m_fleet.kill(node.name, by) : Status{};
+}
+
 Result<std::string> ClusterEditor::addNode(NodeKind kind, Actor by)
 {
     HALAB_TRY(requireEditableCluster());
-    if (m_exercise.nodes.size() >= nodesMax)
-        return fail(ErrorKind::Limit,
-            "the cluster already has " + std::to_string(m_exercise.nodes.size()) +
-                " nodes, which is the limit for one machine");
-    std::set<std::string> takenNames;
-    for (const auto& name : m_world.hostNames())
-        takenNames.insert(name);
-    takenNames.insert(m_exercise.site.zones.begin(), m_exercise.site.zones.end());
-    for (const MachineSpec& machine : m_exercise.site.machines)
-        takenNames.insert(machine.name);
-    std::vector<NodeSpec> knownNodes; // includes removed nodes, whose ports stay reserved
-    knownNodes.reserve(m_removedSpecs.size() + m_exercise.nodes.size());
-    for (const auto& [name, removedNode] : m_removedSpecs)
-        knownNodes.push_back(removedNode);
-    knownNodes.insert(knownNodes.end(), m_exercise.nodes.begin(), m_exercise.nodes.end());
-    auto node = makeAdditionalNode(knownNodes, kind, takenNames);
-    node.machine = chooseMachineForNewNode(kind, m_exercise, m_fleet);
-    const auto name = node.name;
-    auto wanted = withNodeAdded(m_exercise.nodes, std::move(node));
+    const auto node = makeNewNode(currentDesign(), constraints(), [kind](const auto& knownNodes, const auto& reserved) {
+        return makeAdditionalNode(knownNodes, kind, reserved);
+    });
+    HALAB_TRY(node);
+    const auto name = node->name;
+    auto wanted = withNodeAdded(m_exercise.nodes, *node);
     HALAB_TRY(wanted);
     if (kind == NodeKind::Receiver)
         m_receiverAdditions[name] = {.before = m_exercise.nodes, .after = *wanted};
@@ -162,18 +169,11 @@ Status ClusterEditor::removeNode(const std::string& node, Actor by)
         isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : withNodeRemoved(m_exercise.nodes, node);
     HALAB_TRY(wanted);
     MembershipChange removed{.nodeIndex = static_cast<std::size_t>(spec - m_exercise.nodes.begin()),
-        .wasUp = m_fleet.find(node)->node != nullptr,
         .before = m_exercise.nodes,
         .after = *wanted};
-    m_fleet.recordNodeEvent(node, kind::nodeRemoved, by);
-    if (m_fleet.isUp(node))
-        HALAB_TRY(m_fleet.stop(node, by));
-    else if (m_fleet.find(node)->state == NodeState::Paused)
-        HALAB_TRY(m_fleet.kill(node, by));
-    m_removedSpecs[node] = *spec;
+    HALAB_TRY(retireNode(*spec, by));
     m_removals[node] = std::move(removed);
     m_exercise.nodes.erase(spec);
-    std::erase_if(m_baseline, [&](const NodeSpec& baseline) { return baseline.name == node; });
     m_fleet.syncNodes(m_exercise, m_removedSpecs);
     return applyNodeSpecs(*wanted, by);
 }
@@ -225,45 +225,99 @@ Status ClusterEditor::restoreNode(const std::string& node, Actor by)
     m_removedSpecs.erase(node);
     m_fleet.recordNodeEvent(node, kind::nodeRestored, by);
     HALAB_TRY(applyNodeSpecs(*wanted, by));
-    return removed.wasUp ? m_fleet.startWhenPowered(node, by) : Status{};
+    return m_removedWhileDown.erase(node) > 0 ? Status{} : m_fleet.startWhenPowered(node, by);
 }
 
-Result<std::string> ClusterEditor::redesign(const SiteEdit& change, Actor by)
+Result<std::string> ClusterEditor::redesign(const DesignEdit& change, Actor by)
 {
     HALAB_TRY(requireEditableCluster());
-    const bool isUndo = change.verb == SiteEdit::undo;
-    if (isUndo && m_layoutUndoStack.empty())
-        return fail(ErrorKind::InvalidInput, "there is no change of machines or zones to undo");
-    LayoutSnapshot before{.site = m_exercise.site, .title = m_exercise.title};
-    auto nodes = m_exercise.nodes;
-    for (NodeSpec& node : nodes) {
-        before.placements[node.name] = {node.machine, node.mayShareMachine};
-        if (isUndo && m_layoutUndoStack.back().placements.contains(node.name))
-            std::tie(node.machine, node.mayShareMachine) = m_layoutUndoStack.back().placements.at(node.name);
+    if (change.verb == DesignEdit::undo || change.verb == DesignEdit::redo) {
+        HALAB_TRY(change.verb == DesignEdit::undo ? replayChange(m_undoStack, m_redoStack, by)
+                                                  : replayChange(m_redoStack, m_undoStack, by));
+        return std::string();
     }
-    Site site = isUndo ? m_layoutUndoStack.back().site.completedBy(nodes) : m_exercise.site;
-    constexpr std::size_t titleMax = 100;
-    const bool renamesCluster = change.verb == SiteEdit::rename && change.name.empty();
-    if (renamesCluster && (change.to.empty() || change.to.size() > titleMax))
-        return fail(ErrorKind::InvalidInput, "the name of a cluster has 1 to 100 bytes");
-    auto name = isUndo || renamesCluster ? Result<std::string>(change.to) : lab::applySiteEdit(site, nodes, change);
+    const auto before = currentDesign();
+    auto after = before;
+    auto name = applyDesignEdit(after, change, constraints());
     HALAB_TRY(name);
-    HALAB_TRY(checkFaultySitePartsUnchanged(m_fleet.site(), m_exercise, site, nodes));
-    if (isUndo || renamesCluster)
-        m_exercise.title = isUndo ? m_layoutUndoStack.back().title : change.to;
-    if (isUndo)
-        m_layoutUndoStack.pop_back();
-    else
-        m_layoutUndoStack.push_back(before);
-    if (m_layoutUndoStack.size() > undoDepthMax)
-        m_layoutUndoStack.erase(m_layoutUndoStack.begin());
-    m_exercise.site = std::move(site);
-    for (const NodeSpec& node : nodes)
-        if (node.machine != before.placements.at(node.name).first)
-            m_fleet.recordNodeEvent(node.name, kind::nodeMoved, by);
-    HALAB_TRY(applyNodeSpecs(nodes, by));
-    m_fleet.syncSite();
+    HALAB_TRY(applyDesign(after, by));
+    m_redoStack.clear();
+    m_undoStack.emplace_back(std::move(after), before);
+    if (m_undoStack.size() > undoDepthMax)
+        m_undoStack.erase(m_undoStack.begin());
     return name;
+}
+
+Status ClusterEditor::replayChange(std::vector<DesignChange>& from, std::vector<DesignChange>& to, Actor by)
+{
+    if (from.empty())
+        return fail(ErrorKind::InvalidInput, "there is no change of machines or zones to undo");
+    const auto design = from.back().applyTo(currentDesign());
+    HALAB_TRY(design);
+    HALAB_TRY(applyDesign(*design, by));
+    to.push_back(from.back().reversed());
+    from.pop_back();
+    return {};
+}
+
+Status ClusterEditor::applyDesign(const ClusterDesign& design, Actor by)
+{
+    HALAB_TRY(checkFaultySitePartsUnchanged(m_fleet.site(), m_exercise, design.site, design.nodes));
+    const auto restarts = findNodesToRestart(m_exercise.nodes, design.nodes);
+    m_exercise.title = design.title;
+    m_exercise.site = design.site;
+    const auto added = applyMembership(design.nodes, by);
+    for (const NodeSpec& node : design.nodes)
+        if (node.machine != m_exercise.node(node.name)->machine)
+            m_fleet.recordNodeEvent(node.name, kind::nodeMoved, by);
+    HALAB_TRY(applyNodeSpecs(design.nodes, by));
+    m_fleet.syncSite();
+    if (!added.empty())
+        m_fleet.syncAddresses(added);
+    // The edit stands even if a node does not start. Its card shows the error.
+    for (const NodeSpec& node : design.nodes) {
+        if (added.contains(node.name) && m_removedWhileDown.erase(node.name) == 0)
+            (void)m_fleet.startWhenPowered(node.name, by);
+        else if (restarts.contains(node.name) && m_fleet.isUp(node.name))
+            (void)m_fleet.restart(node.name, by);
+    }
+    return {};
+}
+
+std::set<std::string> ClusterEditor::applyMembership(const std::vector<NodeSpec>& specs, Actor by)
+{
+    if (std::ranges::equal(m_exercise.nodes, specs, {}, &NodeSpec::name, &NodeSpec::name))
+        return {};
+    for (const NodeSpec& node : m_exercise.nodes) {
+        if (std::ranges::count(specs, node.name, &NodeSpec::name) > 0)
+            continue;
+        (void)retireNode(node, by);
+        // A renamed node publishes the same ports, so they must be free at once.
+        if (!node.publish.empty() && std::ranges::count(specs, node.publish, &NodeSpec::publish) > 0)
+            (void)m_fleet.kill(node.name, by);
+    }
+    std::vector<NodeSpec> nodes;
+    std::set<std::string> added, restored;
+    for (const NodeSpec& spec : specs) {
+        const auto* current = m_exercise.node(spec.name);
+        nodes.push_back(current ? *current : spec);
+        if (current)
+            continue;
+        added.insert(spec.name);
+        if (const auto former = m_removedSpecs.find(spec.name); former != m_removedSpecs.end()) {
+            nodes.back().files = former->second.files; // the files on its disk; applyNodeSpecs() updates them
+            restored.insert(spec.name);
+        }
+        m_baseline.push_back(nodes.back());
+    }
+    m_exercise.nodes = std::move(nodes);
+    m_fleet.syncNodes(m_exercise, m_removedSpecs);
+    for (const std::string& name : added) {
+        m_removedSpecs.erase(name);
+        m_removals.erase(name);
+        m_fleet.recordNodeEvent(name, restored.contains(name) ? kind::nodeRestored : kind::nodeAdded, by);
+    }
+    return added;
 }
 
 NodeSettings ClusterEditor::settings(const std::string& node) const

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "cluster/design/cluster_design.h"
 #include "exercise/exercise.h"
 #include "lab/session.h"
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,8 +14,8 @@ namespace halab::lab {
 class Fleet;
 class SessionView;
 
-/// Edits the nodes, machines and zones of a running cluster, with undo. Used by LabSession. Also keeps each node's
-/// baseline configuration, to detect the student's edits.
+/// Edits the nodes, links, machines and zones of a running cluster, with undo. Used by LabSession. Also keeps each
+/// node's baseline configuration, to detect the student's edits.
 class ClusterEditor {
 public:
     /// Creates an editor for the running cluster of `exercise`. All arguments must outlive the editor.
@@ -24,8 +26,8 @@ public:
     Status removeNode(const std::string& node, Actor by);
     /// Undoes removeNode().
     Status restoreNode(const std::string& node, Actor by);
-    /// Applies or undoes a change to the machines and zones.
-    Result<std::string> redesign(const SiteEdit& change, Actor by);
+    /// Applies, undoes or redoes an edit. Reloads or restarts the nodes that need it.
+    Result<std::string> redesign(const DesignEdit& change, Actor by);
     bool isRemoved(const std::string& node) const { return m_removedSpecs.contains(node); }
 
     /// Returns a node's current and baseline files and flags.
@@ -39,21 +41,21 @@ private:
     struct MembershipChange {
         /// The removed node's former index in Exercise::nodes.
         std::size_t nodeIndex = 0;
-        bool wasUp = false;
         std::vector<NodeSpec> before, after;
-    };
-
-    /// A copy of the cluster's machines, zones and node placements, taken before an edit so that the edit can be
-    /// undone.
-    struct LayoutSnapshot {
-        Site site;
-        std::string title;
-        /// Maps each node's name to its machine, and to whether another node of the same kind may run on that machine.
-        std::map<std::string, std::pair<std::string, bool>> placements = {};
     };
 
     /// Returns an error unless this is the user's own cluster. The nodes of an exercise are fixed.
     Status requireEditableCluster() const;
+    ClusterDesign currentDesign() const;
+    DesignConstraints constraints() const;
+    /// Applies the newest change of `from`, and moves its inverse to `to`.
+    Status replayChange(std::vector<DesignChange>& from, std::vector<DesignChange>& to, Actor by);
+    /// Makes the running cluster match `design`.
+    Status applyDesign(const ClusterDesign& design, Actor by);
+    /// Removes the nodes that `specs` lacks, and adds the new ones in its order. Returns the new ones' names.
+    std::set<std::string> applyMembership(const std::vector<NodeSpec>& specs, Actor by);
+    /// Stops a node and keeps its spec. The caller removes it from the exercise.
+    Status retireNode(const NodeSpec& node, Actor by);
     /// Reconfigures the existing nodes to match `specs`. Files and flags that the user has not edited still count as
     /// unmodified afterwards.
     Status applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor by);
@@ -69,8 +71,8 @@ private:
     /// The node specs before and after each receiver was added, by receiver name. Used to restore the other nodes'
     /// files exactly if the receiver is removed before anything else changes.
     std::map<std::string, MembershipChange> m_receiverAdditions;
-    /// The layout of machines and zones before each edit, for undo. The newest entry is last.
-    std::vector<LayoutSnapshot> m_layoutUndoStack;
+    std::vector<DesignChange> m_undoStack, m_redoStack; ///< The change to apply next is last.
+    std::set<std::string> m_removedWhileDown; ///< The removed nodes that stay down when they are restored.
     /// The specs of removed nodes, by node name. Kept alive because the Fleet still refers to them.
     std::map<std::string, NodeSpec> m_removedSpecs;
 };

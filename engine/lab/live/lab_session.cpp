@@ -549,7 +549,7 @@ Status LabSession::skipStep()
     return m_runner->skipStep();
 }
 
-Result<std::string> LabSession::redesign(const SiteEdit& change, Actor by)
+Result<std::string> LabSession::redesign(const DesignEdit& change, Actor by)
 {
     auto name = m_editor->redesign(change, by);
     m_isIdle = m_isIdle && !name;

@@ -61,7 +61,7 @@ public:
     Result<std::string> addNode(NodeKind kind, Actor by) override { return m_editor->addNode(kind, by); }
     Status removeNode(const std::string& node, Actor by) override { return m_editor->removeNode(node, by); }
     Status restoreNode(const std::string& node, Actor by) override { return m_editor->restoreNode(node, by); }
-    Result<std::string> redesign(const SiteEdit& change, Actor by) override;
+    Result<std::string> redesign(const DesignEdit& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override;
     Result<std::string> recording(const std::string& journal) override;
     const Exercise& exercise() const override { return m_exercise; }

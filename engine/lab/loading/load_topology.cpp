@@ -303,6 +303,7 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
     std::string data = "own";
     fields.choice("data", data, {"own", "shared"});
     spec.sharesDisk = data == "shared";
+    fields.boolean("invented", spec.isInvented);
     fields.boolean("volume", spec.hasVolume);
     if (spec.sharesDisk && !spec.hasVolume)
         reading.complain(*fields.optional("volume"), "a node with “data: shared” has a volume; remove one of the two");

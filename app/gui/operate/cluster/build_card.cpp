@@ -68,7 +68,7 @@ BuildCard::BuildCard(QWidget* parent)
     header->setSpacing(3);
     m_title = new QLabel(tr("Build a cluster"), this);
     auto* description = new WrapLabel(this);
-    description->setText(tr("It comes with a working configuration. You can add and stop nodes while it runs."));
+    description->setText(tr("It comes with a working configuration. You can add nodes and draw links while it runs."));
     description->setProperty("role", "muted");
     header->addWidget(m_title);
     header->addWidget(description);
@@ -93,12 +93,13 @@ BuildCard::BuildCard(QWidget* parent)
     m_startButton = new QPushButton(tr("Start cluster"), m_footer);
     m_startButton->setObjectName(QStringLiteral("startCluster"));
     m_startButton->setProperty("kind", "primary");
-    auto* ready = new QLabel(tr("ready in a few seconds"), m_footer);
-    ready->setProperty("role", "muted");
-    ready->setAlignment(Qt::AlignHCenter);
+    auto* startEmpty = new QPushButton(tr("Start empty"), m_footer);
+    startEmpty->setObjectName(QStringLiteral("startEmpty"));
+    startEmpty->setToolTip(tr("Opens an empty canvas, on which you add the nodes and draw their links."));
+    connect(startEmpty, &QPushButton::clicked, this, &BuildCard::emptyStartRequested);
     startLayout->addStretch(1);
     startLayout->addWidget(m_startButton);
-    startLayout->addWidget(ready);
+    startLayout->addWidget(startEmpty);
     startLayout->addStretch(1);
     m_countsLayout->addLayout(startLayout);
     column->addWidget(m_footer);
@@ -106,6 +107,7 @@ BuildCard::BuildCard(QWidget* parent)
     setTabOrder(m_targets.stepper, m_machines);
     setTabOrder(m_machines, m_zones);
     setTabOrder(m_zones, m_startButton);
+    setTabOrder(m_startButton, startEmpty);
     connect(m_startButton, &QPushButton::clicked, this, &BuildCard::startRequested);
     connect(&Theme::instance(), &Theme::changed, this, &BuildCard::applyTheme);
     applyTheme();

@@ -29,6 +29,7 @@ public:
 
 Q_SIGNALS:
     void startRequested();
+    void emptyStartRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

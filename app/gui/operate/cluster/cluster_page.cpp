@@ -67,6 +67,7 @@ ClusterPage::ClusterPage(QWidget* parent)
     column->addWidget(makeStatusBar());
     connect(
         m_buildCard, &BuildCard::startRequested, this, [this] { start(clusterFromCounts(m_buildCard->counts()), {}); });
+    connect(m_buildCard, &BuildCard::emptyStartRequested, this, [this] { Q_EMIT startRequested(emptyCluster()); });
     connect(m_openCard, &OpenCard::chooseFilesRequested, this, &ClusterPage::chooseFiles);
     connect(m_openCard, &OpenCard::chooseFolderRequested, this, &ClusterPage::chooseFolder);
     connect(&Theme::instance(), &Theme::changed, this, &ClusterPage::applyTheme);

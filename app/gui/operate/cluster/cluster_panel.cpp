@@ -3,26 +3,22 @@
 #include "base/i18n.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/button_menu.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/finding_card.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/operate/cluster/design_menu.h"
+#include "gui/operate/cluster/design_palette.h"
 #include "gui/operate/cluster/finding_highlights.h"
 #include "gui/operate/cluster/missing_files.h"
 #include "gui/operate/cluster/node_changes.h"
-#include "gui/operate/cluster/node_tile.h"
 #include "gui/operate/cluster/source_file_dialog.h"
 #include "gui/session/lab_controller.h"
 #include "host/vocabulary.h"
 
-#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -44,6 +40,11 @@ bool isPlacementFinding(const deploy::lint::CheckFinding& finding)
     return finding.rule == "one-machine" || finding.rule == "one-zone" || finding.rule == "same-node";
 }
 
+bool isSinglePointOfFailure(const deploy::lint::CheckFinding& finding)
+{
+    return finding.rule == "single" || isPlacementFinding(finding);
+}
+
 } // namespace
 
 ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
@@ -55,10 +56,11 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(makeMissingFilesNote());
-    column->addWidget(makeTiles());
+    m_palette = new DesignPalette(this);
+    column->addWidget(m_palette);
     column->addWidget(makeHairline(this));
     auto* headRow = new QHBoxLayout;
-    headRow->setContentsMargins(16, 12, 16, 6);
+    headRow->setContentsMargins(0, 10, 8, 2);
     auto* headBox = new QWidget(this);
     auto* head = new FlowLayout(headBox, 6, 4); // the counts wrap below a long heading
     headRow->addWidget(headBox);
@@ -71,14 +73,13 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
         m_severityChips << chip;
         head->addWidget(chip);
     }
-    column->addLayout(headRow);
     m_scroll = new QScrollArea(this);
     m_scroll->setWidgetResizable(true);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_list = new QWidget;
     m_column = new QVBoxLayout(m_list);
-    m_column->setContentsMargins(8, 2, 8, 12);
+    m_column->setContentsMargins(12, 2, 8, 12);
     m_column->setSpacing(6);
     m_noFindingsLabel = new WrapLabel(m_list);
     m_noFindingsLabel->setObjectName(QStringLiteral("noFindings"));
@@ -95,9 +96,20 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     m_coverage->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_coverage->setContentsMargins(8, 6, 8, 0);
     m_noFindingsLabel->setContentsMargins(8, 2, 8, 2);
+    m_showNotesButton = new QPushButton(this);
+    m_showNotesButton->setObjectName(QStringLiteral("showNotes"));
+    m_showNotesButton->setCheckable(true);
+    connect(m_showNotesButton, &QPushButton::toggled, m_notes, &QWidget::setVisible);
+    m_timingNote = new WrapLabel(m_list);
+    m_timingNote->setObjectName(QStringLiteral("timingNote"));
+    m_timingNote->setProperty("role", "muted");
+    m_timingNote->setContentsMargins(8, 0, 8, 2);
+    m_column->addLayout(headRow);
+    m_column->addWidget(m_timingNote);
     m_column->addWidget(m_noFindingsLabel);
     m_column->addWidget(m_showHintsButton);
     m_column->addWidget(m_coverage);
+    m_column->addWidget(m_showNotesButton);
     m_column->addWidget(m_notes);
     m_column->addStretch(1);
     m_scroll->setWidget(m_list);
@@ -124,6 +136,10 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
                 return event.kind == kind::configReloaded || event.kind == kind::nodeStarted;
             }))
             scheduleLint();
+    });
+    connect(&controller, &LabController::redesigned, this, [this] {
+        m_isRedesigned = true;
+        scheduleLint();
     });
     connect(&Theme::instance(), &Theme::changed, this, &ClusterPanel::applyTheme);
     applyTheme();
@@ -155,71 +171,6 @@ void ClusterPanel::showMissingFiles()
     m_missingFilesNote->setText(sanitizeLine(count) + u'\n' +
         tr("Without %1, this cluster does not behave like yours.").arg(addBreakHints(sanitizeLine(listedNames))));
     m_missingFilesNote->parentWidget()->parentWidget()->setVisible(!names.isEmpty());
-}
-
-QWidget* ClusterPanel::makeTiles()
-{
-    m_tileBox = new QWidget(this);
-    auto* column = new QVBoxLayout(m_tileBox);
-    column->setContentsMargins(12, 12, 12, 10);
-    column->setSpacing(8);
-    auto* heading = new QLabel(tr("Add a node"), m_tileBox);
-    heading->setProperty("role", "section");
-    m_tileGrid = new QGridLayout;
-    m_tileGrid->setSpacing(6);
-    using Kind = lab::NodeKind;
-    for (const auto kind : {Kind::Prometheus, Kind::Alertmanager, Kind::Receiver, Kind::Target}) {
-        auto* tile = new NodeTile(kind, m_tileBox);
-        connect(tile, &NodeTile::addRequested, this, &ClusterPanel::addNodeRequested);
-        m_tiles << tile;
-        m_tileGrid->addWidget(tile, 0, int(m_tiles.size()) - 1);
-    }
-    auto* hint = new WrapLabel(m_tileBox);
-    hint->setText(tr("Click one, or drag it into the picture. It starts at once."));
-    hint->setProperty("role", "muted");
-    column->addWidget(heading);
-    column->addLayout(m_tileGrid);
-    column->addWidget(hint);
-    column->addWidget(makeDesignButton());
-    return m_tileBox;
-}
-
-QWidget* ClusterPanel::makeDesignButton()
-{
-    auto* button = new QToolButton(m_tileBox);
-    button->setObjectName(QStringLiteral("design"));
-    button->setText(tr("Machines and zones…"));
-    button->setToolTip(tr("Add or remove a machine or a zone. To move a node, drag it or use its menu."));
-    button->setProperty("kind", "tile");
-    button->setFocusPolicy(Qt::StrongFocus);
-    button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto* menu = new QMenu(button);
-    attachPopupMenu(*button, menu);
-    connect(&m_controller, &LabController::redesigned, this, [this] {
-        m_isRedesigned = true;
-        scheduleLint();
-    });
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
-        qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
-        menu->clear();
-        if (m_snapshot)
-            fillDesignMenu(
-                *menu, *m_snapshot, [this](const lab::SiteEdit& change) { Q_EMIT redesignRequested(change); });
-    });
-    return button;
-}
-
-/// Arranges the four "Add a node" tiles in one row, or in two rows if the panel is narrow.
-void ClusterPanel::resizeEvent(QResizeEvent* event)
-{
-    QFrame::resizeEvent(event);
-    const auto margins = m_tileBox->layout()->contentsMargins();
-    int rowWidth = margins.left() + margins.right() - m_tileGrid->spacing();
-    for (const auto* tile : std::as_const(m_tiles))
-        rowWidth += tile->minimumSizeHint().width() + m_tileGrid->spacing();
-    const int columns = rowWidth <= width() ? 4 : 2;
-    for (int i = 0; i < m_tiles.size(); ++i)
-        m_tileGrid->addWidget(m_tiles[i], i / columns, i % columns);
 }
 
 QWidget* ClusterPanel::makeFooter()
@@ -260,6 +211,10 @@ void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
     const auto hasSameName = [](const lab::NodeView& a, const lab::NodeView& b) { return a.name == b.name; };
     const bool nodesChanged = !m_snapshot || !std::ranges::equal(m_snapshot->nodes, snapshot->nodes, hasSameName);
     m_snapshot = snapshot;
+    m_palette->setSnapshot(snapshot);
+    m_timingNote->setText(snapshot->timing == "classroom"
+            ? tr("It runs with short intervals. Findings, weak spots, the drill and the export do not use them.")
+            : tr("It runs with the intervals of its files, so an alert can take minutes."));
     if (nodesChanged)
         scheduleLint();
 }
@@ -274,7 +229,8 @@ void ClusterPanel::scheduleLint()
 
 void ClusterPanel::lintRunningCluster()
 {
-    m_controller.fetchLabFiles(this, [this](const std::map<std::string, std::string>& files) {
+    m_controller.fetchLabFiles(this, [this](const std::map<std::string, std::string>& timedFiles) {
+        const auto files = untimedLabFiles(m_controller.options(), timedFiles);
         auto parsed = OwnFiles::fromLabFiles(files);
         if (parsed && m_isFromFiles && m_isRedesigned) {
             auto placementFindings = parsed->findings();
@@ -296,11 +252,7 @@ void ClusterPanel::lintRunningCluster()
     });
 }
 
-void ClusterPanel::focusTiles()
-{
-    if (!m_tiles.isEmpty())
-        m_tiles.front()->setFocus(Qt::ShortcutFocusReason);
-}
+void ClusterPanel::addSection(QWidget* section) { m_column->insertWidget(0, section); }
 
 void ClusterPanel::showFindings()
 {
@@ -309,15 +261,23 @@ void ClusterPanel::showFindings()
         card->deleteLater();
     }
     m_cards.clear();
+    highlightFinding(nullptr); // a deleted card reports no end of its hover
     auto findings = m_current.files ? m_current.files->findings() : std::vector<deploy::lint::CheckFinding>{};
     if (m_placementFindings) {
         std::erase_if(findings, isPlacementFinding);
         findings.insert(findings.end(), m_placementFindings->begin(), m_placementFindings->end());
     }
-    std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
-    // Never hide placement hints once the user has edited the machines or zones.
-    const auto isHideableHint = [this](const deploy::lint::CheckFinding& finding) {
-        return finding.severity == Severity::Hint && !(m_isRedesigned && isPlacementFinding(finding));
+    for (auto& finding : findings)
+        if (!m_isFromFiles && finding.rule == "no-dead-mans-switch") { // an always-firing alert would fill the picture
+            finding.severity = Severity::Hint;
+            finding.fix = tr("The export adds a heartbeat alert and its route.").toStdString();
+        }
+    // By harm: errors, then what lets one failure lose all alerts, then the other warnings and hints.
+    std::ranges::stable_sort(findings, {}, [](const deploy::lint::CheckFinding& finding) {
+        return std::tuple(finding.severity != Severity::Error, !isSinglePointOfFailure(finding), finding.severity);
+    });
+    const auto isHideableHint = [](const deploy::lint::CheckFinding& finding) {
+        return finding.severity == Severity::Hint && !isSinglePointOfFailure(finding);
     };
     const auto hints = int(std::ranges::count_if(findings, isHideableHint));
     const int count = int(findings.size());
@@ -346,7 +306,7 @@ void ClusterPanel::showFindings()
     }
     m_showHintsButton->setText(tr("Show %1 hints").arg(hints));
     m_showHintsButton->setVisible(hints > 1 && hints < count);
-    m_noFindingsLabel->setVisible(count == 0);
+    m_noFindingsLabel->setVisible(count == 0 && (!m_snapshot || !m_snapshot->nodes.empty()));
     showCoverage();
     showSeverityCounts();
 }
@@ -358,8 +318,8 @@ void ClusterPanel::showCoverage()
     const bool isFullyChecked = m_current.files && coverage.gaps.empty();
     m_noFindingsLabel->setText(!m_current.files ? tr("Not checked yet.")
             : !isFullyChecked                   ? tr("No problems found, but not everything could be checked.")
-            : m_isFromFiles                     ? tr("✓ No problems found in these files.")
-                                                : tr("✓ No problems found in this cluster."));
+            : m_isFromFiles ? tr("✓ No problems found in these files. “Weak spots” also tries what a failure would do.")
+                            : tr("✓ No problems found in this cluster."));
     setLook(m_noFindingsLabel, "role", isFullyChecked ? QStringLiteral("ok") : QStringLiteral("muted"));
     QStringList lines;
     for (const auto& sentence : deploy::lint::describeCheckedGroups(coverage))
@@ -405,7 +365,10 @@ void ClusterPanel::addNotes()
     for (const auto& note : m_current.lab.notes)
         notes << sanitizeText(note);
     m_notes->setText(addBreakHints(notes.join(QStringLiteral("\n\n"))));
-    m_notes->setVisible(!notes.isEmpty());
+    m_notes->hide();
+    m_showNotesButton->setChecked(false);
+    m_showNotesButton->setText(tr("How this copy differs (%1)").arg(m_current.lab.notes.size()));
+    m_showNotesButton->setVisible(!notes.isEmpty());
 }
 
 void ClusterPanel::highlightFinding(const FindingCard* card)

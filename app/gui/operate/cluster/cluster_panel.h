@@ -3,7 +3,6 @@
 // The left pane for the user's own cluster, in place of an exercise's guide. It has tiles for adding nodes, and lists
 // the lint findings for the cluster's configuration.
 
-#include "exercise/site_edit.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/node_mark.h"
 
@@ -12,15 +11,14 @@
 
 #include <optional>
 
-class QGridLayout;
 class QLabel;
 class QPushButton;
 class QScrollArea;
-class QToolButton;
 class QVBoxLayout;
 
 namespace halab::app {
 
+class DesignPalette;
 class FindingCard;
 class LabController;
 class WrapLabel;
@@ -37,15 +35,13 @@ public:
     void resetToOriginal() { setCluster(ClusterStart(m_original)); }
     const ClusterStart& start() const { return m_current; }
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    /// Focuses the tiles for adding nodes (Insert key).
-    void focusTiles();
+    void addSection(QWidget* section); ///< Places `section` above the findings.
+    DesignPalette& designPalette() const { return *m_palette; }
     /// Expands the next finding (+1, F8) or the previous one (-1, Shift+F8).
     void goToFinding(int direction);
     const QList<FindingCard*>& findings() const { return m_cards; }
 
 Q_SIGNALS:
-    void addNodeRequested(halab::lab::NodeKind kind);
-    void redesignRequested(const halab::lab::SiteEdit& change);
     void openFilesRequested();
     /// Asks the topology view to mark the nodes of the hovered or expanded finding, and to draw its missing links.
     /// Empty arguments clear the marks.
@@ -54,12 +50,9 @@ Q_SIGNALS:
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     QWidget* makeMissingFilesNote();
-    QWidget* makeTiles();
-    QWidget* makeDesignButton();
     QWidget* makeFooter();
     void showMissingFiles();
     void showFindings();
@@ -86,9 +79,8 @@ private:
     /// user's files.
     std::optional<std::vector<deploy::lint::CheckFinding>> m_placementFindings;
     QTimer m_lintTimer;
-    QList<QToolButton*> m_tiles;
-    QWidget* m_tileBox = nullptr;
-    QGridLayout* m_tileGrid = nullptr;
+    DesignPalette* m_palette = nullptr;
+    WrapLabel* m_timingNote = nullptr;
     QLabel* m_heading = nullptr;
     QList<QLabel*> m_severityChips; ///< counts of errors, warnings and hints
     QScrollArea* m_scroll = nullptr;
@@ -100,6 +92,7 @@ private:
     QPushButton* m_showHintsButton = nullptr;
     WrapLabel* m_noFindingsLabel = nullptr;
     WrapLabel* m_coverage = nullptr; ///< Says which files were checked together, and what could not be checked.
+    QPushButton* m_showNotesButton = nullptr;
     WrapLabel* m_notes = nullptr;
     WrapLabel* m_footerLabel = nullptr;
     QPushButton* m_openButton = nullptr;

@@ -1,5 +1,6 @@
 #include "gui/operate/cluster/cluster_start.h"
 
+#include "analysis/running_lab.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/picture/plan.h"
 #include "common/open_cluster.h"
@@ -30,6 +31,14 @@ ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts)
         .lab = deploy::buildCluster(counts),
         .title = QCoreApplication::translate("ClusterStart", "Built here"),
         .summary = serverCountsText(counts.prometheus, counts.alertmanagers)};
+}
+
+ClusterStart emptyCluster()
+{
+    ClusterStart out;
+    out.lab = deploy::buildEmptyCluster();
+    out.title = QCoreApplication::translate("ClusterStart", "Built here");
+    return out;
 }
 
 ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
@@ -80,6 +89,13 @@ Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files)
     for (const auto& [path, text] : files.files)
         HALAB_TRY(disk.replace(folder + "/" + path, text));
     return lab::loadExercise(disk, folder);
+}
+
+std::map<std::string, std::string> untimedLabFiles(
+    const lab::SessionOptions& options, const std::map<std::string, std::string>& files)
+{
+    return deploy::withoutTiming(makeMachineHost()->host().disk(), options.labFolder, options.timing, files)
+        .value_or(files);
 }
 
 lab::SnapshotPtr previewSnapshot(const deploy::ClusterFiles& files)

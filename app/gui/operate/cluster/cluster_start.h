@@ -6,6 +6,7 @@
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/own_files.h"
+#include "lab/session.h"
 
 #include <QString>
 
@@ -32,6 +33,7 @@ struct ClusterStart {
 };
 
 ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts);
+ClusterStart emptyCluster();
 /// Describes a cluster that is meant to reproduce a duplicate notification. An alert with `labels` is fired once the
 /// cluster's Alertmanagers are ready.
 ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
@@ -45,6 +47,10 @@ ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
 
 /// Parses a cluster's generated files as a lab, without touching the real disk.
 Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files);
+
+/// Returns the files of a running lab without the short intervals of its timing, which no deployment would have.
+std::map<std::string, std::string> untimedLabFiles(
+    const lab::SessionOptions& options, const std::map<std::string, std::string>& files);
 
 /// Returns a snapshot of how the cluster will look, including node addresses. The snapshot is empty if the files aren't
 /// a valid lab.

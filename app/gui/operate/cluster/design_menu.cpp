@@ -13,7 +13,7 @@ namespace halab::app {
 
 namespace {
 
-using lab::SiteEdit;
+using lab::DesignEdit;
 
 /// Provides tr() for this file. Also creates the menu entries whose labels have a keyboard mnemonic.
 struct DesignText {
@@ -25,15 +25,15 @@ public:
 };
 
 /// Makes triggering `entry` call `redesign` with `change`.
-void connectRedesignAction(QAction* entry, const SiteEdit& change, const RedesignHandler& redesign)
+void connectRedesignAction(QAction* entry, const DesignEdit& change, const RedesignHandler& redesign)
 {
     entry->setObjectName(QString::fromStdString(change.verb + ":" + change.name + ":" + change.to));
     QObject::connect(entry, &QAction::triggered, entry, [change, redesign] { redesign(change); });
 }
 
-SiteEdit makeMoveChange(const std::string& name, const std::string& to)
+DesignEdit makeMoveChange(const std::string& name, const std::string& to)
 {
-    return {.verb = SiteEdit::move, .name = name, .to = to};
+    return {.verb = DesignEdit::move, .name = name, .to = to};
 }
 
 /// Adds an entry that asks for the new name of the machine or zone `name`, or of the cluster if `name` is empty.
@@ -46,20 +46,7 @@ void addRenameEntry(
     auto* entry =
         menu.addAction(sanitizeLabel(name.empty() ? DesignText::tr("Rename the cluster…") : DesignText::tr("Rename…")));
     entry->setObjectName(QString::fromStdString("rename:" + name));
-    QObject::connect(entry, &QAction::triggered, entry, [=] {
-        auto* dialog = new QInputDialog(owner);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setWindowTitle(DesignText::tr("Rename"));
-        dialog->setLabelText(DesignText::tr("New name"));
-        dialog->setOkButtonText(DesignText::tr("Rename"));
-        dialog->setCancelButtonText(DesignText::tr("Cancel"));
-        dialog->setTextValue(sanitizeLine(currentText));
-        QObject::connect(dialog, &QInputDialog::textValueSelected, dialog, [=](const QString& text) {
-            if (const auto newName = text.simplified().toStdString(); newName != currentText)
-                redesign({.verb = SiteEdit::rename, .name = name, .to = newName});
-        });
-        dialog->open();
-    });
+    QObject::connect(entry, &QAction::triggered, entry, [=] { askForNewName(owner, name, currentText, redesign); });
 }
 
 void addMachineMenu(
@@ -80,7 +67,7 @@ void addMachineMenu(
     auto* removal = submenu->addAction(sanitizeLabel(
         isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first")));
     removal->setEnabled(isEmpty);
-    connectRedesignAction(removal, {.verb = SiteEdit::remove, .name = machine.name}, redesign);
+    connectRedesignAction(removal, {.verb = DesignEdit::remove, .name = machine.name}, redesign);
 }
 
 /// Counts the scrape targets. A node that simulates several targets counts once for each address at which it is
@@ -101,6 +88,23 @@ int countTargets(const lab::Snapshot& snapshot)
 }
 
 } // namespace
+
+void askForNewName(
+    QWidget* parent, const std::string& name, const std::string& currentText, const RedesignHandler& redesign)
+{
+    auto* dialog = new QInputDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(DesignText::tr("Rename"));
+    dialog->setLabelText(DesignText::tr("New name"));
+    dialog->setOkButtonText(DesignText::tr("Rename"));
+    dialog->setCancelButtonText(DesignText::tr("Cancel"));
+    dialog->setTextValue(sanitizeLine(currentText));
+    QObject::connect(dialog, &QInputDialog::textValueSelected, dialog, [=](const QString& text) {
+        if (const auto newName = text.simplified().toStdString(); newName != currentText)
+            redesign({.verb = DesignEdit::rename, .name = name, .to = newName});
+    });
+    dialog->open();
+}
 
 void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& node, const RedesignHandler& redesign)
 {
@@ -132,35 +136,32 @@ void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& 
 
 void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const RedesignHandler& redesign)
 {
-    connectRedesignAction(DesignText::addMachineEntry(menu), {.verb = SiteEdit::addMachine}, redesign);
-    connectRedesignAction(DesignText::addZoneEntry(menu), {.verb = SiteEdit::addZone}, redesign);
+    connectRedesignAction(DesignText::addMachineEntry(menu), {.verb = DesignEdit::addMachine}, redesign);
+    connectRedesignAction(DesignText::addZoneEntry(menu), {.verb = DesignEdit::addZone}, redesign);
     addRenameEntry(menu, {}, snapshot.guide.title, redesign);
     menu.addSeparator();
     for (const auto& zone : snapshot.site.zones) {
         auto* submenu = menu.addMenu(sanitizeLabel(sanitizeLine(zone.name)));
         connectRedesignAction(
-            DesignText::addMachineEntry(*submenu), {.verb = SiteEdit::addMachine, .to = zone.name}, redesign);
+            DesignText::addMachineEntry(*submenu), {.verb = DesignEdit::addMachine, .to = zone.name}, redesign);
         addRenameEntry(*submenu, zone.name, zone.name, redesign);
         connectRedesignAction(
             submenu->addAction(sanitizeLabel(DesignText::tr("Remove the zone, and keep its machines"))),
-            {.verb = SiteEdit::remove, .name = zone.name}, redesign);
+            {.verb = DesignEdit::remove, .name = zone.name}, redesign);
     }
     menu.addSeparator();
     for (const auto& machine : snapshot.site.machines)
         addMachineMenu(menu, snapshot, machine, redesign);
 }
 
-QString redesignText(const lab::SiteEdit& change, const QString& result)
+QString undoLabel(const QString& name)
 {
-    const QString name = sanitizeLine(change.name), resultName = sanitizeLine(result);
-    if (change.verb == SiteEdit::move)
-        return resultName.isEmpty() ? DesignText::tr("%1 stands by itself now.").arg(name)
-                                    : DesignText::tr("%1 was moved to %2.").arg(name, resultName);
-    if (change.verb == SiteEdit::rename)
-        return DesignText::tr("The new name is %1.").arg(resultName);
-    if (change.verb == SiteEdit::remove)
-        return DesignText::tr("%1 was removed.").arg(name);
-    return DesignText::tr("%1 was added. Drag a node onto it, or use the node's menu.").arg(resultName);
+    return name.isEmpty() ? DesignText::tr("Undo") : DesignText::tr("Undo: %1").arg(name);
+}
+
+QString redoLabel(const QString& name)
+{
+    return name.isEmpty() ? DesignText::tr("Redo") : DesignText::tr("Redo: %1").arg(name);
 }
 
 QString clusterSummary(const lab::Snapshot& snapshot)

@@ -20,24 +20,22 @@ NodeTile::NodeTile(lab::NodeKind kind, QWidget* parent)
     setText(nodeKindLabel(kind));
     setAccessibleName(tr("Add a node: %1").arg(text()));
     setToolTip(tr("Click it, or drag it into the picture"));
-    setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
+    setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     setProperty("kind", "tile");
     setFocusPolicy(Qt::StrongFocus);
     TouchGestures::disableDragScrolling(*this);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    connect(this, &QToolButton::clicked, this, [this] { Q_EMIT addRequested(m_kind); });
+    connect(this, &QToolButton::clicked, this, [this] { Q_EMIT addRequested(m_kind, {}); });
     connect(&Theme::instance(), &Theme::changed, this, &NodeTile::applyTheme);
     applyTheme();
 }
 
 void NodeTile::applyTheme()
 {
-    constexpr double side = 2; // in multiples of the font size
+    constexpr double side = 1.4; // in multiples of the font size
     const int pixels = qRound(side * Theme::letter());
-    setFont(Theme::font(0.88));
     setIcon(QIcon(nodeKindPixmap(m_kind, pixels)));
-    setStyleSheet(QStringLiteral("qproperty-iconSize: %1px; padding: 4px 1px;").arg(pixels));
-    setMinimumWidth(QFontMetrics(font()).horizontalAdvance(text()) + 4); // Qt 6.8 would make it narrower
+    setStyleSheet(QStringLiteral("qproperty-iconSize: %1px; padding: 3px 6px;").arg(pixels));
 }
 
 void NodeTile::mousePressEvent(QMouseEvent* event)
@@ -84,10 +82,12 @@ void NodeTile::mouseReleaseEvent(QMouseEvent* event)
     if (!m_dragIcon)
         return QToolButton::mouseReleaseEvent(event);
     delete m_dragIcon;
-    const bool isDropped = m_dropTarget != nullptr;
+    const auto view = m_dropTarget;
     setDropTarget(nullptr);
-    if (isDropped)
-        Q_EMIT addRequested(m_kind);
+    if (!view)
+        return;
+    const auto* frame = view->frameAt(view->mapFromGlobal(event->globalPosition()), false);
+    Q_EMIT addRequested(m_kind, frame && !frame->isZone ? frame->name : std::string());
 }
 
 } // namespace halab::app

@@ -5,6 +5,8 @@
 #include <QPointer>
 #include <QToolButton>
 
+#include <string>
+
 class QLabel;
 
 namespace halab::app {
@@ -19,7 +21,8 @@ public:
     explicit NodeTile(lab::NodeKind kind, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void addRequested(halab::lab::NodeKind kind);
+    /// `machine` is the machine on which the tile was dropped, or empty.
+    void addRequested(halab::lab::NodeKind kind, const std::string& machine);
 
 protected:
     void mousePressEvent(QMouseEvent* event) override;

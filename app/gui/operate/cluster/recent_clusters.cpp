@@ -1,7 +1,10 @@
 #include "gui/operate/cluster/recent_clusters.h"
 
 #include "base/i18n.h"
+#include "cluster/design/workshop.h"
 #include "gui/operate/cluster/cluster_start.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -117,8 +120,10 @@ void RecentClusters::remember(const ClusterStart& start, const QStringList& path
 
 void RecentClusters::rememberFolder(const QString& folder)
 {
+    const auto saved = lab::loadExercise(makeMachineHost()->host().disk(), folder.toStdString());
+    const bool isNamed = saved && saved->title != lab::workshopTitle;
     add({.paths = {folder},
-        .title = QFileInfo(folder).fileName(),
+        .title = isNamed ? QString::fromStdString(saved->title) : QFileInfo(folder).fileName(),
         .summary = QCoreApplication::translate("RecentClusters", "a saved cluster"),
         .lastUsedAt = QDateTime::currentDateTime()});
 }

@@ -1,5 +1,6 @@
 #include "gui/views/sequence/sequence_rows.h"
 
+#include "cluster/picture/plan.h"
 #include "common/lab_time.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/views/sequence/sequence_view.h"
@@ -58,7 +59,9 @@ std::vector<Lane> makeSequenceRows(
     std::map<std::string, std::size_t> rowByName;
     for (const auto& node : nodesInOrder(snapshot)) {
         rowByName[node] = rows.size();
-        rows.push_back({.cells = {sanitizeLine(node)}, .node = node, .isOptional = true});
+        const auto title =
+            lab::receiverTitleOf(snapshot, *std::ranges::find(snapshot.nodes, node, &lab::NodeView::name));
+        rows.push_back({.cells = {sanitizeLine(title.empty() ? node : title)}, .node = node, .isOptional = true});
     }
     for (const auto& source : items) {
         if (!source.passesFilter || source.from > to || (!isZero(source.to) && source.to < from))

@@ -1,5 +1,8 @@
 #include "gui/views/sequence/step_story_view.h"
 
+#include "cluster/picture/plan.h"
+#include "gui/kit/widgets/display_text.h"
+
 #include <QCoreApplication>
 #include <QKeyEvent>
 #include <QScrollBar>
@@ -55,6 +58,10 @@ void StepStoryView::showPart(const StoryPart& part, const lab::Snapshot& snapsho
     m_part = part;
     m_labStartTime = snapshot.startedAt;
     m_nodes = nodesInOrder(snapshot);
+    m_receiverTitles.clear();
+    for (const auto& node : snapshot.nodes)
+        if (auto title = lab::receiverTitleOf(snapshot, node); !title.empty())
+            m_receiverTitles[node.name] = std::move(title);
     m_hidesReminders = snapshot.hidesCause();
     m_period = m_reader.period(part.from, part.passedAt, part.until);
     timeScrollBar->setPageStep(int((m_period.to - m_period.from) / scrollUnit));
@@ -91,8 +98,11 @@ void StepStoryView::loadRows()
     if (m_hidesReminders)
         for (auto& row : rows)
             std::ranges::for_each(row.blocks, hideReminder);
-    for (const auto& row : rows)
+    for (const auto& row : rows) {
         out.rows.push_back(makeStoryLane(row, from, m_part.until));
+        if (row.peer.empty() && m_receiverTitles.contains(row.node))
+            out.rows.back().cells.front() = sanitizeLine(m_receiverTitles.at(row.node));
+    }
     const auto& steps = m_reader.steps();
     for (auto number = steps.size(); number > 0; --number)
         if (steps[number - 1].from <= m_part.from)

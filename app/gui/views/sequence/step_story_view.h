@@ -40,6 +40,7 @@ private:
     lab::StoryPeriod m_period; ///< Covers the step's effects and their causes, but not idle time.
     Time m_labStartTime = zeroTime;
     std::vector<std::string> m_nodes;
+    std::map<std::string, std::string> m_receiverTitles; ///< The names on the cards of stand-ins, by node.
     EventId m_newestEvent = 0;
     EventId m_newestEventAtScroll = 0; ///< The value of m_newestEvent when the user last scrolled vertically.
     bool m_hidesReminders = false;

@@ -244,46 +244,30 @@ void TopologyView::mousePressEvent(QMouseEvent* event)
         Q_EMIT nodeSelected(name);
 }
 
-/// Drags the pressed node, or pans the view if no movable node was pressed.
+/// Pans the view.
 void TopologyView::dragTo(const QPointF& position)
 {
     if (!m_press->isDrag && (position - m_press->startPosition).manhattanLength() < QApplication::startDragDistance())
         return;
     m_press->isDrag = true;
-    if (!m_isMovable)
-        m_press->node.clear();
-    const auto previous = std::exchange(m_press->currentPosition, position);
-    if (m_press->node.isEmpty())
-        return m_viewport->scrollBy(previous - position);
-    constexpr qreal autoScrollMargin = 16;
-    m_viewport->ensureVisible(
-        {position - QPointF(autoScrollMargin, autoScrollMargin), QSizeF(2 * autoScrollMargin, 2 * autoScrollMargin)});
-    const auto* frame = frameAt(position, false);
-    selectLinkOrFrame({}, frame ? std::optional(*frame) : std::nullopt);
-    setCursor(frame ? Qt::ClosedHandCursor : Qt::ForbiddenCursor);
-    update();
+    m_viewport->scrollBy(std::exchange(m_press->currentPosition, position) - position);
+}
+
+void TopologyView::scrollTowards(const QPointF& position)
+{
+    constexpr qreal margin = 16;
+    m_viewport->ensureVisible({position - QPointF(margin, margin), QSizeF(2 * margin, 2 * margin)});
 }
 
 void TopologyView::mouseReleaseEvent(QMouseEvent* event)
 {
     const auto press = event->button() == Qt::LeftButton ? std::exchange(m_press, {}) : std::nullopt;
-    if (!press || !m_snapshot)
+    if (!press || !m_snapshot || press->isDrag)
         return;
-    const auto at = event->position();
-    const bool isInside = QRectF(rect()).contains(at);
-    if (!press->isDrag && !press->node.isEmpty())
-        return Q_EMIT nodePressed(press->node);
-    if (!press->isDrag)
-        return isInside ? handleClick(press->startPosition, false) : void();
-    if (press->node.isEmpty())
-        return;
-    selectLinkOrFrame({}, {});
-    unsetCursor();
-    update();
-    const auto* frame = isInside ? frameAt(at, false) : nullptr;
-    const auto node = std::ranges::find(m_snapshot->nodes, press->node.toStdString(), &lab::NodeView::name);
-    if (frame && node != m_snapshot->nodes.end() && (frame->isZone || frame->name != node->machine))
-        Q_EMIT nodeDropped(press->node, QString::fromStdString(frame->name));
+    if (!press->node.isEmpty())
+        Q_EMIT nodePressed(press->node);
+    else if (QRectF(rect()).contains(event->position()))
+        handleClick(press->startPosition, false);
 }
 
 /// Handles a click that didn't hit a node. `forMenu` is true for a right click. A right click activates the frame
@@ -323,8 +307,6 @@ QString TopologyView::nodeToolTip(const lab::NodeView& view) const
         lines << tr("Nothing says where it runs. It may share a machine with another such node.");
     if (!m_isReadOnly)
         lines << tr("Click to stop, kill, pause or start this node");
-    if (m_isMovable && !plan().frames.empty())
-        lines << tr("Drag it to another machine or zone");
     lines.removeAll(QString());
     return lines.join(u'\n');
 }

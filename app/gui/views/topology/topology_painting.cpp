@@ -2,7 +2,6 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/node_painter.h"
 #include "gui/views/topology/state_painting.h"
@@ -45,8 +44,6 @@ void TopologyView::paintEvent(QPaintEvent* event)
             m_messages.paintMessage(painter, message);
         painter.restore();
     }
-    if (m_press && m_press->isDrag && !m_press->node.isEmpty())
-        paintDraggedNode(painter);
     if (!m_showsDropHighlight)
         return;
     painter.setPen(QPen(Theme::instance().colors().accent, 3));
@@ -66,23 +63,6 @@ void TopologyView::paintFromCache(QPainter& painter, const QRegion& region)
         repaintDirtyRegion();
     for (const QRectF part : region)
         painter.drawPixmap(part, m_staticLayer, QRectF(part.topLeft() * ratio, part.size() * ratio));
-}
-
-/// Paints the dragged node's name beside the pointer.
-void TopologyView::paintDraggedNode(QPainter& painter) const
-{
-    const auto& colors = Theme::instance().colors();
-    const auto name = sanitizeLine(m_press->node);
-    const qreal em = Theme::letter();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setFont(Theme::font(1, QFont::DemiBold));
-    QRectF box(0, 0, QFontMetricsF(painter.font()).horizontalAdvance(name) + 2 * em, 2.4 * em);
-    box.moveCenter(m_press->currentPosition - QPointF(0, 1.6 * em));
-    painter.setPen(QPen(colors.accent, 2));
-    painter.setBrush(colors.panel);
-    painter.drawRoundedRect(box, em / 2, em / 2);
-    painter.setPen(colors.text);
-    painter.drawText(box, Qt::AlignCenter, name);
 }
 
 void TopologyView::prepareStaticLayer()

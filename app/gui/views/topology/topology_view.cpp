@@ -165,7 +165,7 @@ void TopologyView::clear()
     m_missingLinks.clear();
     m_state = {};
     m_showsState = m_showsBands = false;
-    m_viewport->setButtonsAlwaysVisible(false);
+    m_viewport->setShowsCluster(false);
     m_viewport->reset();
     invalidate();
 }
@@ -312,7 +312,7 @@ void TopologyView::resizeEvent(QResizeEvent* /*event*/) { layOut(); }
 void TopologyView::layOut()
 {
     if (m_snapshot) {
-        m_viewport->setButtonsAlwaysVisible(m_snapshot->guide.isCluster);
+        m_viewport->setShowsCluster(m_snapshot->guide.isCluster);
         QRectF layoutArea(rect());
         layOutIn(layoutArea);
         const auto buttons = m_viewport->transform().inverted().mapRect(QRectF(m_viewport->areaUnderButtons()));
@@ -391,6 +391,12 @@ QRectF TopologyView::cardRect(const QString& name) const
     return card ? m_viewport->transform().mapRect(boxOf(*card)) : QRectF();
 }
 
+QRectF TopologyView::anchorRect(const QString& name) const
+{
+    const auto* card = plan().cardOf(name.toStdString());
+    return card ? m_viewport->transform().mapRect(toQRectF(m_scene.layout.cards.at(card->name).anchor)) : QRectF();
+}
+
 QRectF TopologyView::footerOf(const lab::NodeView& card) const
 {
     if (!m_cardStyle.hasFooters || plan().jobOf(card.name))
@@ -411,6 +417,11 @@ QRectF TopologyView::footerRect(const QString& name) const
 QRectF TopologyView::frameTitleRect(std::size_t frame) const
 {
     return m_viewport->transform().mapRect(toQRectF(m_scene.layout.frames[frame].title));
+}
+
+QRectF TopologyView::frameRect(std::size_t frame) const
+{
+    return m_viewport->transform().mapRect(toQRectF(m_scene.layout.frames[frame].box));
 }
 
 bool TopologyView::offersWhy() const { return isSignalConnected(QMetaMethod::fromSignal(&TopologyView::whyRequested)); }

@@ -8,7 +8,7 @@
 //
 // Keyboard: the arrow keys move between nodes, L cycles through a node's links, and G through machines and zones. Enter
 // or Space selects, the menu key or M opens the context menu, Delete stops a node, and Esc selects the entire cluster.
-// On a job, Enter lists its nodes.
+// On a job, Enter lists its nodes. In a user's own cluster, the editor (operate/editor) gets keys and drags first.
 
 #include "cluster/picture/figures.h"
 #include "common/node_state/topology_state.h"
@@ -74,14 +74,13 @@ public:
     void setHasFooters(bool on);
     /// Shows or hides the outline that indicates that a new node can be dropped here.
     void setDropHighlight(bool on);
-    /// Sets whether nodes can be dragged to other machines and zones.
-    void setMovable(bool on) { m_isMovable = on; }
     void setLayerVisible(lab::LinkLayer layer, bool visible);
     bool isLayerVisible(lab::LinkLayer layer) const { return !m_hiddenLayers.contains(layer); }
     void clear();
 
     /// Returns a node's card in widget coordinates, or an empty rectangle for an unknown node. For tests and menus.
     QRectF cardRect(const QString& name) const;
+    QRectF anchorRect(const QString& name) const; ///< Like cardRect(), but for the part to which links attach.
     /// Returns the usable part of a card's footer in widget coordinates, or an empty rectangle if it has no footer.
     QRectF footerRect(const QString& name) const;
     const NodeCardStyle& cardStyle() const { return m_cardStyle; }
@@ -90,6 +89,13 @@ public:
     /// Returns the rectangle of a machine's or zone's title, in widget coordinates. `frame` is an index into
     /// plan().frames.
     QRectF frameTitleRect(std::size_t frame) const;
+    QRectF frameRect(std::size_t frame) const; ///< Like frameTitleRect(), but for the whole frame.
+    std::string cardAt(const QPointF& position) const;
+    QString nodeAt(const QPointF& position) const;
+    const lab::picture::DiagramFrame* frameAt(const QPointF& position, bool titleOnly) const;
+    /// Forgets the pressed mouse button, so that its release is no click. For an event filter that takes over a drag.
+    void cancelPress() { m_press.reset(); }
+    void scrollTowards(const QPointF& position); ///< Scrolls if a drag at `position` is near the edge.
     /// Returns the notification whose "Why?" link is at `position`, or nullptr.
     const PhoneNotification* whyLinkAt(const QPointF& position) const;
     qreal scale() const; ///< Returns the factor by which the diagram is scaled on screen, including the user's zoom.
@@ -136,8 +142,6 @@ Q_SIGNALS:
     void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
     void linkMenuRequested(const QString& from, const QString& to, const QPoint& globalPosition);
     void frameMenuRequested(const QString& machineOrZone, bool isZone, const QPoint& globalPosition);
-    /// Emitted when a node is dropped on a zone or on a different machine.
-    void nodeDropped(const QString& node, const QString& machineOrZone);
     void stopRequested(const QString& node);
     void browserRequested(const QString& node); ///< Emitted on a click on the address in a card's footer.
     /// Emitted on a click on "Why?" beside an unwanted notification. `received` is its time in RFC 3339.
@@ -161,15 +165,12 @@ private:
     /// The state of a left button press until its release.
     struct MousePress {
         QPointF startPosition, currentPosition;
-        QString node; ///< The pressed node, which may be dragged; empty if there is none.
+        QString node; ///< The pressed node; empty if there is none.
         bool isDrag = false;
     };
 
     // Positions are in widget coordinates; areas, boxes and routes are in scene coordinates.
     QPointF mapToScene(const QPointF& position) const;
-    std::string cardAt(const QPointF& position) const;
-    QString nodeAt(const QPointF& position) const;
-    const lab::picture::DiagramFrame* frameAt(const QPointF& position, bool titleOnly) const;
     std::vector<lab::LinkView> linksAt(const QPointF& position) const;
     std::vector<lab::LinkView> linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const;
     /// Returns a description of the held message at `position`, or an empty string if there is none. A held message is
@@ -204,7 +205,6 @@ private:
     void paintStatic(QPainter& painter, const QRectF& area) const;
     void paintGrid(QPainter& painter, const QRectF& area) const;
     void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;
-    void paintDraggedNode(QPainter& painter) const;
     void updateAccessibility();
 
     lab::SnapshotPtr m_snapshot;
@@ -224,7 +224,7 @@ private:
     NodeMarks m_marks;
     std::vector<lab::LinkView> m_missingLinks;
     bool m_isPreview = false;
-    bool m_isProjector = false, m_isMovable = false, m_hasFooters = false;
+    bool m_isProjector = false, m_hasFooters = false;
     bool m_isReadOnly = false;
     bool m_showsDropHighlight = false; ///< A new node is being dragged over the view.
     QPixmap m_staticLayer;

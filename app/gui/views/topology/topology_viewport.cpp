@@ -18,6 +18,7 @@ namespace {
 constexpr qreal zoomMin = 0.1, zoomMax = 4, zoomStep = 1.2;
 /// The smallest zoom at which text is legible. A larger diagram scrolls, unless the view is told to fit all of it.
 constexpr qreal readableZoom = 0.8;
+constexpr qreal overviewZoom = 0.5; ///< The smallest zoom at which cards can be told apart.
 constexpr qreal wheelAnglePerNotch = 120, pixelsPerNotch = 60;
 
 } // namespace
@@ -85,7 +86,7 @@ void TopologyViewport::updateZoomAndControls()
     };
     const qreal widthFitZoom = fitRatio(m_layoutArea.width(), scaledSize.width()),
                 fitZoom = std::min(widthFitZoom, fitRatio(m_layoutArea.height(), scaledSize.height()));
-    const bool isFitted = m_isFitted || m_isAlwaysFitted || fitZoom >= readableZoom;
+    const bool isFitted = m_isFitted || m_isAlwaysFitted || fitZoom >= (m_showsCluster ? overviewZoom : readableZoom);
     m_zoom = m_userZoom.value_or(isFitted ? fitZoom : std::max(widthFitZoom, readableZoom));
     m_zoomButtons->adjustSize();
     const auto overflow = [](qreal needed, qreal available) { return std::max(0, int(needed - available)); };
@@ -104,7 +105,7 @@ void TopologyViewport::updateZoomAndControls()
     m_verticalBar->setVisible(overflowY > 0);
     m_zoomButtons->move(
         viewWidth - barThickness - m_zoomButtons->width() - 2, viewHeight - barThickness - m_zoomButtons->height());
-    m_zoomButtons->setVisible(!m_isAlwaysFitted && (m_areButtonsAlwaysVisible || m_userZoom || fitZoom < readableZoom));
+    m_zoomButtons->setVisible(!m_isAlwaysFitted && (m_showsCluster || m_userZoom || fitZoom < readableZoom));
     Q_EMIT transformChanged();
 }
 

@@ -27,8 +27,9 @@ public:
     void setContent(const QSizeF& content, const QRectF& layoutArea, qreal scale);
     /// Keeps the entire diagram visible and ignores input. For views that cannot be scrolled.
     void setAlwaysFitted(bool on) { m_isAlwaysFitted = on; }
-    /// If off, the zoom buttons appear only once the diagram is zoomed or too large to fit.
-    void setButtonsAlwaysVisible(bool on) { m_areButtonsAlwaysVisible = on; }
+    /// Sets whether the diagram is a user's own cluster. Then the zoom buttons are always visible, and seeing all nodes
+    /// counts for more than the size of their text.
+    void setShowsCluster(bool on) { m_showsCluster = on; }
     /// Restores the automatic zoom: the entire diagram if its text stays legible, otherwise its top left part.
     void reset();
 
@@ -65,7 +66,7 @@ private:
     qreal m_scale = 1, m_zoom = 1;
     /// The zoom factor that the user chose, or std::nullopt while the zoom is automatic.
     std::optional<qreal> m_userZoom;
-    bool m_isFitted = false, m_isAlwaysFitted = false, m_areButtonsAlwaysVisible = false;
+    bool m_isFitted = false, m_isAlwaysFitted = false, m_showsCluster = false;
 };
 
 } // namespace halab::app

@@ -215,6 +215,13 @@ void RecordingPage::showFinding(const lab::drill::DrillFinding& finding, const Q
     m_panes->rewind()->playhead().goTo(m_playFrom);
 }
 
+void RecordingPage::goToViolation(const lab::drill::DrillFinding& finding)
+{
+    const auto violation = std::ranges::find(finding.story, true, &lab::drill::DrillStoryLine::isViolation);
+    if (violation != finding.story.end())
+        m_panes->rewind()->playhead().goTo(m_playFrom + violation->at + violation->remainder);
+}
+
 void RecordingPage::showCause(const QString& explanation) { m_summary->addCause(explanation); }
 
 /// Plays from the displayed moment, or from the start if the end is displayed. A long run is sped up.

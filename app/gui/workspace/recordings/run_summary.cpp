@@ -112,6 +112,7 @@ void RunSummary::addStory(const lab::drill::DrillFinding& finding, Time start, c
     m_title->setText(heading.isEmpty() ? tr("What happened") : heading);
     for (const auto& line : finding.story) {
         const Time at = start + finding.storyStart + line.at;
+        const Time exact = at + line.remainder;
         auto* box = new QWidget(m_list);
         auto* time = new QToolButton(box);
         time->setObjectName(QStringLiteral("storyMoment"));
@@ -119,7 +120,7 @@ void RunSummary::addStory(const lab::drill::DrillFinding& finding, Time start, c
         time->setFocusPolicy(Qt::StrongFocus);
         time->setText(labTime(at, start));
         time->setAccessibleDescription(sanitizeText(line.text));
-        connect(time, &QToolButton::clicked, this, [this, at] { Q_EMIT momentRequested(at); });
+        connect(time, &QToolButton::clicked, this, [this, exact] { Q_EMIT momentRequested(exact); });
         auto* text = new WrapLabel(box);
         text->setText(addBreakHints(sanitizeText(line.text)));
         text->setProperty("role", line.isViolation ? "error" : "");

@@ -1,20 +1,23 @@
-#include "gui/operate/cluster/design_history.h"
+#include "gui/operate/editor/design_history.h"
 
 namespace halab::app {
 
 namespace {
 
 struct DesignCommand : QUndoCommand {
+    void undo() override { setObsolete(!apply); }
+
     DesignHistory::Operation revert, apply;
 };
 
 } // namespace
 
-DesignHistory::DesignHistory() { m_stack.setUndoLimit(100); } // as many layouts as the engine keeps
+DesignHistory::DesignHistory() { m_stack.setUndoLimit(100); } // as many edits as the engine keeps
 
-void DesignHistory::record(Operation undo, Operation redo)
+void DesignHistory::record(const QString& name, Operation undo, Operation redo)
 {
     auto* command = new DesignCommand;
+    command->setText(name);
     command->revert = std::move(undo);
     command->apply = std::move(redo);
     m_stack.push(command);
@@ -43,7 +46,8 @@ void DesignHistory::requestStep(int direction)
         return cancelPending();
     m_pendingSteps += isUndo ? 1 : -1;
     m_isWaiting = true;
-    (isUndo ? command->revert : command->apply)([this, isUndo] {
+    const auto operation = isUndo ? command->revert : command->apply; // a copy, because undo() may delete the command
+    operation([this, isUndo] {
         isUndo ? m_stack.undo() : m_stack.redo();
         m_isWaiting = false;
         requestStep(0);

@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-/// The undo history of the cluster designer.
+/// The undo history of the cluster editor.
 ///
 /// Edits run on the engine thread, which may refuse one, for example while its zone is switched off. The stack
 /// therefore moves only after the engine has confirmed an undo or a redo.
@@ -17,8 +17,8 @@ public:
 
     DesignHistory();
 
-    /// Records an edit that has already been made.
-    void record(Operation undo, Operation redo);
+    /// Records an action that has already been done. Without `redo`, it leaves the history when it is undone.
+    void record(const QString& name, Operation undo, Operation redo);
     void requestStep(int direction); ///< Undoes for -1, and redoes for 1.
     /// Drops the undos and redos that are still waiting. Call it when the engine refuses a command.
     void cancelPending();

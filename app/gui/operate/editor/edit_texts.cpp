@@ -1,0 +1,85 @@
+#include "gui/operate/editor/edit_texts.h"
+
+#include "cluster/nodes/kinds.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/operate/cluster/kind_label.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+struct EditText {
+    Q_DECLARE_TR_FUNCTIONS(EditText)
+};
+
+QString describeLinkEdit(const lab::DesignEdit& edit, const lab::DesignLink& link)
+{
+    if (edit.verb == lab::DesignEdit::link)
+        return EditText::tr("Add the link “%1”").arg(describeDesignLink(link));
+    return link.layer == lab::LinkLayer::Gossip ? EditText::tr("Take %1 out of the gossip").arg(sanitizeLine(link.to))
+                                                : EditText::tr("Delete the link “%1”").arg(describeDesignLink(link));
+}
+
+} // namespace
+
+QString describeDesignLink(const lab::DesignLink& link)
+{
+    const auto from = sanitizeLine(link.from), to = sanitizeLine(link.to);
+    switch (link.layer) {
+    case lab::LinkLayer::Scrape:
+        return EditText::tr("%1 scrapes %2").arg(from, to);
+    case lab::LinkLayer::Alert:
+        return EditText::tr("%1 sends alerts to %2").arg(from, to);
+    case lab::LinkLayer::Gossip:
+        return EditText::tr("%1 gossips with %2").arg(from, to);
+    case lab::LinkLayer::Notification:
+        return EditText::tr("%1 notifies %2").arg(from, to);
+    case lab::LinkLayer::Write:
+        return EditText::tr("%1 writes its samples to %2").arg(from, to);
+    }
+    return {};
+}
+
+QString describeDesignEdit(const lab::DesignEdit& edit)
+{
+    using lab::DesignEdit;
+    if (const auto link = lab::linkOfEdit(edit))
+        return describeLinkEdit(edit, *link);
+    const auto name = sanitizeLine(edit.name), to = sanitizeLine(edit.to);
+    if (const auto* kind = lab::kindNamed(edit.name); kind && edit.verb == DesignEdit::addNode)
+        return EditText::tr("Add a node: %1").arg(nodeKindLabel(kind->kind));
+    if (edit.verb == DesignEdit::move)
+        return to.isEmpty() ? EditText::tr("Let %1 stand by itself").arg(name)
+                            : EditText::tr("Move %1 to %2").arg(name, to);
+    if (edit.verb == DesignEdit::rename)
+        return name.isEmpty() ? EditText::tr("Rename the cluster to %1").arg(to)
+                              : EditText::tr("Rename %1 to %2").arg(name, to);
+    if (edit.verb == DesignEdit::remove)
+        return EditText::tr("Remove %1").arg(name);
+    if (edit.verb == DesignEdit::replicate)
+        return EditText::tr("Add a replica of %1").arg(name);
+    if (edit.verb == DesignEdit::swap)
+        return EditText::tr("Swap %1 and %2").arg(name, to);
+    if (edit.verb == DesignEdit::spread)
+        return EditText::tr("Move a replica away from %1").arg(name);
+    return edit.verb == DesignEdit::addZone ? EditText::tr("Add a zone") : EditText::tr("Add a machine");
+}
+
+QString nextStepAfterEdit(const lab::DesignEdit& edit, const QString& result, const std::vector<lab::NodeSpec>& nodes)
+{
+    using lab::DesignEdit;
+    if (edit.verb == DesignEdit::addMachine || edit.verb == DesignEdit::addZone)
+        return EditText::tr("Drag a card into %1 to move its node there.").arg(sanitizeLine(result));
+    const auto touchesResult = [&](const lab::DesignLink& link) { return link.touches(result.toStdString()); };
+    if ((edit.verb == DesignEdit::addNode || edit.verb == DesignEdit::replicate) &&
+        std::ranges::none_of(lab::listDesignLinks(nodes), touchesResult))
+        return EditText::tr("%1 has no links yet. Drag from the dot on its card to another card.")
+            .arg(sanitizeLine(result));
+    return {};
+}
+
+} // namespace halab::app

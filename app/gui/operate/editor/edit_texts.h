@@ -1,0 +1,19 @@
+#pragma once
+
+// The names of the cluster editor's links and edits, for menus, the undo history and the label of a drag.
+
+#include "cluster/design/design_links.h"
+
+#include <QString>
+
+namespace halab::app {
+
+/// Returns what the link means, such as "prometheus-1 sends alerts to alertmanager-2".
+QString describeDesignLink(const lab::DesignLink& link);
+/// Returns the name of an edit, such as "Move prometheus-1 to machine-2".
+QString describeDesignEdit(const lab::DesignEdit& edit);
+/// Returns what the user can do next with the result of `edit`, or an empty string. `result` is the name that the
+/// engine returned.
+QString nextStepAfterEdit(const lab::DesignEdit& edit, const QString& result, const std::vector<lab::NodeSpec>& nodes);
+
+} // namespace halab::app

@@ -1,0 +1,105 @@
+// DesignChange, and the restarts that a change needs.
+
+#include "base/i18n.h"
+#include "cluster/design/cluster_design.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/nodes/wiring.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::lab {
+
+namespace {
+
+template <class Nodes> auto* findSpec(Nodes& nodes, const std::string& name)
+{
+    const auto found = std::ranges::find(nodes, name, &NodeSpec::name);
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+/// Sets `value` to `after` if the change affects it. Returns false if `value` is then not what the change expects.
+template <class Value> bool applyValueChange(Value& value, const Value& before, const Value& after)
+{
+    if (before == after)
+        return true;
+    return std::exchange(value, after) == before;
+}
+
+} // namespace
+
+DesignChange::DesignChange(ClusterDesign before, ClusterDesign after)
+    : m_before(std::move(before))
+    , m_after(std::move(after))
+{
+    for (NodeSpec& node : m_before.nodes) {
+        auto* other = findSpec(m_after.nodes, node.name);
+        if (!other)
+            continue;
+        std::erase_if(node.files, [&](const auto& file) { return other->files.at(file.first) == file.second; });
+        std::erase_if(other->files, [&](const auto& file) { return !node.files.contains(file.first); });
+        node.originalFiles = other->originalFiles = {};
+    }
+}
+
+Result<ClusterDesign> DesignChange::applyTo(ClusterDesign current) const
+{
+    std::erase_if(current.nodes, [&](const NodeSpec& node) {
+        return findSpec(m_before.nodes, node.name) && !findSpec(m_after.nodes, node.name);
+    });
+    for (const NodeSpec& after : m_after.nodes) {
+        const auto* before = findSpec(m_before.nodes, after.name);
+        auto* node = findSpec(current.nodes, after.name);
+        if (!before && !node)
+            current.nodes.push_back(after);
+        if (!before || !node)
+            continue;
+        node->machine = after.machine;
+        node->mayShareMachine = after.mayShareMachine;
+        node->blocked = after.blocked;
+        bool applies = applyValueChange(node->arguments, before->arguments, after.arguments);
+        for (const auto& [path, text] : after.files)
+            applies = applies && applyValueChange(node->files.at(path), before->files.at(path), text);
+        if (!applies)
+            return fail(ErrorKind::InvalidInput,
+                formatText(
+                    I18n::tr("The configuration of %1 was edited since. Take that edit back first."), {after.name}));
+    }
+    if (!std::ranges::equal(m_before.nodes, m_after.nodes, {}, &NodeSpec::name, &NodeSpec::name))
+        std::ranges::stable_sort(current.nodes, {},
+            [&](const NodeSpec& node) { return std::ranges::find(m_after.nodes, node.name, &NodeSpec::name); });
+    current.title = m_after.title;
+    current.site = m_after.site.completedBy(current.nodes);
+    return current;
+}
+
+std::set<std::string> findNodesToRestart(const std::vector<NodeSpec>& before, const std::vector<NodeSpec>& after)
+{
+    const auto groupsOf = [](const std::vector<NodeSpec>& nodes) {
+        Exercise exercise;
+        exercise.nodes = nodes;
+        return peerGroupsOf(exercise);
+    };
+    const auto flagsWithoutPeers = [](NodeSpec node) {
+        setFlagValues(node, clusterPeerFlag, {});
+        return node.arguments;
+    };
+    const auto oldGroups = groupsOf(before), newGroups = groupsOf(after);
+    std::set<std::string> out;
+    for (const NodeSpec& node : after) {
+        const auto* old = findSpec(before, node.name);
+        if (!old)
+            continue;
+        // Members learn of an added or removed node by gossip. But they keep reconnecting to a running former peer.
+        const bool hasOtherPeers = std::ranges::any_of(after, [&](const NodeSpec& other) {
+            return oldGroups.contains(other.name) &&
+                (oldGroups.at(other.name) == oldGroups.at(node.name)) !=
+                (newGroups.at(other.name) == newGroups.at(node.name));
+        });
+        if (hasOtherPeers || flagsWithoutPeers(*old) != flagsWithoutPeers(node))
+            out.insert(node.name);
+    }
+    return out;
+}
+
+} // namespace halab::lab

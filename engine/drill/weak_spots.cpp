@@ -1,0 +1,143 @@
+#include "drill/weak_spots.h"
+
+#include "base/ranges.h"
+#include "cluster/design/design_links.h"
+#include "cluster/nodes/kinds.h"
+#include "drill/failure_effects.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::lab::drill {
+
+namespace {
+
+std::optional<WeakSpot::Place> placeOfFailure(const DrillFailure& failure)
+{
+    using enum DrillFailure::Kind;
+    using PlaceKind = WeakSpot::Place::Kind;
+    switch (failure.kind) {
+    case MachineOff:
+        return {{.kind = PlaceKind::Machine, .name = failure.names.front()}};
+    case ZoneOff:
+        return {{.kind = PlaceKind::Zone, .name = failure.names.front()}};
+    case Cut:
+        return {{.kind = PlaceKind::Link, .name = failure.names.front(), .otherEnd = failure.names.back()}};
+    case RollingRestart:
+    case MachinePartition:
+    case ZonePartition:
+    case BlockUdp:
+        return std::nullopt; // no single part fails
+    default:
+        return {{.kind = PlaceKind::Node, .name = failure.names.front()}};
+    }
+}
+
+WeakSpot::Harm harmOfFinding(const DrillReport& report, const DrillFinding& finding)
+{
+    using enum WeakSpot::Harm;
+    if (finding.promise == DrillPromise::Notified)
+        return finding.losesAllAlerts || report.notifiesNobody ? LosesAllAlerts : LosesAlerts;
+    return finding.promise == DrillPromise::InTime ? DelaysAlerts : DuplicatesNotifications;
+}
+
+DrillNodeNames namesOfKind(const ClusterDesign& design, NodeKind kind)
+{
+    return nodesOf({.nodes = design.nodes}, kind);
+}
+
+/// Returns the edit that adds the first missing link of `layer` from a node of `kind`, among those that `isNeeded`
+/// accepts.
+std::optional<DesignEdit> suggestLink(
+    const ClusterDesign& design, NodeKind kind, LinkLayer layer, const std::function<bool(const DesignLink&)>& isNeeded)
+{
+    for (const std::string& node : namesOfKind(design, kind))
+        for (const DesignLink& link : listPossibleLinks(design.nodes, node))
+            if (link.from == node && link.layer == layer && isNeeded(link))
+                return makeLinkEdit(DesignEdit::link, link);
+    return std::nullopt;
+}
+
+/// Returns the edit that completes the path from a target to a receiver: a missing kind of node, or a missing link.
+std::optional<DesignEdit> suggestMissingPart(const ClusterDesign& design)
+{
+    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager, NodeKind::Receiver})
+        if (namesOfKind(design, kind).empty())
+            return DesignEdit{.verb = DesignEdit::addNode, .name = std::string(kindOf(kind).keyword)};
+    const auto links = listDesignLinks(design.nodes);
+    const auto isOnlyLink = [&](const DesignLink& added) {
+        return std::ranges::none_of(links, [&](const DesignLink& link) {
+            return link.from == added.from && link.layer == added.layer && link.to != added.to;
+        });
+    };
+    if (auto edit = suggestLink(design, NodeKind::Prometheus, LinkLayer::Alert, isOnlyLink))
+        return edit;
+    return suggestLink(design, NodeKind::Alertmanager, LinkLayer::Notification, isOnlyLink);
+}
+
+/// Returns the edit that leaves a server of each kind when `failure` happens.
+std::optional<DesignEdit> suggestRedundancy(const ClusterDesign& design, const DrillFailure& failure)
+{
+    const DrillCluster cluster{.nodes = design.nodes, .site = design.site};
+    const FailureEffects effects(cluster, {failure});
+    const auto isDown = [&](const std::string& node) { return effects.interrupted.contains(node); };
+    const auto isCutOff = [&](const std::string& node) {
+        return std::ranges::any_of(
+            effects.cutLinks, [&](const auto& link) { return link.first == node || link.second == node; });
+    };
+    for (const NodeKind kind : {NodeKind::Alertmanager, NodeKind::Prometheus}) {
+        const auto servers = nodesOf(cluster, kind);
+        if (servers.size() == 1 && (isDown(servers.front()) || isCutOff(servers.front())))
+            return DesignEdit{.verb = DesignEdit::replicate, .name = servers.front()};
+        const bool isPlace =
+            failure.kind == DrillFailure::Kind::MachineOff || failure.kind == DrillFailure::Kind::ZoneOff;
+        if (isPlace && servers.size() > 1 && std::ranges::all_of(servers, isDown))
+            return DesignEdit{.verb = DesignEdit::spread, .name = failure.names.front()};
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+DrillOptions weakSpotOptions()
+{
+    return {.promises = {DrillPromise::Notified, DrillPromise::InTime, DrillPromise::Once}, .isBrief = true};
+}
+
+std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
+{
+    std::vector<WeakSpot> out;
+    for (std::size_t i = 0; i < report.findings.size(); ++i) {
+        const DrillFinding& finding = report.findings[i];
+        const bool needsFailure = !finding.run.failures.empty();
+        // No configuration helps a cluster on one machine, but a second machine does.
+        if ((finding.isUnavoidable() && finding.exemption != Exemption::OnlyMachine) ||
+            (needsFailure && finding.promise == DrillPromise::Once))
+            continue;
+        WeakSpot spot{.findingIndex = i, .harm = harmOfFinding(report, finding)};
+        for (const std::size_t row : needsFailure ? finding.rows : std::vector<std::size_t>())
+            for (const DrillFailure& failure : report.rows[row].failures)
+                if (const auto place = placeOfFailure(failure); place && !containsValue(spot.places, *place))
+                    spot.places.push_back(*place);
+        out.push_back(std::move(spot));
+    }
+    std::ranges::stable_sort(out, {}, &WeakSpot::harm);
+    return out;
+}
+
+std::optional<DesignEdit> suggestDesignFix(const ClusterDesign& design, const DrillFinding& finding)
+{
+    const auto any = [](const DesignLink& /*link*/) { return true; };
+    if (finding.promise == DrillPromise::Once)
+        return suggestLink(design, NodeKind::Alertmanager, LinkLayer::Gossip, any);
+    if (auto edit = suggestMissingPart(design); edit || finding.run.failures.empty())
+        return edit;
+    if (auto edit = suggestRedundancy(design, finding.run.failures.front()))
+        return edit;
+    const auto leadsToAlertmanager = [&](const DesignLink& link) {
+        return containsValue(namesOfKind(design, NodeKind::Alertmanager), link.to);
+    };
+    return suggestLink(design, NodeKind::Prometheus, LinkLayer::Alert, leadsToAlertmanager);
+}
+
+} // namespace halab::lab::drill

@@ -1,0 +1,44 @@
+#pragma once
+
+// Reduces a drill's report to the failures that lose or delay an alert, for display in the cluster editor.
+
+#include "cluster/design/cluster_design.h"
+#include "drill/drill.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace halab::lab::drill {
+
+/// A finding of the drill that a change of the cluster can remove.
+struct WeakSpot {
+    enum class Harm { LosesAllAlerts, LosesAlerts, DelaysAlerts, DuplicatesNotifications }; ///< The worst is first.
+
+    /// A part of the cluster whose failure has the finding's effect.
+    struct Place {
+        enum class Kind { Node, Link, Machine, Zone };
+
+        Kind kind = Kind::Node;
+        std::string name, otherEnd = {}; ///< `otherEnd` is the second node of a link.
+
+        bool operator==(const Place&) const = default;
+    };
+
+    std::size_t findingIndex = 0; ///< Index into DrillReport::findings.
+    Harm harm = Harm::LosesAlerts;
+    std::vector<Place> places = {}; ///< Empty if the harm needs no failure.
+};
+
+/// Returns the options of a drill that looks for weak spots. It tries each failure at one moment: processes first, then
+/// machines and zones, then links.
+DrillOptions weakSpotOptions();
+
+/// Returns the weak spots that `report` has so far, the worst first. A duplicate counts only if it needs no failure.
+std::vector<WeakSpot> findWeakSpots(const DrillReport& report);
+
+/// Returns the edit that adds the link, replica or machine whose lack explains `finding`, or std::nullopt. The edit is
+/// not tried, and may be only the first of several.
+std::optional<DesignEdit> suggestDesignFix(const ClusterDesign& design, const DrillFinding& finding);
+
+} // namespace halab::lab::drill

@@ -1,0 +1,44 @@
+#pragma once
+
+// An edit of a user's own cluster: its nodes, links, machines and zones.
+
+#include <string>
+
+namespace halab::lab {
+
+/// A request to change a cluster. Journals store it, so the verbs must not change.
+struct DesignEdit {
+    /// The edit that moves a node to a machine, or a machine to a zone. `name` is what moves, and `to` is the
+    /// destination. An empty `to` leaves the node without a machine, or the machine without a zone.
+    static constexpr char move[] = "move";
+    /// Adds a machine to the zone `to` or, if `to` is empty, to the zone with the fewest machines.
+    static constexpr char addMachine[] = "add-machine";
+    static constexpr char addZone[] = "add-zone";
+    /// Removes the node, machine or zone called `name`. A machine can be removed only if it hosts no nodes. Removing a
+    /// zone keeps its machines.
+    static constexpr char remove[] = "remove";
+    /// Gives the node, machine or zone `name` the name `to`. An empty `name` renames the cluster.
+    static constexpr char rename[] = "rename";
+    /// Adds a node of the kind with the keyword `name`, on the machine `to` if that is not empty. It is linked like the
+    /// last node of its kind. A receiver, and the first node of a kind, have no links.
+    static constexpr char addNode[] = "add-node";
+    static constexpr char replicate[] = "replicate"; ///< Adds a node with the settings and links of the node `name`.
+    /// Exchanges the places in the picture of the nodes `name` and `to`, or of their machines if these differ.
+    static constexpr char swap[] = "swap";
+    /// Moves one server out of the machine or zone `name`, for each kind whose servers are all there.
+    static constexpr char spread[] = "spread";
+    static constexpr char link[] = "link"; ///< Configures a link from the node `name` to the node `to`.
+    static constexpr char unlink[] = "unlink";
+    static constexpr char undo[] = "undo"; ///< Reverts the latest edit.
+    static constexpr char redo[] = "redo";
+
+    std::string verb; ///< One of the constants above.
+    std::string name = {}, to = {};
+    std::string layer = {}; ///< For `link` and `unlink`: the keyword of the link's LinkLayer.
+    /// For a link to a receiver: the alerts that it gets, such as `severity="page"`. Empty means all.
+    std::string matchers = {};
+
+    bool operator==(const DesignEdit&) const = default;
+};
+
+} // namespace halab::lab

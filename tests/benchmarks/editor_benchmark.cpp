@@ -1,0 +1,84 @@
+// Measures the cluster editor with the builder's default pair: the time until an edit is in the picture, and until the
+// first and the last weak spot are found. Also reports the longest stall of the window's thread during that search.
+//
+//     QT_QPA_PLATFORM=offscreen benchmark_editor
+
+#include "gui/kit/theme/theme.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/editor/weak_spot_list.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/cluster_editing.h"
+#include "gui/shell/cluster_tools.h"
+#include "gui/shell/lab_drill.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/layer_bar.h"
+#include "gui/shell/main_window.h"
+#include "gui/shell/weak_spot_finder.h"
+#include "gui/views/topology/topology_view.h"
+
+#include <QApplication>
+#include <QElapsedTimer>
+#include <QEventLoop>
+#include <QStandardPaths>
+#include <QTimer>
+#include <QToolButton>
+
+#include <algorithm>
+#include <cstdio>
+
+using namespace halab;
+
+namespace {
+
+/// Runs the event loop until `isDone`, and prints how long that took.
+void measureUntil(const char* label, const std::function<bool()>& isDone)
+{
+    constexpr qint64 limitMs = 120'000;
+    QElapsedTimer total;
+    total.start();
+    qint64 lastTick = 0, longestStall = 0;
+    QEventLoop loop;
+    QTimer ticker;
+    QObject::connect(&ticker, &QTimer::timeout, &loop, [&] {
+        longestStall = std::max(longestStall, total.elapsed() - lastTick);
+        lastTick = total.elapsed();
+        if (isDone() || lastTick > limitMs)
+            loop.quit();
+    });
+    ticker.start(2);
+    loop.exec();
+    std::printf("%s: %lld ms%s, longest stall %lld ms\n", label, lastTick, isDone() ? "" : " (not done)", longestStall);
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    QStandardPaths::setTestModeEnabled(true);
+    const QApplication application(argc, argv);
+    QApplication::setOrganizationName(QStringLiteral("halab-benchmark"));
+    app::Theme::instance().apply(app::Theme::Mode::Light);
+    app::MainWindow window(qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"));
+    window.resize(1440, 900);
+    window.show();
+    window.labOpener().openCluster(app::clusterFromCounts({.machines = 2}));
+    auto& page = *window.labPage();
+    const auto* view = page.topology();
+    measureUntil("the cluster is ready", [&] { return view->snapshot() && view->snapshot()->guide.ready; });
+    const auto edit = [&](const char* verb) {
+        const auto links = view->snapshot()->links.size();
+        page.cluster()->editing().request(
+            {.verb = verb, .name = "prometheus-1", .to = "alertmanager-2", .layer = "alert"});
+        measureUntil(verb, [&] { return view->snapshot()->links.size() != links; });
+    };
+    for (const char* verb : {"unlink", "link", "unlink", "link"})
+        edit(verb);
+    const auto& weakSpots = window.drill().weakSpots();
+    page.layers()->weakSpotsButton()->setChecked(true);
+    measureUntil("all failures of the pair", [&] { return weakSpots.isFinished(); });
+    edit("unlink");
+    measureUntil("first weak spot of the pair without that link", [&] { return !weakSpots.list().items().isEmpty(); });
+    measureUntil("the others, with their causes", [&] { return weakSpots.isFinished(); });
+    return 0;
+}
