@@ -83,6 +83,8 @@ run_test embed showsTopologyAndGuideWithInspectorOnDemand:wide
 save_image embed embed-wide
 run_test own_cluster editsMachinesAndZones
 save_image cluster design-moved-light
+run_test drawing drawsPairFromEmptyCanvas
+save_image weak-spots drawing-weak-spots-light
 run_test fire_alert firesAndResolvesByMouse
 save_image fire cluster-fire-light
 run_test drill_page replaysAndFixesFinding
