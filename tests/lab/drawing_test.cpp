@@ -11,6 +11,7 @@
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/weak_spots.h"
+#include "exercise/snapshot.h"
 #include "export/target.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"

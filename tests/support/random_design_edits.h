@@ -29,9 +29,9 @@ inline halab::lab::DesignEdit randomDesignEdit(const halab::lab::Exercise& clust
     const auto pick = [&](const auto& items) { return items[random() % items.size()]; };
     constexpr std::array kinds{"prometheus", "alertmanager", "receiver", "target", "store", "balancer"};
     constexpr std::array matchers{"", "", "severity=\"page\"", "team=~\"a|b: #c\", x!=y"};
-    const DesignEdit addition{.verb = DesignEdit::addNode, .name = pick(kinds)};
+    DesignEdit addition{.verb = DesignEdit::addNode, .name = pick(kinds)};
     if (cluster.nodes.size() < 3)
-        return DesignEdit(addition);
+        return addition;
     const std::string node = pick(cluster.nodes).name;
     const auto possible = halab::lab::listPossibleLinks(cluster.nodes, node),
                existing = halab::lab::listDesignLinks(cluster.nodes);

@@ -14,7 +14,7 @@ namespace halab::lab {
 
 namespace {
 
-using edit::YamlEditor, edit::YamlPath, edit::operator/;
+using namespace edit;
 
 /// Edits one link in a cluster. The nodes of the link must exist.
 class LinkEditor {

@@ -14,7 +14,7 @@ namespace halab::lab {
 
 namespace {
 
-using edit::YamlEditor, edit::YamlPath, edit::operator/;
+using namespace edit;
 
 /// The YAML text of a final catch-all route, up to the receiver name. This route sends the remaining alerts to the root
 /// route's receiver. It is needed because Alertmanager no longer uses that receiver once a child route matches.

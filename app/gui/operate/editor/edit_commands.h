@@ -6,7 +6,10 @@
 
 #include <QObject>
 
+class QAction;
 class QKeyEvent;
+class QKeySequence;
+class QPoint;
 
 namespace halab::app {
 

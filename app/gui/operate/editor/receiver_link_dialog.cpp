@@ -70,7 +70,7 @@ private:
         const bool isValid = m_all->isChecked() || (parsed && !parsed->empty());
         m_link->setEnabled(isValid);
         m_note->setText(isValid ? tr("Other receivers keep the alerts that they get now.")
-                                : tr("Write labels like this: severity=\"page\", team=\"db\""));
+                                : tr(R"(Write labels like this: severity="page", team="db")"));
     }
 
     QRadioButton *m_all, *m_some;
