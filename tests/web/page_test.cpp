@@ -63,7 +63,7 @@ private Q_SLOTS:
     void readOnlyFileIgnoresTyping()
     {
         openApp("?page=clusters");
-        m_page->clickInOrder({"Start cluster", "warning, conf/prometheus.yml", "Show the file"});
+        m_page->clickInOrder({"Start cluster", "hint, conf/prometheus.yml, line 13", "Show the file"});
         const QString file = "document.querySelector('textarea[readonly]')";
         QVERIFY(m_page->becomes(file + "?.selectionStart > 0"));
         const auto text = m_page->evaluate(file + ".value").toString();

@@ -39,7 +39,7 @@ class WebStorageTest : public QObject {
     /// Starting on the clusters page, builds and saves a cluster, and then navigates back.
     static void saveCluster(WebAppTab& tab)
     {
-        tab.clickInOrder({"Start"});
+        tab.clickInOrder({"Start cluster"});
         QVERIFY(tab.waitForWidget("Add a node"));
         for (const char* type : {"rawKeyDown", "keyUp"})
             tab.call("Input.dispatchKeyEvent",
