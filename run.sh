@@ -29,8 +29,8 @@ if $headless; then
     echo "Slides of both demos: build/slides/silence-sync.pdf, build/slides/lose-one-prometheus.pdf"
     echo "Three commands to try:"
     echo "  $halab run split-brain --timing classroom --demo   # a duplicate, and its cause"
-    echo "  $halab check conf/high_availability                # the risks in these files"
-    echo "  $halab drill conf/high_availability                # try every failure on them"
+    echo "  $halab check docs/examples/monitoring              # the risks in these files"
+    echo "  $halab drill docs/examples/monitoring              # try every failure on them"
     exit
 fi
 exec "$halab" "$@"
