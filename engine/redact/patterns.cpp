@@ -41,7 +41,8 @@ bool isSecretName(std::string_view name)
     static constexpr auto suffixes = std::to_array<std::string_view>({"password", "passwd", "passphrase", "pwd",
         "_pass", "secret", "secrets", "token", "token_id", "credentials", "authorization", "cookie", "apikey",
         "access_key", "api_key", "certificate_key", "consumer_key", "integration_key", "private_key", "routing_key",
-        "secret_key", "service_key", "user_key", "webhook_url", "slack_api_url"});
+        "secret_key", "service_key", "user_key", "webhook_url", "slack_api_url", "accountkey", "accesskey", "secretkey",
+        "privatekey", "passwort", "kennwort", "wachtwoord", "senha"});
     auto normalized = lowerAscii(std::string(name));
     std::ranges::replace_if(
         normalized, [](char c) { return c == '-' || c == '.'; }, '_');
@@ -72,6 +73,13 @@ bool looksGenerated(std::string_view text, std::size_t minLength)
     return hasTokenPrefix(text) || std::ranges::any_of(splitWords(text), [&](std::string_view word) {
         return word.size() >= minLength && hasDigit(word) && word.find_first_not_of(digits) != std::string_view::npos;
     });
+}
+
+bool isCamelCaseName(std::string_view text)
+{
+    static const Regex name =
+        *Regex::compileAnchored(R"((?:[A-Z]{1,5}(?:[a-z]{2,}|[a-z]*\d{1,3}[a-z]{0,2}[A-Z][a-z]{2,}))+)");
+    return name.matches(text);
 }
 
 bool isDistinctive(std::string_view value)

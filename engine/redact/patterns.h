@@ -29,6 +29,10 @@ bool hasTokenPrefix(std::string_view text);
 /// at least `minLength` characters that mixes letters and digits.
 bool looksGenerated(std::string_view text, std::size_t minLength);
 
+/// Returns whether the text is a name such as "Http5xxErrorRateTooHigh", which looksGenerated() cannot tell from a
+/// token.
+bool isCamelCaseName(std::string_view text);
+
 /// Returns true if `value` is unlikely to appear in other text by chance. The value must have at least 8 characters,
 /// and must not consist only of ordinary words and numbers.
 bool isDistinctive(std::string_view value);

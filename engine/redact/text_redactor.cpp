@@ -3,6 +3,7 @@
 #include "base/ascii.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "redact/embedded_passwords.h"
 #include "redact/patterns.h"
 #include "redact/stand_in_certificate.h"
 
@@ -20,21 +21,7 @@ constexpr std::string_view pemBegin = "-----BEGIN ";
 /// so a redacted client configuration can still authenticate.
 constexpr std::string_view standInHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
 
-/// A half-open range of byte offsets in a text.
-struct TextRange {
-    std::size_t begin = 0, end = 0;
-
-    bool empty() const { return begin >= end; }
-    std::string_view slice(std::string_view text) const { return text.substr(begin, end - begin); }
-};
-
 bool isWordCharacter(char c) { return isAlphanumeric(c) || c == '_' || c == '-'; }
-
-/// Returns the offset of the first of `characters` at or after `from`, or text.size() if there is none.
-std::size_t findOrEnd(std::string_view text, std::string_view characters, std::size_t from)
-{
-    return std::min(text.find_first_of(characters, from), text.size());
-}
 
 /// Returns a string of as many newlines as `text` contains.
 std::string lineBreaksOf(std::string_view text)
@@ -45,17 +32,8 @@ std::string lineBreaksOf(std::string_view text)
 
 bool startsWithPasswordHash(std::string_view text)
 {
-    static const Regex bcrypt = *Regex::compile(R"(^\$2[aby]\$\d\d\$)");
-    return text.starts_with("$2") && bcrypt.matches(text);
-}
-
-/// Returns the part of the line before `offset`, but at most its last 200 bytes. That limit keeps the work linear on
-/// very long lines.
-std::string_view lineBefore(std::string_view text, std::size_t offset)
-{
-    const auto length = std::min<std::size_t>(offset, 200);
-    const auto before = text.substr(offset - length, length);
-    return before.substr(before.rfind('\n') + 1);
+    static const Regex hash = *Regex::compile(R"(^\$\$?(?:2[aby]\$\$?\d\d|apr1)\$)"); // Compose doubles each "$"
+    return text.starts_with('$') && hash.matches(text);
 }
 
 /// Returns the end offset of the YAML value that starts at `from`. The value covers the rest of its line and all lines
@@ -107,8 +85,8 @@ TextRange confirmAssignedSecret(std::string_view text, TextRange name, TextRange
     const auto lowerName = lowerAscii(std::string(name.slice(text)));
     const bool isYamlKey = name.begin > before.size() && trimmed(before, " -").empty() &&
         lowerName == name.slice(text) && text.substr(name.end).starts_with(": ");
-    const bool isParameter =
-        text[name.end] == '=' && (before.ends_with('?') || before.ends_with('&') || lowerName.find("pass") != notFound);
+    const bool isParameter = text[name.end] == '=' &&
+        (before.ends_with('?') || before.ends_with('&') || before.ends_with(';') || lowerName.find("pass") != notFound);
     if (isYamlKey || isParameter)
         return value;
     const TextRange firstWord{value.begin, std::min(value.end, findOrEnd(text, " \t\r\n\"'`", value.begin))};
@@ -148,14 +126,12 @@ TextRange findSecretAfter(std::string_view text, TextRange word, Strictness stri
 bool isToken(std::string_view text, TextRange word, Strictness strictness)
 {
     constexpr std::size_t minTokenLength = 20;
-    static const Regex camelCaseName =
-        *Regex::compileAnchored(R"((?:[A-Z]{1,5}(?:[a-z]{2,}|[a-z]*\d{1,3}[a-z]{0,2}[A-Z][a-z]{2,}))+)");
     const auto name = word.slice(text);
     if (strictness == Strictness::Recognized || name.size() < minTokenLength)
         return hasTokenPrefix(name);
     const bool isHost = word.end + 1 < text.size() && text[word.end] == '.' && isWordCharacter(text[word.end + 1]) &&
         name == lowerAscii(std::string(name));
-    return !isHost && looksGenerated(name, minTokenLength) && !camelCaseName.matches(name); // Http5xxErrorRateTooHigh
+    return !isHost && looksGenerated(name, minTokenLength) && !isCamelCaseName(name);
 }
 
 /// Returns whether `offset` follows a key such as "url:". In unstructured text the enclosing keys are unknown, so any
@@ -242,11 +218,14 @@ std::string TextRedactor::redactWords(std::string_view text, Strictness strictne
             out += redactUrl(word.slice(text),
                 strictness == Strictness::Unparsed || followsWebhookKey(text, word.begin), strictness);
         } else {
-            out += word.slice(text);
-            const auto secret = findSecretAfter(text, word, strictness);
-            if (secret.empty() || (word.slice(text).ends_with("url") && secret.slice(text).starts_with("http")))
+            const auto embedded = findEmbeddedPassword(text, word);
+            const auto secret = embedded.empty() ? findSecretAfter(text, word, strictness) : embedded;
+            if (secret.empty() || (word.slice(text).ends_with("url") && secret.slice(text).starts_with("http"))) {
+                out += word.slice(text);
                 continue; // a later iteration redacts the URL, and keeps it valid
-            out.append(TextRange{word.end, secret.begin}.slice(text)).append(text[secret.begin - 1] == ':' ? " " : "");
+            }
+            out.append(TextRange{word.begin, secret.begin}.slice(text));
+            out.append(embedded.empty() && text[secret.begin - 1] == ':' ? " " : "");
             out += replaceSecret(secret.slice(text)) + lineBreaksOf(secret.slice(text));
             word.end = secret.end;
         }

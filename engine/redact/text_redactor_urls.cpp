@@ -14,18 +14,33 @@ namespace {
 
 constexpr std::size_t minTokenLengthInUrl = 10;
 
-/// Returns true if `host` and `path` look like the URL of a chat webhook or a heartbeat monitoring service. The
-/// decision does not depend on the configuration key that holds the URL.
+/// Returns whether a path segment looks like an API key or a UUID.
+bool isKeySegment(std::string segment)
+{
+    constexpr std::size_t minKeyLength = 16;
+    const bool isName = !isDistinctive(segment) || isCamelCaseName(segment);
+    std::erase_if(segment, [](char c) { return c == '-' || c == '_'; });
+    return !isName && looksGenerated(segment, minKeyLength);
+}
+
+/// Returns true if `host` and `path` look like the URL of a chat webhook, or of a service for paging, heartbeats or
+/// remote write that takes its key in the path. The decision does not depend on the configuration key that holds the
+/// URL.
 bool isKnownWebhook(const std::string& host, const std::string& path)
 {
     if (host.starts_with("hooks.") || host.find(".webhook.") != std::string::npos ||
-        isListed(" hc-ping.com nosnch.in ntfy.sh api.telegram.org ", host))
+        isListed(" hc-ping.com hchk.io cronitor.link nosnch.in ntfy.sh api.telegram.org ", host))
         return true;
-    bool isBelowHooks = false;
+    bool isBelowHooks = false, isBelowEndpoint = false;
     for (const auto& segment : splitAt(path, '/')) {
-        if ((isBelowHooks && isDistinctive(segment)) || hasTokenPrefix(segment))
+        if ((isBelowHooks && isDistinctive(segment)) || (isBelowEndpoint && isKeySegment(segment)) ||
+            hasTokenPrefix(segment))
             return true;
         isBelowHooks = isBelowHooks || isListed(" hook hooks webhook webhookb2 webhooks ", segment);
+        isBelowEndpoint = isBelowEndpoint ||
+            isListed(" events heartbeat heartbeats incidents ingest integration integrations ping push receive "
+                     "receiver remote_write write ",
+                segment);
     }
     return false;
 }
