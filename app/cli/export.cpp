@@ -15,6 +15,7 @@
 #include "common/export_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
+#include "export/summary.h"
 #include "export/writers.h"
 #include "host/world.h"
 
@@ -31,8 +32,9 @@ namespace {
 constexpr char exportDescription[] =
     "Writes a lab as files for real servers. The folder is ready to use: it contains your configuration files and all "
     "settings that keep the servers highly available. You can also export a folder with your own deployment: a compose "
-    "file, manifests, systemd units or configurations. Secrets are never written. Exit code: 0 success, 1 the export "
-    "failed or has an error that the input lacks, 2 wrong use.";
+    "file, manifests, systemd units or configurations. Recognized secrets are left out. Exit code: 0 success, 1 the "
+    "export "
+    "failed, loses alerts or has an error that the input lacks, 2 wrong use.";
 
 int reportExportUsageError(const std::string& message)
 {
@@ -55,6 +57,11 @@ Result<deploy::Deployment> readExportSource(const std::string& name, const Deplo
     const Disk& disk = machine->host().disk();
     const auto lab = findLab(name);
     if (lab) {
+        for (const auto& [flag, isSet] : {std::pair("--render", fileOptions.rendersWithTools),
+                 std::pair("--deployment", !fileOptions.deploymentName.empty())})
+            if (isSet)
+                terminal::errorPage(
+                    std::string("warning: ") + flag + " has no effect. It is for a deployment, and this is a lab.\n");
         const auto cluster = deploy::readLabFolder(disk, *lab);
         HALAB_TRY(cluster);
         return deploy::restoreImportedSettings(disk, *lab, *cluster);
@@ -89,45 +96,31 @@ Status validateExportOptions(const deploy::ExportOptions& options)
     return {};
 }
 
+void warnAboutUnusedOptions(const deploy::ExportResult& exported)
+{
+    using Option = deploy::UnusedOption::Option;
+    for (const auto& [option, reason] : exported.unusedOptions)
+        terminal::errorPage(std::string("warning: ") +
+            (option == Option::NotificationUrl       ? "--notifications"
+                    : option == Option::HeartbeatUrl ? "--heartbeat"
+                                                     : "--timing=lab") +
+            " has no effect. " + reason + "\n");
+}
+
 void printExportSummary(const deploy::ExportResult& exported, const SavedExport& saved, const std::string& folder)
 {
-    std::size_t width = 0;
-    for (const deploy::ExportedFile& file : exported.files)
-        width = std::max(width, file.path.size());
-    terminal::line("Written to " + folder + ":");
-    for (const deploy::ExportedFile& file : exported.files)
-        terminal::line(
-            "  " + file.path + std::string(width + 2 - file.path.size(), ' ') + deploy::summarizeChanges(file));
-    const auto printList = [](const std::string& title, const std::vector<std::string>& items) {
-        if (!items.empty())
-            terminal::line(title);
-        for (const std::string& item : items)
-            terminal::line("  " + item);
-    };
-    printList("Left out:", exported.omissionNotes);
-    printList("Changed:", exported.changeNotes);
-    std::vector<std::string> findings;
-    findings.reserve(exported.findings.size());
-    for (const deploy::lint::CheckFinding& finding : exported.findings)
-        if (finding.rule != "lab-receiver-left") // already listed as left out
-            findings.push_back(deploy::formatFileAndLine(finding.location) + ": " + finding.message);
-    printList("Still to do, according to halab check:", findings);
-    printList("Secrets to add:", exported.secretNotes);
-    constexpr std::size_t leftoversMax = 20;
-    auto leftovers = saved.leftovers;
-    if (leftovers.size() > leftoversMax) {
-        leftovers.resize(leftoversMax);
-        leftovers.push_back("and " + std::to_string(saved.leftovers.size() - leftoversMax) + " more");
+    for (const deploy::ExportSummaryLine& line : deploy::summarizeExport(exported)) {
+        terminal::line(line.text);
+        for (const std::string& detail : line.details)
+            terminal::line("  " + detail);
     }
-    printList("Other files in this folder, which are not part of this export:", leftovers);
-    std::vector<std::string> outcomes;
-    outcomes.reserve(exported.outcomes.size());
-    for (const deploy::PromiseOutcome& outcome : exported.outcomes)
-        outcomes.push_back(deploy::describeOutcome(outcome));
-    printList("Tried in the simulated world, with stand-ins for receivers and targets:", outcomes);
-    if (outcomes.empty())
+    if (exported.outcomes.empty())
         terminal::line("These files were not tried.");
-    terminal::line("README.md explains how to start it and how to test it.");
+    terminal::line(
+        "Wrote " + std::to_string(exported.files.size()) + " files to " + folder + ". " + exported.runbook.title + ".");
+    if (!saved.leftovers.empty())
+        terminal::line("Other files in this folder, which are not part of this export: " +
+            deploy::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
 }
 
 /// Tests the exported files in a simulation, and returns `exported` with the results added. On a terminal, prints a
@@ -152,7 +145,7 @@ int exportLab(const Arguments& arguments)
     deploy::ExportOptions options;
     std::string target = "compose", timings = "production", folder;
     std::vector<std::string> names;
-    bool mayReplace = false, wantsList = false, wantsTrial = true;
+    bool mayReplace = false, wantsList = false, wantsTrial = true, acceptsLosses = false;
     std::vector<std::string> targetNames;
     for (const deploy::ExportTarget& candidate : deploy::exportTargets())
         targetNames.emplace_back(candidate.name);
@@ -170,12 +163,16 @@ int exportLab(const Arguments& arguments)
     flags.string("namespace", options.nameSpace,
         "The namespace, with the targets kubernetes, operator and helm. Empty: monitoring.");
     flags.string("notifications", options.notificationUrl,
-        "A URL that replaces the lab's webhook. Your own receivers stay as they are.");
+        "A URL that replaces the lab's webhook. Your own receivers stay as they are. A secret URL is written to "
+        "secrets/.");
     flags.string("heartbeat", options.heartbeatUrl,
-        "The URL of a service that alerts you when the heartbeat stops for 15 minutes. Empty: the lab's webhook.");
+        "The URL of a service that alerts you when the heartbeat stops for 15 minutes. A secret URL is written to "
+        "secrets/.");
     flags.boolean("trial", wantsTrial,
         "Run the files in the simulated world before they are written, and stop a Prometheus and an Alertmanager "
         "there.");
+    flags.boolean("accept-lost-alerts", acceptsLosses,
+        "Exit with 0 even if alerts of the input can no longer fire or reach their receiver.");
     flags.boolean("list", wantsList, "List the targets.");
     DeploymentFileOptions fileOptions;
     fileOptions.registerFlags(flags);
@@ -227,9 +224,16 @@ int exportLab(const Arguments& arguments)
     if (!saved)
         return reportError(saved.error(), needsReplaceFlag ? "; add --replace to overwrite it" : "");
     printExportSummary(*exported, *saved, folder);
-    for (const std::string& error : exported->newErrors)
-        terminal::error("halab export", "do not apply these files: they have an error that the input lacks: " + error);
-    return exported->newErrors.empty() ? 0 : 1;
+    warnAboutUnusedOptions(*exported);
+    const bool hasOpenLosses = exported->alertVerdicts.hasLosses() && !acceptsLosses;
+    terminal::line(hasOpenLosses ? "Next: read which alerts are lost in " + folder +
+                "/REPORT.md. To do without them, export again with --replace --accept-lost-alerts."
+                                 : deploy::describeNextStep(*exported, folder + "/README.md"));
+    if (!exported->newErrors.empty())
+        return reportError(fail(ErrorKind::InvalidInput,
+            "do not apply these files: they have an error that the input lacks: " + exported->newErrors.front())
+                               .value());
+    return hasOpenLosses ? 1 : 0;
 }
 
 } // namespace halab::app

@@ -15,6 +15,7 @@
 #include "common/export_folder.h"
 #include "common/terminal.h"
 #include "exercise/exercise.h"
+#include "export/summary.h"
 #include "host/world.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
@@ -225,6 +226,9 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
     std::istringstream words(arguments);
     std::string targetName, folder;
     words >> targetName;
+    const bool acceptsLosses = targetName == "--accept-lost-alerts";
+    if (acceptsLosses)
+        words >> targetName;
     std::getline(words >> std::ws, folder);
     const auto* target = deploy::findExportTarget(targetName);
     if (!target || folder.empty())
@@ -238,21 +242,22 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
         deployment = deploy::restoreImportedSettings(machine->host().disk(), exercise.folder, *deployment);
     auto exported =
         deployment ? deploy::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
-    std::string warnings;
-    if (exported) {
+    if (exported)
         exported = deploy::runExportTrial(std::move(*exported));
-        for (const deploy::PromiseOutcome& outcome : exported->outcomes)
-            if (outcome.verdict != deploy::PromiseOutcome::Verdict::Held)
-                warnings += " " + deploy::describeOutcome(outcome);
-    }
     const auto saved = exported ? saveExport(*exported, folder, false) : tl::unexpected(exported.error());
     if (!saved)
         return rejectCommand(saved.error().toString() + ".");
     if (!exported->newErrors.empty())
         return rejectCommand(
             "Do not apply the files in " + folder + ". They have new errors: " + joined(exported->newErrors, " "));
-    return "Exported " + std::to_string(exported->files.size()) + " files to " + folder +
-        ". Start with its README.md." + warnings;
+    if (exported->alertVerdicts.hasLosses() && !acceptsLosses)
+        return rejectCommand(deploy::describeLostAlerts(exported->alertVerdicts) + " " + folder +
+            "/REPORT.md says which. To do without them: export --accept-lost-alerts TARGET FOLDER.");
+    std::string out = "Exported " + std::to_string(exported->files.size()) + " files to " + folder + ".";
+    for (const deploy::ExportSummaryLine& line : deploy::summarizeExport(*exported))
+        if (line.tone == deploy::ExportSummaryLine::Tone::Error)
+            out += " " + line.text + " " + joined(line.details, " ");
+    return out + " " + deploy::describeNextStep(*exported, "README.md");
 }
 
 } // namespace

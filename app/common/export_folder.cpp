@@ -20,13 +20,27 @@ tl::unexpected<Error> exportFolderError(const std::string& folder, const std::st
 
 Status writeExportFiles(const deploy::ExportResult& exported, const std::string& folder)
 {
-    std::map<std::string, std::string> texts;
+    std::vector<std::string> texts;
+    texts.reserve(exported.files.size());
     FileChanges changes;
-    // World-readable, because servers in containers run as another user.
+    for (const deploy::ExportedFile& file : exported.files) {
+        std::string& text = texts.emplace_back(deploy::textOf(file.lines));
+        if (file.isSecret())
+            text.pop_back(); // some receivers would send the line break along
+        // World-readable, because servers in containers run as another user.
+        changes.files[folder + "/" + file.path] = {text, file.isSecret() ? 0600 : file.isScript ? 0755 : 0644};
+    }
+    HALAB_TRY(makeMachineHost()->host().disk().apply(changes));
+    // A container mounts a folder below secrets/. So that one keeps other users out, and the files can be readable.
+    const QDir dir(QString::fromStdString(folder));
+    const auto owner = QFile::ReadOwner | QFile::WriteOwner;
     for (const deploy::ExportedFile& file : exported.files)
-        changes.files[folder + "/" + file.path] = {
-            texts[file.path] = deploy::textOf(file.lines), file.isScript ? 0755 : 0644};
-    return makeMachineHost()->host().disk().apply(changes);
+        if (file.isSecret() &&
+            QFile::setPermissions(
+                dir.filePath(QString::fromUtf8(deploy::exportSecretsFolder)), owner | QFile::ExeOwner))
+            QFile::setPermissions(
+                dir.filePath(QString::fromStdString(file.path)), owner | QFile::ReadGroup | QFile::ReadOther);
+    return {};
 }
 
 } // namespace
@@ -62,8 +76,9 @@ Result<SavedExport> saveExport(const deploy::ExportResult& exported, const std::
     SavedExport out;
     QDirIterator walk(dir.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
     while (walk.hasNext())
-        if (const auto path = dir.relativeFilePath(walk.next()).toStdString();
-            !path.starts_with(".git/") && exported.file(path) == nullptr)
+        if (const auto path = dir.relativeFilePath(walk.next()).toStdString(); !path.starts_with(".git/") &&
+            exported.file(path) == nullptr &&
+            std::ranges::count(exported.missingValues, path, &deploy::MissingValue::name) == 0)
             out.leftovers.push_back(path);
     std::ranges::sort(out.leftovers);
     return out;

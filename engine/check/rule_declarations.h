@@ -50,6 +50,6 @@ extern const LintRule flagRejected, configKeyRejected, fileRejected, alertApiVer
 // scrapes.cpp: the path at which a server of the deployment is scraped
 extern const LintRule scrapePathWrong;
 // surroundings.cpp: the operator, Helm charts and exposed endpoints
-extern const LintRule namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
+extern const LintRule operatorRefusesKey, namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
 
 } // namespace halab::deploy::lint

@@ -132,6 +132,7 @@ const std::map<std::string_view, std::vector<RuleRequirement>>& requirementsByRu
         {"forgetful", {needsBoth(Storage)}},
         {"file-mounted-alone", {needsBoth(Storage)}},
         {"network-file-system", {needsPrometheus(Storage)}},
+        {"operator-refuses-key", {alertmanagerYml}},
         {"namespace-matcher", {alertmanagerYml}},
         {"chart-ignores-it", {}},
         {"killed-while-replaying", {}},

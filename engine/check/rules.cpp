@@ -99,6 +99,7 @@ std::vector<LintRule>& ruleRegistry()
         valueInLabel,
         queriesAlternateBetweenReplicas,
         fileMountedAlone,
+        operatorRefusesKey,
         namespaceMatcher,
         chartIgnoresValue,
         leftoverLabReceiver,

@@ -11,6 +11,15 @@ namespace halab::deploy::lint {
 
 namespace {
 
+void checkOperatorRefusesKey(const DeploymentView& view, RuleReporter& report)
+{
+    for (const IgnoredSetting& ignored : view.deployment().ignoredSettings)
+        if (ignored.reason == IgnoredSetting::Reason::RefusedByOperator)
+            report.add(ignored.key.location,
+                formatText(I18n::tr("prometheus-operator 0.93 does not know %1, and refuses the whole configuration."),
+                    {ignored.key.value}));
+}
+
 void checkNamespaceMatcher(const DeploymentView& view, RuleReporter& report)
 {
     for (const IgnoredSetting& ignored : view.deployment().ignoredSettings)
@@ -65,6 +74,17 @@ void checkLifecycleApiExposed(const DeploymentView& view, RuleReporter& report)
 }
 
 } // namespace
+
+const LintRule operatorRefusesKey{
+    .id = "operator-refuses-key",
+    .severity = Severity::Error,
+    .description = "An Alertmanager resource has an alertmanagerConfigSelector, and its configuration has a key that "
+                   "the operator does not know. kube-prometheus-stack always sets this selector.",
+    .consequence = "The operator starts no Alertmanager, or keeps the last configuration that it accepted.",
+    .fix = I18n::trNoop("Remove the key. In place of a key that names a file, write the value itself."),
+    .evidence = "PO#7159",
+    .check = checkOperatorRefusesKey,
+};
 
 const LintRule namespaceMatcher{
     .id = "namespace-matcher",

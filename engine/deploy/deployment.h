@@ -231,8 +231,8 @@ struct KnownDnsDomain {
 /// A setting that appears to take effect but does not.
 struct IgnoredSetting {
     /// Why the setting has no effect. NamespaceMatcher means that a route cannot match because of the namespace matcher
-    /// that the Prometheus Operator adds.
-    enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher, RulesNotSelected };
+    /// that the Prometheus Operator adds. RefusedByOperator means that the operator rejects the whole configuration.
+    enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher, RulesNotSelected, RefusedByOperator };
 
     Reason reason = Reason::NotReadByChart;
     SourceValue key;

@@ -1,5 +1,6 @@
 #include "deploy/platform_settings.h"
 
+#include "base/gotext.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/yaml_values.h"
@@ -45,7 +46,7 @@ void setResource(PlatformSettings& settings, const std::string& key, const std::
     if (const auto amount = parseQuantity(quantity); amount && (key.ends_with(".cpu") || key.ends_with(".memory")))
         settings.resources[key] = formatQuantity(*amount, key.ends_with(".cpu"));
     else
-        settings.others[key] = quantity;
+        settings.others[key] = goQuote(quantity);
 }
 
 } // namespace
@@ -60,7 +61,7 @@ std::optional<double> parseQuantity(const std::string& text)
     return amount > 0 && amount <= amountMax ? std::optional(amount) : std::nullopt;
 }
 
-void PlatformSettings::readResourceOption(std::string_view name, const std::string& value)
+void PlatformSettings::readOption(const std::string& name, const std::string& value)
 {
     static const std::map<std::string_view, std::string> keys{{"mem_limit", "limits.memory"},
         {"memory", "limits.memory"}, {"limits.memory", "limits.memory"}, {"MemoryMax", "limits.memory"},
@@ -69,8 +70,12 @@ void PlatformSettings::readResourceOption(std::string_view name, const std::stri
         {"MemoryLow", "requests.memory"}, {"cpus", "limits.cpu"}, {"limits.cpus", "limits.cpu"},
         {"CPUQuota", "limits.cpu"}, {"reservations.cpus", "requests.cpu"}};
     const auto key = keys.find(name);
-    if (key == keys.end())
+    if (key == keys.end()) {
+        std::string uniqueName = name; // an option may be repeated
+        for (int n = 2; !others.try_emplace(uniqueName, goQuote(value)).second; ++n)
+            uniqueName = name + " #" + std::to_string(n);
         return;
+    }
     const auto [number, unit] = splitNumberAndUnit(value);
     std::string quantity = value.substr(0, value.size() - unit.size());
     if (name == "CPUQuota")
@@ -87,12 +92,12 @@ void PlatformSettings::readKubernetesResources(const yaml::Node& owner)
             setResource(*this, section + "." + name, quantity);
 }
 
-void PlatformSettings::readOthers(const yaml::Node& map, std::string_view modelledKeys)
+void PlatformSettings::readOthers(const yaml::Node& map, std::string_view modelledKeys, const std::string& prefix)
 {
     const auto modelled = splitAt(modelledKeys, ' ');
     for (const auto& [key, value] : map.members)
         if (!containsValue(modelled, key.scalar))
-            others[key.scalar] = canonicalYaml(value);
+            others[prefix + key.scalar] = canonicalYaml(value);
 }
 
 } // namespace halab::deploy

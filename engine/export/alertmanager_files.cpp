@@ -1,17 +1,15 @@
-// Prepares alertmanager.yml and its templates for an export. Keeps the user's text, and adds production timings and a
-// heartbeat route.
+// Prepares alertmanager.yml and its templates for an export. Keeps the user's text, and adds production timings.
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
-#include "base/gotext.h"
-#include "base/text.h"
-#include "base/url.h"
 #include "check/server_facts.h"
+#include "deploy/sources/kubernetes/operator_keys.h"
 #include "deploy/yaml_values.h"
+#include "export/disabled_settings.h"
+#include "export/markdown.h"
 #include "export/plan.h"
 #include "export/reasons.h"
 #include "export/yaml_nodes.h"
-#include "model/heartbeat.h"
 
 #include <algorithm>
 #include <array>
@@ -79,27 +77,13 @@ Status applyProductionTimings(YamlEditor& file, const ExportPlan& plan)
     return {};
 }
 
-bool yamlContainsText(const yaml::Node& node, std::string_view word)
-{
-    return node.scalar.find(word) != std::string::npos ||
-        std::ranges::any_of(node.items, [&](const yaml::Node& item) { return yamlContainsText(item, word); }) ||
-        std::ranges::any_of(
-            node.members, [&](const yaml::Member& member) { return yamlContainsText(member.value, word); });
-}
-
 /// Raises each group_interval in `route` and its descendants that is not longer than `peerWaitMax`. `peerWaitMax` is
 /// how long the last Alertmanager waits for its peers before notifying. A user's heartbeat route is left unchanged,
 /// because an external service relies on its interval.
 Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlPath& route, Duration peerWaitMax)
 {
     const YamlPath interval = route / "group_interval", list = route / "routes";
-    const auto isHeartbeat = [&](std::string_view key) {
-        const yaml::Node* matchers = file.at(route / key);
-        return matchers != nullptr &&
-            (yamlContainsText(*matchers, plan.heartbeatAlert) || model::mentionsHeartbeat(canonicalYaml(*matchers)));
-    };
-    const bool isPreserved =
-        !plan.isLab && (isHeartbeat("matchers") || isHeartbeat("match") || isHeartbeat("match_re"));
+    const bool isPreserved = !plan.isLab && isHeartbeatRoute(file, plan, route);
     if (!isPreserved && file.at(interval) != nullptr && durationAt(file, interval, minutes{5}) <= peerWaitMax)
         HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(2 * peerWaitMax), reasons::groupInterval));
     const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
@@ -108,86 +92,24 @@ Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlP
     return {};
 }
 
-/// Returns a webhook URL that points to the lab's receiver. Looks only at the first webhook of each configured
-/// receiver, and falls back to a default URL.
-std::string labWebhookUrl(const YamlEditor& file, const ExportPlan& plan)
+/// The chart always sets alertmanagerConfigSelector, with which the operator parses the file itself.
+void commentOutKeysRefusedByOperator(AnnotatedLines& lines, ExportPlan& plan)
 {
-    const yaml::Node* receivers = file.at({"receivers"});
-    for (std::size_t i = 0; receivers != nullptr && i < receivers->items.size(); ++i) {
-        const yaml::Node* url = file.at({"receivers", std::to_string(i), "webhook_configs", "0", "url"});
-        if (url != nullptr && isLabReceiverUrl(plan, url->scalar))
-            return url->scalar;
+    for (std::size_t steps = 0; steps < lines.size() + 100; ++steps) { // one edit per pass, since positions shift
+        const auto root = yaml::load(textOf(lines), {}, yaml::Dialect::GoV2);
+        const yaml::Node* key =
+            root ? kubernetes::findKeyRefusedByOperator(*root, kubernetes::OperatorRelease::Current) : nullptr;
+        const auto element = key != nullptr
+            ? findElementByKey(*root, [&](const yaml::Node& other) { return &other == key; })
+            : std::nullopt;
+        if (!element)
+            return;
+        addNoteOnce(plan.omissionNotes,
+            markdownCode(key->scalar) +
+                " in alertmanager.yml: the chart's operator does not know it, so it was taken out. The target "
+                "`operator` keeps it.");
+        disableElement(lines, *element, reasons::notInOperator);
     }
-    return "http://" + plan.labReceiverHost + ":8080/";
-}
-
-/// Returns true if the heartbeat alert has a dedicated route. Either the routing tree mentions the alert's name, or the
-/// alert matches a child route that no other alert matches.
-bool hasHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan)
-{
-    if (yamlContainsText(*file.at({"route"}), plan.heartbeatAlert))
-        return true;
-    const DeployedServer* server = plan.prometheus.members.front().server;
-    if (server == nullptr || !server->prometheus)
-        return false;
-    const auto setup =
-        readAlertmanagerSetup({.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(file.root())});
-    std::set<const DeployedRoute*> heartbeatRoutes, otherRoutes{&setup.route};
-    for (const AlertRule& alert : server->prometheus->alerts) {
-        auto labels = alert.labels;
-        labels["alertname"] = alert.name.value;
-        for (const DeployedRoute* route : setup.matchingRoutes(labels))
-            (alert.name.value == plan.heartbeatAlert ? heartbeatRoutes : otherRoutes).insert(route);
-    }
-    return !std::ranges::includes(otherRoutes, heartbeatRoutes);
-}
-
-Status addHeartbeatRoute(YamlEditor& file, const ExportPlan& plan)
-{
-    const yaml::Node* route = file.at({"route"});
-    const yaml::Node* receivers = file.at({"receivers"});
-    if (route == nullptr || receivers == nullptr || plan.prometheus.empty() || hasHeartbeatRoute(file, plan))
-        return {};
-    std::string name = "heartbeat";
-    while (yamlContainsText(*receivers, name))
-        name += "-of-the-pair";
-    std::string url = plan.options->heartbeatUrl;
-    if (url.empty()) {
-        url = labWebhookUrl(file, plan);
-        url += url.ends_with('/') ? "heartbeat/" : "/heartbeat/";
-    }
-    const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than the last member's peer wait
-    std::string matcher = "alertname = " + goQuote(plan.heartbeatAlert);
-    replaceAll(matcher, "'", "''");
-    const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
-        "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
-    if (file.at({"route", "routes"}) == nullptr) // the key may be there without a value
-        HALAB_TRY(file.removeMember({"route", "routes"}));
-    HALAB_TRY(file.at({"route", "routes"}) != nullptr
-            ? file.addItem({"route", "routes"}, item, reasons::heartbeat, YamlEditor::InsertAt::First)
-            : file.addMembers({"route"}, "routes:\n" + item, reasons::heartbeat));
-    const std::string comment = plan.options->heartbeatUrl.empty()
-        ? "Use a service outside your network here. It must alert you when no heartbeat has come for 15 minutes."
-        : "This service must alert you when no heartbeat has come for 15 minutes.";
-    return file.addItem({"receivers"},
-        "\n- name: " + name + "\n  webhook_configs:\n  # " + comment + "\n  - url: '" + url +
-            "'\n    send_resolved: false\n",
-        reasons::heartbeat);
-}
-
-/// Redirects webhooks from the lab's receiver to the user's notification URL. Does nothing if the user gave no URL.
-Status replaceLabWebhooks(YamlEditor& file, const ExportPlan& plan)
-{
-    const std::size_t count = file.at({"receivers"}) != nullptr ? file.at({"receivers"})->items.size() : 0;
-    for (std::size_t i = 0; i < count && !plan.options->notificationUrl.empty(); ++i) {
-        const YamlPath configs{"receivers", std::to_string(i), "webhook_configs"};
-        for (std::size_t k = 0; file.at(configs) != nullptr && k < file.at(configs)->items.size(); ++k) {
-            const YamlPath path = configs / k / "url";
-            if (const yaml::Node* url = file.at(path); url != nullptr && isLabReceiverUrl(plan, url->scalar))
-                HALAB_TRY(file.replace(path, plan.options->notificationUrl, reasons::notificationUrl));
-        }
-    }
-    return {};
 }
 
 Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServer& server, bool isShared)
@@ -207,8 +129,7 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
     }
     const std::string ownFolder = isShared ? "" : plan.alertmanager.members[plan.alertmanager.files.size()].name;
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
-    HALAB_TRY(moveSecretsToFiles(
-        *file, plan, server.kind, ownFolder, plan.platform.containerOfFile(server.kind, "alertmanager.yml")));
+    HALAB_TRY(moveSecretsToFiles(*file, plan, server.kind, ownFolder));
     if (!plan.options->keepLabTimings) {
         HALAB_TRY(applyProductionTimings(*file, plan));
         const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));
@@ -216,8 +137,7 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
             static_cast<std::int64_t>(plan.alertmanager.size() - 1) *
                 timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
-    HALAB_TRY(replaceLabWebhooks(*file, plan)); // must come first, so that heartbeats do not go to the pager
-    HALAB_TRY(addHeartbeatRoute(*file, plan));
+    HALAB_TRY(connectWebhooks(*file, plan, ownFolder));
     if (plan.platform.isForChart())
         HALAB_TRY(addMissingMembers(*file, parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));
     if (isShared && plan.alertmanager.size() > 1)
@@ -226,27 +146,12 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
             reasons::sharedFile);
     out.push_back({.path = "alertmanager.yml", .lines = file->lines(), .isGenerated = false});
     for (ExportedFile& written : out)
-        redactRemainingSecrets(written.lines, plan, server.kind, written.path);
+        redactRemainingSecrets(written.lines, plan, written.path);
     if (plan.platform.isForDebian)
         commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Alertmanager, "alertmanager.yml");
+    else if (plan.platform.isForChart())
+        commentOutKeysRefusedByOperator(out.back().lines, plan);
     return out;
-}
-
-/// Returns true if `server` is a lab node, or the busybox container that replaces such a node in an export. Returns
-/// false for a user's own service.
-bool isStandIn(const DeployedServer& server) { return server.image.empty() || server.image.starts_with("busybox:"); }
-
-/// Returns the name of the lab node that receives notifications, or "webhook" by default.
-std::string findLabReceiver(const Deployment& deployment, const ExportPlan& plan)
-{
-    for (const PlannedServer& member : plan.alertmanager.members) {
-        const ServerFile* main = member.server != nullptr ? mainConfigFile(*member.server) : nullptr;
-        for (const DeployedServer* other : deployment.serversOfKind(ServerKind::Other))
-            if (isStandIn(*other) && main != nullptr && main->document.root &&
-                yamlContainsText(*main->document.root, "//" + other->name + ":"))
-                return other->name;
-    }
-    return "webhook";
 }
 
 } // namespace
@@ -260,36 +165,6 @@ bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t 
         return route.groupInterval > peerWaitMax && std::ranges::all_of(route.routes, fits);
     };
     return !alertmanager.alertmanager || fits(alertmanager.alertmanager->route);
-}
-
-bool isLabReceiverUrl(const ExportPlan& plan, std::string_view url)
-{
-    return url.starts_with("http://" + plan.labReceiverHost + ":8080");
-}
-
-namespace {
-
-/// Returns true if a line of an exported alertmanager.yml contains the lab receiver's address and satisfies
-/// `predicate`.
-bool hasReceiverLine(const ExportPlan& plan, const std::function<bool(const std::string& text)>& predicate)
-{
-    return std::ranges::any_of(plan.alertmanager.files, [&](const ConfigFiles& files) {
-        return std::ranges::any_of(files.back().lines, [&](const AnnotatedLine& line) {
-            return line.text.find("//" + plan.labReceiverHost + ":8080") != std::string::npos && predicate(line.text);
-        });
-    });
-}
-
-} // namespace
-
-bool usesLabReceiver(const ExportPlan& plan)
-{
-    return hasReceiverLine(plan, [](const std::string&) { return true; });
-}
-
-bool notifiesLabReceiver(const ExportPlan& plan)
-{
-    return hasReceiverLine(plan, [](const std::string& text) { return text.find("/heartbeat/") == std::string::npos; });
 }
 
 Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan)

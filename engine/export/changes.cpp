@@ -14,17 +14,6 @@ namespace halab::deploy {
 
 namespace {
 
-bool isShowable(const EffectiveSetting& setting)
-{
-    constexpr std::size_t lengthMax = 200;
-    return !setting.isHidden && !setting.value.empty() && setting.value.size() <= lengthMax;
-}
-
-std::string describeSetting(const EffectiveSetting& setting)
-{
-    return markdownCode(setting.name + (isShowable(setting) ? ": " + setting.value : ""));
-}
-
 /// Returns whether an added or removed section is described by its children, because its name alone says too little.
 bool isDescribedByChildren(const std::string& parentPath, const EffectiveSetting& setting)
 {
@@ -34,47 +23,69 @@ bool isDescribedByChildren(const std::string& parentPath, const EffectiveSetting
             name == "alertmanagers" || (name.starts_with('#') && !setting.children.empty()));
 }
 
-/// Adds one sentence for each section in which something differs.
-void diffSettings(const std::string& path, const EffectiveSetting& before, const EffectiveSetting& after,
-    std::vector<std::string>& out)
-{
-    std::map<std::string_view, const EffectiveSetting*> remaining;
-    for (const EffectiveSetting& child : after.children)
-        remaining[child.name] = &child;
-    const auto pathOf = [&](const EffectiveSetting& child) { return (path.empty() ? "" : path + " > ") + child.name; };
-    const EffectiveSetting absent{.name = {}};
-    std::vector<std::string> parts, removed, added;
-    std::vector<const EffectiveSetting*> kept;
-    for (const EffectiveSetting& old : before.children) {
-        const auto found = remaining.extract(old.name);
-        if (found.empty()) {
-            if (isDescribedByChildren(path, old))
-                diffSettings(pathOf(old), old, absent, out);
-            else
-                removed.push_back(describeSetting(old));
-            continue;
-        }
-        const EffectiveSetting& now = *kept.emplace_back(found.mapped());
-        if (old.value != now.value && now.value != secretPlaceholder) // the README asks for the secrets separately
-            parts.push_back(isShowable(old) && isShowable(now)
-                    ? describeSetting(old) + " is now " + markdownCode(now.value)
-                    : markdownCode(old.name) + " has changed");
-        diffSettings(pathOf(old), old, now, out);
+/// Describes how the settings of an exported server differ from those of the original.
+struct SettingsComparison {
+    EffectiveSettingsReader& reader;
+    bool isLab = false; ///< A lab's timing can set what its files leave out, so a default may not be the old value.
+    std::vector<std::string> sentences = {};
+
+    /// Returns the value, or an empty string if it cannot be shown.
+    std::string valueOf(const EffectiveSetting& setting) const
+    {
+        constexpr std::size_t lengthMax = 4000;
+        const std::string value = isLab && setting.isDefault ? "" : reader.describeValue(setting);
+        return value.size() <= lengthMax ? value : value.substr(0, edit::byteOffsetOfColumn(value, lengthMax)) + " …";
     }
-    for (const auto& [name, child] : remaining)
-        if (isDescribedByChildren(path, *child))
-            diffSettings(pathOf(*child), absent, *child, out);
-        else if (path != "platform settings") // the exported files explain their own
-            added.push_back(describeSetting(*child));
-    if (!removed.empty())
-        parts.push_back("removed " + joined(removed));
-    if (!added.empty())
-        parts.push_back("added " + joined(added));
-    if (before.isOrdered && !std::ranges::is_sorted(kept))
-        parts.emplace_back("the order has changed");
-    if (!parts.empty())
-        out.push_back((path.empty() ? "" : ", " + markdownCode(path)) + ": " + joined(parts, "; ") + ".");
-}
+
+    std::string describe(const EffectiveSetting& setting) const
+    {
+        const std::string value = valueOf(setting);
+        return markdownCode(value.empty() ? setting.name : setting.name + ": " + value);
+    }
+
+    /// Adds one sentence for each section in which something differs.
+    void compare(const std::string& path, const EffectiveSetting& before, const EffectiveSetting& after)
+    {
+        std::map<std::string_view, const EffectiveSetting*> remaining;
+        for (const EffectiveSetting& child : after.children)
+            remaining[child.name] = &child;
+        const auto pathOf = [&](const EffectiveSetting& child) {
+            return (path.empty() ? "" : path + " > ") + child.name;
+        };
+        const EffectiveSetting absent{.name = {}};
+        std::vector<std::string> parts, removed, added;
+        std::vector<const EffectiveSetting*> kept;
+        for (const EffectiveSetting& old : before.children) {
+            const auto found = remaining.extract(old.name);
+            if (found.empty()) {
+                if (isDescribedByChildren(path, old))
+                    compare(pathOf(old), old, absent);
+                else
+                    removed.push_back(describe(old));
+                continue;
+            }
+            const EffectiveSetting& now = *kept.emplace_back(found.mapped());
+            if (old.value == now.value)
+                compare(pathOf(old), old, now);
+            else if (now.value != secretPlaceholder) // the README asks for the secrets separately
+                parts.push_back(
+                    describe(old) + (valueOf(now).empty() ? " has changed" : " is now " + markdownCode(valueOf(now))));
+        }
+        for (const auto& [name, child] : remaining)
+            if (isDescribedByChildren(path, *child))
+                compare(pathOf(*child), absent, *child);
+            else if (!path.starts_with("platform settings") && name != "image") // the exported files explain their own
+                added.push_back(child->children.empty() ? describe(*child) : markdownCode(name));
+        if (!removed.empty())
+            parts.push_back("removed " + joined(removed));
+        if (!added.empty())
+            parts.push_back("added " + joined(added));
+        if (before.isOrdered && !std::ranges::is_sorted(kept))
+            parts.emplace_back("the order has changed");
+        if (!parts.empty())
+            sentences.push_back((path.empty() ? "" : ", " + markdownCode(path)) + ": " + joined(parts, "; ") + ".");
+    }
+};
 
 /// Returns the server that the reader has found for `member`, or nullptr.
 const DeployedServer* findExportedServer(
@@ -103,17 +114,15 @@ void reportUnreadInput(const Deployment& input, const ExportPlan& plan, ExportRe
 
 } // namespace
 
-Status reportChanges(const Deployment& input, const Deployment& readBack, const ExportPlan& plan, ExportResult& out)
+void reportChanges(const Deployment& input, const Deployment& exported, const ExportPlan& plan, ExportResult& out)
 {
-    const auto exported = withoutOperator(readBack);
-    HALAB_TRY(exported);
     EffectiveSettingsReader reader(plan.redactor);
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         const std::string program = lint::kindName(group->kind, 1);
         std::map<std::string, std::vector<std::string>> serversByChange;
         std::size_t comparedCount = 0;
         for (const PlannedServer& member : group->members) {
-            const DeployedServer* server = findExportedServer(*exported, plan, group->kind, member);
+            const DeployedServer* server = findExportedServer(exported, plan, group->kind, member);
             if (server == nullptr) {
                 out.newErrors.push_back("HA Lab does not find " + member.name +
                     " when it reads the export back, so it cannot compare the settings.");
@@ -121,10 +130,10 @@ Status reportChanges(const Deployment& input, const Deployment& readBack, const 
                 out.changeNotes.push_back(program + ": added the replica " + markdownCode(member.name) + ".");
             } else {
                 ++comparedCount;
-                std::vector<std::string> changes;
+                SettingsComparison comparison{.reader = reader, .isLab = plan.isLab};
                 const EffectiveSetting before = reader.read(input, *member.server);
-                diffSettings({}, before, reader.read(*exported, *server), changes);
-                for (const std::string& change : changes)
+                comparison.compare({}, before, reader.read(exported, *server));
+                for (const std::string& change : comparison.sentences)
                     serversByChange[change].push_back(member.server->name);
             }
         }
@@ -133,7 +142,6 @@ Status reportChanges(const Deployment& input, const Deployment& readBack, const 
                 (servers.size() == comparedCount ? program : lint::joinWithAnd(servers)) + change);
     }
     reportUnreadInput(input, plan, out);
-    return {};
 }
 
 } // namespace halab::deploy

@@ -1,6 +1,6 @@
 #pragma once
 
-// Compares an export, as it is read back, with its input. The result is the README's list of changes.
+// Compares an export, as it is read back, with its input. The result is the report's list of changes.
 
 #include "export/plan.h"
 #include "export/target.h"
@@ -8,7 +8,8 @@
 namespace halab::deploy {
 
 /// Adds a change note for each effective setting that differs, and an omission note for each part of `input` that could
-/// not be read. `input` is the deployment that `plan` refers to.
-Status reportChanges(const Deployment& input, const Deployment& readBack, const ExportPlan& plan, ExportResult& out);
+/// not be read. `input` is the deployment that `plan` refers to. Both deployments have passed through
+/// withoutOperator().
+void reportChanges(const Deployment& input, const Deployment& exported, const ExportPlan& plan, ExportResult& out);
 
 } // namespace halab::deploy

@@ -152,15 +152,18 @@ void writeCompose(const ExportPlan& plan, ExportResult& out)
     addReceiverScript(plan, out);
 
     const std::string servers = joinAllServerNames(plan);
+    addContainerSecretsStep(plan, out);
+    out.runbook.installation.push_back({"docker compose up --detach", describeServerCounts(plan) + " start."});
     addVerificationSteps(plan, out,
-        {.deployCommand = "docker compose up --detach",
-            .execPrefix = "docker compose exec @NAME@ ",
+        {.execPrefix = "docker compose exec @NAME@ ",
             .logs = usesLabReceiver(plan) ? "docker compose logs --follow " + plan.labReceiverHost + " &" : "",
             .stop = "docker compose stop @NAME@",
-            .start = "docker compose start @NAME@",
-            .reload = containerReloadCommand("docker compose exec @NAME@ ", servers)});
-    out.prerequisites.emplace_back("Docker with Compose 2 or later, and no other Compose project of the same name.");
-    out.removal = {"docker compose down", "The volumes stay."};
+            .start = "docker compose start @NAME@"});
+    out.runbook.reload.push_back({containerReloadCommand("docker compose exec @NAME@ ", servers),
+        "After a change in conf/: makes all servers read their files again."});
+    out.runbook.prerequisites.emplace_back(
+        "Docker with Compose 2 or later, and no other Compose project of the same name.");
+    out.runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay."});
 }
 
 } // namespace halab::deploy

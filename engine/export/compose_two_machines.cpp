@@ -207,7 +207,7 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
             plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; })) {
         text +=
             "# Without it, the containers cannot reach an IPv6 address.\nnetworks:\n  default: {enable_ipv6: true}\n\n";
-        out.prerequisites.emplace_back("For IPv6: Docker 27 and Compose 2.24, or later.");
+        out.runbook.prerequisites.emplace_back("For IPv6: Docker 27 and Compose 2.24, or later.");
     }
     addGeneratedFile(out, "compose.yaml", text + volumes);
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
@@ -216,30 +216,30 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     reportDifferingExternalUrls(plan, out);
 
     const std::string amtool = "docker compose exec alertmanager " + amtoolCommand(plan, "127.0.0.1");
-    const std::string both = bothOrAll(plan.machineAddresses.size());
-    const std::string others = otherMachinesHint(plan, ".env");
-    out.verificationSteps.push_back({"cp " + plan.machineNames.front() + ".env .env",
-        "First write your own addresses into the .env files." + (others.empty() ? "" : " " + others)});
-    out.verificationSteps.push_back(
-        {"docker compose up --detach", "Starts the containers. Run this on " + both + " machines."});
+    Runbook& runbook = out.runbook;
+    const std::vector<std::string>& all = plan.machineNames;
+    addContainerSecretsStep(plan, out, all);
+    for (const std::string& machine : all)
+        runbook.installation.push_back({"cp " + machine + ".env .env && docker compose up --detach",
+            "Starts the containers of this machine.", {}, {machine}});
+    const auto withAlertmanager = machinesOf(plan, plan.alertmanager);
     if (plan.alertmanager.size() > 1)
-        out.verificationSteps.push_back({amtool + "cluster show -o extended",
+        runbook.verification.push_back({amtool + "cluster show -o extended",
             "You see the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses.",
-            ExportPromise::ClusterForms});
+            ExportPromise::ClusterForms, withAlertmanager});
     if (!plan.alertmanager.empty())
-        out.verificationSteps.push_back({amtool + testAlertArguments(plan),
-            "Sends a test alert. Run this on " + both + " machines at once. You get one notification.",
-            ExportPromise::TestAlert});
-    addOutageSteps(
-        plan, out, "docker compose stop prometheus", "docker compose start prometheus", "Run this on one machine. ");
-    out.prerequisites.emplace_back(
-        "On each machine: Docker with Compose 2 or later, and no other Compose project of the same name.");
+        runbook.verification.push_back({amtool + testAlertArguments(plan),
+            "Sends a test alert. Run this on each machine at the same time. " + std::string(testAlertOutcome),
+            ExportPromise::TestAlert, withAlertmanager});
+    addOutageSteps(plan, out, "docker compose stop prometheus", "docker compose start prometheus", true);
+    runbook.prerequisites.emplace_back("On each machine: a copy of this folder, Docker with Compose 2 or later, and no "
+                                       "other Compose project of the same name.");
     if (plan.alertmanager.web.hasTls)
-        out.prerequisites.emplace_back("A `server_name` in the `tls_config` for amtool, which connects to 127.0.0.1.");
-    out.removal = {"docker compose down", "The volumes stay."};
-    out.verificationSteps.push_back(
-        {containerReloadCommand("docker compose exec @NAME@ ", "$(docker compose ps --services)"),
-            "Reloads the files in conf/ after a change. Run this on " + both + " machines."});
+        runbook.prerequisites.emplace_back(
+            "A `server_name` in the `tls_config` for amtool, which connects to 127.0.0.1.");
+    runbook.reload.push_back({containerReloadCommand("docker compose exec @NAME@ ", "$(docker compose ps --services)"),
+        "After a change in conf/: makes the servers read their files again.", {}, all});
+    runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay.", {}, all});
 }
 
 } // namespace halab::deploy

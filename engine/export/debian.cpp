@@ -1,6 +1,10 @@
 // The export target for Debian packages and systemd: one folder per machine, to be copied to its /etc.
 
+#include "base/text.h"
 #include "export/writers.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace halab::deploy {
 
@@ -103,6 +107,67 @@ std::string renderUnitOverride(const ExportPlan& plan, const ServerGroup& group)
     return out + formatResourceLines(group, {"MemoryMax=@SIZE@\n", "MemoryLow=@SIZE@\n", "CPUQuota=@PERCENT@%\n"});
 }
 
+/// Adds the steps that copy a program's secret files to their place on `machine`.
+void addSecretSteps(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member, Runbook& runbook)
+{
+    if (group.secretFiles.empty())
+        return;
+    const std::string program = programName(group.kind), place = plan.platform.secretsFolderOf(group.kind);
+    const std::string folder =
+        std::string(exportSecretsFolder) + (group.areFilesShared() ? program : member.name) + "/";
+    const std::vector machine{plan.machineNames[member.machineIndex]};
+    if (std::ranges::any_of(
+            plan.missingValues, [&](const MissingValue& value) { return value.name.starts_with(folder); }))
+        runbook.installation.push_back(
+            {"install -D --owner=prometheus --mode=400 --target-directory=" + place + " " + folder + "*",
+                "Installs the secret files, which only the server may read.", {}, machine});
+    for (const GivenSecret& secret : plan.givenSecrets)
+        if (group.kind == ServerKind::Alertmanager && secret.path.starts_with(folder))
+            runbook.installation.push_back(
+                {fillPlaceholders("chgrp prometheus @F@ && chmod 640 @F@ && URL=$(cat " + secret.path +
+                         ") perl -pi -e 's|" + secret.reference + "|$ENV{URL}|' @F@",
+                     {{"F", "/etc/prometheus/alertmanager.yml"}}),
+                    "Writes the secret URL into the installed alertmanager.yml, on Debian 12 and 13. To change it "
+                    "later, edit it there.",
+                    {}, machine});
+}
+
+/// Adds the steps that install, reload and remove the programs of one machine.
+void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook)
+{
+    const std::vector machine{plan.machineNames[index]};
+    std::vector<std::string> names, checks;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (const bool isPrometheus = group->kind == ServerKind::Prometheus; group->memberOnMachine(index) != nullptr) {
+            names.emplace_back(isPrometheus ? "prometheus" : "prometheus-alertmanager");
+            checks.emplace_back(isPrometheus ? "promtool check config /etc/prometheus/prometheus.yml"
+                                             : "amtool check-config /etc/prometheus/alertmanager.yml");
+        }
+    const std::string packages = joined(names, " "), check = joined(checks, " && ");
+    const auto install = [&](std::string command, std::string description) {
+        runbook.installation.push_back({std::move(command), std::move(description), {}, machine});
+    };
+    install("apt update && apt install " + packages, "Installs the packages.");
+    install("cat hosts >> /etc/hosts", "Lets the servers find each other by name.");
+    install("cp -r --backup=numbered " + machine.front() + "/etc/. /etc/",
+        "Installs the files, and keeps a backup of those that it replaces.");
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (const PlannedServer* member = group->memberOnMachine(index))
+            addSecretSteps(plan, *group, *member, runbook);
+    install(check, "You see SUCCESS for each file.");
+    install("systemctl daemon-reload && systemctl restart " + packages, "Starts the servers with these files.");
+    const auto addFor = [&](std::vector<RunbookStep>& steps, const std::string& command, std::string description) {
+        if (const auto same = std::ranges::find(steps, command, &RunbookStep::command); same != steps.end())
+            same->machines.push_back(machine.front());
+        else
+            steps.push_back({command, std::move(description), {}, machine});
+    };
+    addFor(runbook.reload, check + " && systemctl reload " + packages,
+        "First make the same change in /etc/prometheus on each machine. This checks the files, and reloads them.");
+    addFor(runbook.removal, "systemctl disable --now " + packages,
+        "Stops the servers for good. The packages, the files and the data stay.");
+}
+
 } // namespace
 
 void writeDebian(const ExportPlan& plan, ExportResult& out)
@@ -124,50 +189,21 @@ void writeDebian(const ExportPlan& plan, ExportResult& out)
             addGeneratedFile(out, unit + ".service.d/ha.conf", renderUnitOverride(plan, *group));
         }
     }
-    const ServerGroup& alertmanagers = plan.alertmanager;
-    const std::string packages = plan.prometheus.empty() ? "prometheus-alertmanager"
-        : alertmanagers.empty()                          ? "prometheus"
-                                                         : "prometheus prometheus-alertmanager";
-    const std::string both = bothOrAll(plan.machineAddresses.size());
-    const auto isOnSomeMachinesOnly = [&](const ServerGroup& group) {
-        return !group.empty() && group.size() < plan.machineAddresses.size();
-    };
-    out.verificationSteps.push_back({"apt install " + packages,
-        "Run all of these commands as root. Run this one on " + both + " machines." +
-            (isOnSomeMachinesOnly(plan.prometheus) && isOnSomeMachinesOnly(alertmanagers)
-                    ? " Here and below, leave out the program that a machine's folder has no files for."
-                    : "")});
-    out.verificationSteps.push_back(
-        {"cat hosts >> /etc/hosts", "Now the servers find each other by name. Run this on " + both + " machines."});
-    out.verificationSteps.push_back({"cp -r --backup=numbered " + plan.machineNames.front() + "/etc/. /etc/",
-        "Installs the files, and keeps a backup of those that it replaces." +
-            (plan.machineAddresses.size() == 1 ? "" : " " + otherMachinesHint(plan, {}))});
-    if (!plan.prometheus.empty())
-        out.verificationSteps.push_back({"promtool check config /etc/prometheus/prometheus.yml", "You see SUCCESS."});
-    if (!alertmanagers.empty())
-        out.verificationSteps.push_back({"amtool check-config /etc/prometheus/alertmanager.yml", "You see SUCCESS."});
-    out.verificationSteps.push_back({"systemctl daemon-reload && systemctl restart " + packages,
-        "The servers start with these files. Finish one machine before you restart the next."});
-    out.verificationSteps.push_back(
-        {"timedatectl show --property NTPSynchronized", "You see yes if the clock is synchronised."});
-    if (alertmanagers.size() > 1) {
-        const std::string names = hasSequentialNames(alertmanagers) ? "alertmanager-$n" : "$n";
-        out.verificationSteps.push_back(
-            {amtoolCommand(plan, alertmanagers.members.front().name) + "cluster show -o extended",
-                "You see the status ready, and " + std::to_string(alertmanagers.size()) + " addresses.",
-                ExportPromise::ClusterForms});
-        out.verificationSteps.push_back({"for n in " +
-                (hasSequentialNames(alertmanagers) ? numberSequence(alertmanagers.size())
-                                                   : joinMemberNames(alertmanagers)) +
-                "; do " + amtoolCommand(plan, names) + testAlertArguments(plan) + "; done",
-            "Sends a test alert to " + bothOrAll(alertmanagers.size()) + " Alertmanagers. You get one notification.",
-            ExportPromise::TestAlert});
-    }
-    addOutageSteps(plan, out, "systemctl stop prometheus", "systemctl start prometheus", "Run this on one machine. ");
-    out.prerequisites.emplace_back("On each machine: Debian 12 or 13, and root access. These files replace an existing "
-                                   "configuration of the packages.");
-    out.removal = {"systemctl disable --now " + packages, "The files and the data stay."};
-    out.verificationSteps.push_back({"systemctl reload " + packages, "Reloads the files after a change."});
+    for (std::size_t i = 0; i < plan.machineCount(); ++i)
+        addMachineSteps(plan, i, out.runbook);
+    out.runbook.prerequisites.emplace_back("On each machine: Debian 12 or 13, a root shell, and a copy of this folder. "
+                                           "These files replace an existing configuration of the packages.");
+    auto& steps = out.runbook.verification;
+    steps.push_back({"timedatectl show --property NTPSynchronized",
+        "You see NTPSynchronized=yes. If not, install a time service: apt install systemd-timesyncd", {},
+        plan.machineNames});
+    addVerificationSteps(plan, out, {.execPrefix = {}});
+    for (RunbookStep& step : steps) // each tool comes with its server's package
+        if (step.promise)
+            step.machines = {
+                machinesOf(plan, step.promise == ExportPromise::AllServersScraped ? plan.prometheus : plan.alertmanager)
+                    .front()};
+    addOutageSteps(plan, out, "systemctl stop prometheus", "systemctl start prometheus", true);
 }
 
 } // namespace halab::deploy

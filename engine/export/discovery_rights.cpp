@@ -11,7 +11,7 @@ namespace halab::deploy {
 namespace {
 
 constexpr std::string_view clusterRoleTemplate = R"yaml(---
-# Prometheus needs these rights for `kubernetes_sd_configs`. Without them, it finds no targets.
+# Prometheus needs these rights for monitors and `kubernetes_sd_configs`. Without them, it finds no targets.
 @ACCOUNT@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -36,6 +36,7 @@ struct DiscoveryPermissions {
     /// True if the Prometheus configuration uses the service account token. Prometheus is then assumed to scrape the
     /// kubelets or the API server.
     bool scrapesClusterComponents = false;
+    bool hasMonitors = false; ///< The operator's monitors may select anything, such as the kubelets.
     bool isEmpty() const { return coreResources.empty() && groupedResources.empty(); }
 };
 
@@ -81,6 +82,11 @@ DiscoveryPermissions requiredPermissions(const ExportPlan& plan)
         for (const ExportedFile& file : plan.prometheus.files.front())
             if (const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2))
                 visit(*root);
+    if (plan.selection.selectsMonitors()) {
+        out.hasMonitors = true;
+        out.coreResources.insert({"endpoints", "nodes", "pods", "services"});
+        out.groupedResources.insert({"discovery.k8s.io/endpointslices", "networking.k8s.io/ingresses"});
+    }
     return out;
 }
 
@@ -96,9 +102,10 @@ std::string renderRbacRules(const DiscoveryPermissions& permissions)
         out += rule("\"\"", core, "get, list, watch");
     for (const std::string& other : permissions.groupedResources)
         out += rule(other.substr(0, other.find('/')), other.substr(other.find('/') + 1), "get, list, watch");
-    if (permissions.scrapesClusterComponents)
+    if (permissions.scrapesClusterComponents || permissions.hasMonitors)
         out += "# For the metrics of the kubelets and of the API server.\n" +
-            rule("\"\"", "nodes/metrics, nodes/proxy", "get") + "- nonResourceURLs: [/metrics]\n  verbs: [get]\n";
+            rule("\"\"", permissions.scrapesClusterComponents ? "nodes/metrics, nodes/proxy" : "nodes/metrics", "get") +
+            "- nonResourceURLs: [/metrics]\n  verbs: [get]\n";
     return out;
 }
 

@@ -134,19 +134,22 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
     addReceiverScript(plan, out);
     reportDifferingExternalUrls(plan, out);
     const std::string servers = joinAllServerNames(plan);
+    addContainerSecretsStep(plan, out);
+    out.runbook.installation.push_back({"./start.sh", describeServerCounts(plan) + " start."});
     addVerificationSteps(plan, out,
-        {.deployCommand = "./start.sh",
-            .execPrefix = "docker exec " + prefix + "@NAME@ ",
+        {.execPrefix = "docker exec " + prefix + "@NAME@ ",
             .logs = receiver.empty() ? "" : "docker logs --follow" + receiver + " &",
             .stop = "docker stop " + prefix + "@NAME@",
-            .start = "docker start " + prefix + "@NAME@",
-            .reload = containerReloadCommand("docker exec " + prefix + "@NAME@ ", servers)});
-    out.prerequisites.emplace_back("Docker, without a network, containers or volumes of the names in `start.sh`. If "
-                                   "you have some, export again with `--name`.");
+            .start = "docker start " + prefix + "@NAME@"});
+    out.runbook.reload.push_back({containerReloadCommand("docker exec " + prefix + "@NAME@ ", servers),
+        "After a change in conf/: makes all servers read their files again."});
+    out.runbook.prerequisites.emplace_back(
+        "Docker, without a network, containers or volumes of the names in `start.sh`. If "
+        "you have some, export again with `--name`.");
     const std::string filter = "--filter label=halab.export=" + plan.platform.name;
-    out.removal = {
-        "docker rm --force $(docker ps --all --quiet " + filter + ") && docker network prune --force " + filter,
-        "The volumes stay."};
+    out.runbook.removal.push_back(
+        {"docker rm --force $(docker ps --all --quiet " + filter + ") && docker network prune --force " + filter,
+            "Removes the containers and their network. The volumes stay."});
 }
 
 } // namespace halab::deploy

@@ -79,13 +79,52 @@ EffectiveSetting toEffectiveSetting(const std::string& name, const yaml::Node& n
     return out;
 }
 
-EffectiveSetting makeSettingSection(
-    const std::string& name, const std::map<std::string, std::string>& values, bool isHidden = false)
+EffectiveSetting makeSettingSection(const std::string& name, const std::map<std::string, std::string>& values)
 {
     EffectiveSetting out{.name = name};
     for (const auto& [key, value] : values)
-        out.children.push_back({.name = key, .value = value, .isHidden = isHidden});
+        out.children.push_back({.name = key, .value = value});
     std::erase_if(out.children, isNeutralSetting);
+    return out;
+}
+
+/// Converts a setting of a platform, about which nothing is known. Each value gets the name that tells whether it is a
+/// secret: that of its variable, or of the option before it.
+EffectiveSetting toPlatformSetting(const std::string& name, const yaml::Node& node)
+{
+    EffectiveSetting out{.name = name, .value = node.scalar};
+    for (const auto& [key, value] : node.members)
+        out.children.push_back(toPlatformSetting(key.scalar, value));
+    if (std::ranges::all_of(node.items, [](const yaml::Node& item) { return item.kind == yaml::Node::Kind::Scalar; })) {
+        if (out.children.empty() && node.kind != yaml::Node::Kind::Scalar)
+            out.value =
+                node.kind == yaml::Node::Kind::Map ? "{}" : "[" + joined(node.items, " ", &yaml::Node::scalar) + "]";
+        return out;
+    }
+    for (const yaml::Node& item : node.items) {
+        const std::string itemName = memberText(&item, "name");
+        const bool isNew =
+            !itemName.empty() && std::ranges::count(out.children, itemName, &EffectiveSetting::name) == 0;
+        yaml::Node content = item;
+        if (isNew)
+            takeMember(content, "name");
+        if (content.members.size() == 1 && content.members.front().key.scalar == "value")
+            content = takeMember(content, "value");
+        out.children.push_back(
+            toPlatformSetting(isNew ? itemName : "#" + std::to_string(out.children.size() + 1), content));
+    }
+    return out;
+}
+
+/// Converts values in the form of canonicalYaml().
+EffectiveSetting makePlatformSection(const std::string& name, const std::map<std::string, std::string>& values)
+{
+    EffectiveSetting out{.name = name};
+    for (const auto& [key, text] : values) {
+        const auto value = yaml::load(text, {}, yaml::Dialect::GoV2);
+        out.children.push_back(
+            value ? toPlatformSetting(key, *value) : EffectiveSetting{.name = key, .value = text, .isHidden = true});
+    }
     return out;
 }
 
@@ -139,11 +178,12 @@ void addPlatformSettings(const Deployment& deployment, const DeployedServer& ser
         {"temporary", server.storage.outlivesServer == Tristate::No ? "yes" : ""}};
     std::erase_if(storage, [](const auto& entry) { return entry.second.empty(); });
     out.children.insert(out.children.end(),
-        {makeSettingSection("flags", effectiveFlagsOf(server)),
-            makeSettingSection("environment variables", variables, true),
+        {makeSettingSection("flags", effectiveFlagsOf(server)), makeSettingSection("environment variables", variables),
             makeSettingSection("resources", server.platform.resources), makeSettingSection("volume", storage),
             makeSettingSection("ports, Services and Ingresses", entryPointsOf(deployment, server)),
-            makeSettingSection("platform settings", server.platform.others, true)});
+            makePlatformSection("platform settings", server.platform.others)});
+    if (!server.image.empty())
+        out.children.push_back({.name = "image", .value = server.image});
 }
 
 } // namespace
@@ -186,6 +226,9 @@ yaml::Node EffectiveSettingsReader::resolveConfiguration(const DeployedServer& s
         return root;
     }
     kubernetes::addDefaults(root, parseResolvedYaml("global: {scrape_interval: 1m, evaluation_interval: 1m}"));
+    yaml::Node& retention = ensureMember(ensureMember(ensureMember(root, "storage"), "tsdb"), "retention");
+    takeMember(retention, "time"); // withoutOperator() has made flags of these
+    takeMember(retention, "size");
     const auto include = [&](std::string_view patternsKey, std::string_view listKey, std::string_view section) {
         const yaml::Node patterns = takeMember(root, patternsKey);
         std::set<const ServerFile*> seen;
@@ -239,10 +282,35 @@ EffectiveSetting EffectiveSettingsReader::read(const Deployment& deployment, con
             monitors[job.name.value] = job.canonicalSettings;
         for (const yaml::Node& job : ensureMember(root, "scrape_configs").items) // these are compared in detail
             monitors.erase(memberText(&job, "job_name"));
-        out.children.push_back(makeSettingSection("monitor resources", monitors, true));
+        out.children.push_back(makePlatformSection("monitor resources", monitors));
     }
     addPlatformSettings(deployment, server, out);
+    if (const ServerFile* main = mainConfigFile(server))
+        for (EffectiveSetting& section : out.children)
+            for (EffectiveSetting& setting : section.children)
+                setting.isDefault = (section.name == "global" || section.name == "route") &&
+                    memberOf(memberOf(main->document.root.get(), section.name), setting.name) == nullptr;
     return out;
+}
+
+std::string EffectiveSettingsReader::describeValue(const EffectiveSetting& setting)
+{
+    return describeValueAt(setting, setting.name);
+}
+
+std::string EffectiveSettingsReader::describeValueAt(const EffectiveSetting& setting, const std::string& path)
+{
+    if (setting.isHidden)
+        return setting.value == secretPlaceholder ? std::string(shownSecret) : "";
+    if (!setting.children.empty())
+        return "{" + joined(setting.children, ", ", [&](const EffectiveSetting& child) {
+            const std::string value = describeValueAt(child, path + "." + child.name);
+            return value.empty() ? child.name : child.name + ": " + value;
+        }) + "}";
+    // The value may also be that of a variable, whose name is judged more strictly than that of a setting.
+    const bool isVariable = std::ranges::none_of(setting.name, [](char c) { return c >= 'a' && c <= 'z'; });
+    return m_displayRedactor.redactValue(
+        {}, isVariable ? "environment." + setting.name : path, m_secrets.replaceDistinctiveIn(setting.value));
 }
 
 } // namespace halab::deploy

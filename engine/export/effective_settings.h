@@ -19,6 +19,7 @@ struct EffectiveSetting {
     std::string value = {};
     std::vector<EffectiveSetting> children = {};
     bool isHidden = false; ///< The value is compared, but never shown.
+    bool isDefault = false; ///< The files do not have the setting.
     bool isOrdered = false; ///< The order of the children matters, as with routes.
 };
 
@@ -27,19 +28,28 @@ class EffectiveSettingsReader {
 public:
     explicit EffectiveSettingsReader(redact::Redactor redactor)
         : m_redactor(std::move(redactor))
+        , m_displayRedactor({.placeholder = std::string(shownSecret)})
+        , m_secrets(m_redactor.secrets())
     {
     }
 
     EffectiveSetting read(const Deployment& deployment, const DeployedServer& server);
+    /// Returns the value or the children of `setting` on one line, without anything that might be a secret.
+    std::string describeValue(const EffectiveSetting& setting);
 
 private:
+    static constexpr std::string_view shownSecret = "<secret>";
+
+    /// Returns the value as describeValue() does. `path` has the names of the setting and its parents, with dots.
+    std::string describeValueAt(const EffectiveSetting& setting, const std::string& path);
     const yaml::Node& parse(const ServerFile& file);
     /// Returns the configuration with the content of the files that it names, and with its defaults.
     yaml::Node resolveConfiguration(const DeployedServer& server);
     /// Replaces the static and file-based targets of a job by `targets`, a map from each address to its labels.
     void resolveTargets(const DeployedServer& server, yaml::Node& job);
 
-    redact::Redactor m_redactor;
+    redact::Redactor m_redactor, m_displayRedactor;
+    redact::SecretSet m_secrets;
     std::map<std::string, yaml::Node> m_parsedFiles; ///< By text, because replicas share most files.
 };
 

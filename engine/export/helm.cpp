@@ -1,6 +1,8 @@
 // Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
 
+#include "base/ranges.h"
 #include "base/text.h"
+#include "export/markdown.h"
 #include "export/operator_fields.h"
 #include "export/operator_translator.h"
 #include "export/reasons.h"
@@ -42,6 +44,7 @@ prometheus:
     podAntiAffinity: hard
     @ZONES@
     @RESOURCES@
+    @SELECTORS@
     @FIELDS@
     # Keeps the samples when the pod is deleted.
     storageSpec:
@@ -49,6 +52,7 @@ prometheus:
         spec:
           @CLAIM@
   @MONITOR@
+  @OWN-MONITORS@
   podDisruptionBudget:
     enabled: @BUDGET@
   service:
@@ -109,27 +113,69 @@ constexpr std::string_view chartPrometheusDownRule = R"yaml(- name: servers
 constexpr auto chartComponents =
     std::to_array<std::string_view>({"grafana", "kubeStateMetrics", "nodeExporter", "kubernetesServiceMonitors"});
 
-/// Returns the values that switch the chart's other parts and its rules on or off. They are all off, unless the input
-/// is a release of this chart.
+/// The top-level values that decide what the chart's own monitors scrape and which of its alerts exist.
+constexpr auto chartAlertingValues = std::to_array<std::string_view>({"commonLabels", "coreDns", "customRules",
+    "defaultRules", "kube-state-metrics", "kubeApiServer", "kubeControllerManager", "kubeDns", "kubeEtcd", "kubeProxy",
+    "kubeScheduler", "kubeStateMetrics", "kubelet", "kubernetesServiceMonitors", "nodeExporter",
+    "prometheus-node-exporter", "prometheus-windows-exporter", "windowsMonitoring"});
+
+/// Returns the user's values if the input is a release of this chart, or nullptr.
+const yaml::Node* inputChartValues(const ExportPlan& plan)
+{
+    return (plan.prometheus.empty() ? plan.alertmanager : plan.prometheus)
+        .members.front()
+        .server->platform.chartValues.get();
+}
+
+/// Returns values of the input as YAML, without their secrets.
+std::string redactedValuesYaml(const ExportPlan& plan, const yaml::Node& values)
+{
+    return values.isNull() ? "" : redact::Redactor(plan.redactor).redactFile("values.yaml", formatYaml(values));
+}
+
+/// Returns the values for the chart's other parts and its rules. They are all off, unless the input is a release of
+/// this chart.
 yaml::Node componentValues(const ExportPlan& plan)
 {
-    const auto& input =
-        (plan.prometheus.empty() ? plan.alertmanager : plan.prometheus).members.front().server->platform.chartValues;
     const yaml::Node disabled = parseResolvedYaml("enabled: false");
     yaml::Node out;
-    if (!input) {
+    if (const yaml::Node* input = inputChartValues(plan)) {
+        for (const auto& [key, value] : input->members)
+            if (containsValue(chartAlertingValues, key.scalar))
+                ensureMember(out, key.scalar) = value;
+            else if (memberText(&value, "enabled") == "false" && key.scalar != "alertmanager" &&
+                !key.scalar.starts_with("prometheus"))
+                ensureMember(out, key.scalar) = disabled;
+    } else {
         out = parseResolvedYaml("defaultRules: {create: false}");
         for (const std::string_view component : chartComponents)
             ensureMember(out, component) = disabled;
-        return out;
     }
-    for (const auto& [key, value] : input->members)
-        if (key.scalar == "defaultRules")
-            ensureMember(out, key.scalar) = value;
-        else if (memberText(&value, "enabled") == "false" && key.scalar != "alertmanager" &&
-            !key.scalar.starts_with("prometheus"))
-            ensureMember(out, key.scalar) = disabled;
+    for (const auto& [name, value] : plan.selection.objectLabels)
+        ensureMember(ensureMember(out, "commonLabels"), name) = makeStringNode(value);
     return out;
+}
+
+/// Returns the monitors that the user has written into the values.
+std::string ownMonitorsYaml(const ExportPlan& plan)
+{
+    yaml::Node out;
+    for (const std::string key : {"additionalServiceMonitors", "additionalPodMonitors"})
+        if (const yaml::Node* monitors = memberAt(inputChartValues(plan), "prometheus." + key))
+            ensureMember(out, key) = *monitors;
+    return indentedText(redactedValuesYaml(plan, out), 2);
+}
+
+/// Returns the kept selectors in the notation of the chart, which takes an empty value for its default.
+std::string prometheusSelectorsYaml(const ExportPlan& plan)
+{
+    yaml::Node out;
+    for (const auto& [key, selector] : plan.selection.selectors.members)
+        if (!selector.members.empty())
+            ensureMember(out, key.scalar) = selector;
+        else if (!key.scalar.ends_with("NamespaceSelector"))
+            ensureMember(out, key.scalar + "NilUsesHelmValues") = parseResolvedYaml("false");
+    return out.isNull() ? "" : "# The selectors of your input.\n" + formatYaml(out);
 }
 
 std::string escapeHelmTemplate(std::string text)
@@ -212,7 +258,8 @@ AnnotatedLines programValues(const ExportPlan& plan, const ServerGroup& group, c
             {"RESOURCES", kubernetesResourcesYaml(group, 4)}, {"CLAIM", claimSpecYaml(group, 10)},
             {"BUDGET", group.size() > 1 ? "true" : "false # it would block every drain of the only pod"},
             {"LEAST", std::to_string(std::max<std::size_t>(group.size(), 2) - 1)},
-            {"MONITOR", chartMonitorYaml(group, jobs)},
+            {"MONITOR", chartMonitorYaml(group, jobs)}, {"OWN-MONITORS", ownMonitorsYaml(plan)},
+            {"SELECTORS", indentedText(prometheusSelectorsYaml(plan), 4)},
             {"FIELDS",
                 indentedText(
                     escapeHelmTemplate(chartSpecYaml(group) + (isPrometheus ? chartJobsYaml(plan, jobs) : "")), 4)}}));
@@ -233,7 +280,7 @@ AnnotatedLines programValues(const ExportPlan& plan, const ServerGroup& group, c
 /// `hasChartRules` means that the chart's own rules watch the servers and send the heartbeat.
 AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
 {
-    auto files = collectRuleFiles(plan.prometheus);
+    auto files = collectRuleFiles(plan);
     std::erase_if(files, [&](const EmbeddedRuleFile& file) { return file.isGenerated && hasChartRules; });
     std::set<std::string> names;
     bool countsServers = false; // an earlier export may have added the alert
@@ -268,8 +315,8 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
             {"NAMESPACE", platform.nameSpace},
             {"COMPONENTS",
                 "# The chart's other parts and its own alerts are on only if you had them before.\n" +
-                    formatYaml(components)}}));
-    const auto jobs = plan.prometheus.empty() ? std::vector<EmbeddedJob>{} : collectScrapeJobs(plan.prometheus);
+                    redactedValuesYaml(plan, components)}}));
+    const auto jobs = plan.prometheus.empty() ? std::vector<EmbeddedJob>{} : collectScrapeJobs(plan);
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         appendLines(values, programValues(plan, *group, jobs));
     if (!plan.prometheus.empty()) {
@@ -284,16 +331,27 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
     }
     out.files.push_back({.path = "values.yaml", .lines = std::move(values)});
     reportDifferingExternalUrls(plan, out);
-    out.prerequisites.emplace_back(
+    out.runbook.prerequisites.emplace_back(
         "Helm 3 or later, and the right to create resource definitions and cluster roles. If the cluster has a "
         "prometheus-operator already, set `prometheusOperator.enabled` to `false` in values.yaml.");
-    if (memberOf(&components, "nodeExporter") == nullptr)
-        out.prerequisites.emplace_back("A namespace that allows privileged pods, for the chart's node exporter.");
+    if (const std::string& former = plan.selection.formerRelease; !former.empty())
+        out.runbook.prerequisites.push_back("No other release of this chart named " + markdownCode(former) +
+            ". The servers still select the rules and monitors with its label, so they would load the chart's own "
+            "twice. "
+            "To upgrade that release instead, export again with " +
+            markdownCode("--name=" + former) + ".");
+    if (memberText(memberOf(&components, "nodeExporter"), "enabled") != "false")
+        out.runbook.prerequisites.emplace_back(
+            "A namespace that allows privileged pods, for the chart's node exporter.");
     const std::string release = platform.name +
         " kube-prometheus-stack --repo https://prometheus-community.github.io/helm-charts --version " + version +
-        " --namespace " + platform.nameSpace + " --values values.yaml";
-    addKubernetesSteps(plan, out, "helm install " + release, "helm upgrade " + release);
-    out.removal.command = "helm uninstall " + platform.name + " --namespace " + platform.nameSpace;
+        " --namespace " + platform.nameSpace + " --values values.yaml" +
+        joined(plan.secretChartValues, "",
+            [](const auto& value) { return " --set-file " + quotedForShell(value.first + "=" + value.second); });
+    addKubernetesSteps(plan, out,
+        {.install = "helm install " + release,
+            .update = "helm upgrade " + release,
+            .remove = "helm uninstall " + platform.name + " --namespace " + platform.nameSpace});
 }
 
 } // namespace halab::deploy

@@ -388,6 +388,21 @@ std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group
             {"CONFIG", configVolumeSource(group.secretFiles, isPrometheus)}});
 }
 
+/// Adds an error if the files of a program do not fit into one ConfigMap or Secret.
+void reportOversizedFiles(const ExportPlan& plan, ExportResult& out)
+{
+    constexpr std::size_t objectSizeMax = std::size_t{1024} * 1024;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+        std::size_t size = 0;
+        for (const ExportedFile& file : group->empty() ? ConfigFiles() : group->files.front())
+            size += textOf(file.lines).size();
+        if (size > objectSizeMax)
+            out.newErrors.push_back("The files of " + programName(group->kind) +
+                " are larger than the 1 MiB that Kubernetes allows for one object. The targets operator and helm "
+                "distribute rules over several objects.");
+    }
+}
+
 } // namespace
 
 void writeKubernetes(const ExportPlan& plan, ExportResult& out)
@@ -405,8 +420,9 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
     }
     if (!plan.alertmanager.empty()) {
         resources += "- network-policy.yaml\n";
-        out.prerequisites.emplace_back("A rule in `network-policy.yaml` for each other client of the Alertmanagers, "
-                                       "such as Grafana or an Ingress. It lets only these Prometheus servers in.");
+        out.runbook.prerequisites.emplace_back(
+            "Only if Grafana, an Ingress or another client must reach the Alertmanagers: "
+            "a rule for it in `network-policy.yaml`. That policy admits only these Prometheus servers.");
         addManifestFile(plan, out, "network-policy.yaml", networkPolicyManifest);
     }
     addManifestFile(plan, out, "kustomization.yaml",
@@ -417,9 +433,12 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
     addConfigFiles(plan, out);
     reportDifferingExternalUrls(plan, out);
 
-    addKubernetesSteps(plan, out, "kubectl create --dry-run=server --kustomize . && kubectl apply --kustomize .",
-        "kubectl apply --kustomize .");
-    out.removal.command = "kubectl delete --kustomize .";
+    reportOversizedFiles(plan, out);
+    // A client-side apply copies each object into an annotation, which holds only 256 KiB.
+    addKubernetesSteps(plan, out,
+        {.install = "kubectl create --dry-run=server --kustomize . && kubectl apply --server-side --kustomize .",
+            .update = "kubectl apply --server-side --force-conflicts --kustomize .",
+            .remove = "kubectl delete --kustomize ."});
 }
 
 } // namespace halab::deploy

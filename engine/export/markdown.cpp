@@ -32,4 +32,12 @@ std::string escapeMarkdownLine(std::string_view note)
     return out;
 }
 
+std::string markdownList(const std::vector<std::string>& notes)
+{
+    std::string out;
+    for (const std::string& note : notes)
+        out += "- " + escapeMarkdownLine(note) + "\n";
+    return out;
+}
+
 } // namespace halab::deploy

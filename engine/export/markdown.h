@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace halab::deploy {
 
@@ -12,5 +13,7 @@ std::string markdownCode(std::string_view text);
 /// Escapes a note for one line of Markdown. Its code spans stay; control characters, links, HTML and emphasis become
 /// text.
 std::string escapeMarkdownLine(std::string_view note);
+/// Returns a bullet list of notes, each escaped by escapeMarkdownLine().
+std::string markdownList(const std::vector<std::string>& notes);
 
 } // namespace halab::deploy

@@ -100,23 +100,21 @@ void readRemainingFields(yaml::Node spec, DeployedServer& server)
         if (!container.members.empty())
             others["container " + name] = canonicalYaml(container);
     }
-    std::erase_if(spec.members, [&](const yaml::Member& member) {
-        return isMappedOperatorField(server.kind, member.key.scalar) ||
-            (member.key.scalar.starts_with("additional") && !member.value.items.empty());
+    std::erase_if(spec.members, [](const yaml::Member& member) { // these have become flags and settings
+        const std::string& key = member.key.scalar;
+        return (key == "additionalArgs" || key.starts_with("additionalAlert")) && !member.value.items.empty();
     });
-    server.platform.readOthers(spec,
-        "containers replicas image version resources storage configSecret additionalScrapeConfigs alertingEndpoints "
+    server.platform.readOthers(withoutMappedFields(server.kind, std::move(spec)),
+        "containers replicas image version resources configSecret additionalScrapeConfigs alertingEndpoints "
         "replicaExternalLabelName prometheusExternalLabelName");
     if (!server.platform.chartValues)
         return;
     yaml::Node values = *server.platform.chartValues;
-    PlatformSettings chart, section;
-    chart.readOthers(values, "prometheus alertmanager additionalPrometheusRulesMap additionalPrometheusRules");
-    section.readOthers(takeMember(values, program), "enabled config stringConfig templateFiles " + program + "Spec");
-    for (const auto& [key, value] : chart.others)
-        others["chart value " + key] = value;
-    for (const auto& [key, value] : section.others)
-        others["chart value " + program + "." + key] = value;
+    const std::string prefix = "chart value ";
+    server.platform.readOthers(
+        values, "prometheus alertmanager additionalPrometheusRulesMap additionalPrometheusRules", prefix);
+    server.platform.readOthers(takeMember(values, program),
+        "enabled config stringConfig templateFiles " + program + "Spec", prefix + program + ".");
 }
 
 Status resolveOperatorServer(DeployedServer& server)
@@ -150,13 +148,30 @@ Status resolveOperatorServer(DeployedServer& server)
     return {};
 }
 
+/// Turns `storage.tsdb.retention` of prometheus.yml into the flags that it overrides (Prometheus 3.13,
+/// cmd/prometheus/main.go).
+void applyRetentionSettings(DeployedServer& server)
+{
+    const ServerFile* main = server.kind == ServerKind::Prometheus ? mainConfigFile(server) : nullptr;
+    for (const std::string key : {"time", "size"}) {
+        const std::string name = "storage.tsdb.retention." + key;
+        const yaml::Node* value = main != nullptr ? memberAt(main->document.root.get(), name) : nullptr;
+        if (value == nullptr)
+            continue;
+        std::erase_if(server.flags, [&](const ServerFlag& flag) { return flag.name == name; });
+        server.flags.push_back({.name = name, .value = scalarOf(value, main->document.location.file)});
+    }
+}
+
 } // namespace
 
 Result<Deployment> withoutOperator(Deployment deployment)
 {
-    for (DeployedServer& server : deployment.servers)
+    for (DeployedServer& server : deployment.servers) {
         if (server.platform.operatorSpec)
             HALAB_TRY(resolveOperatorServer(server));
+        applyRetentionSettings(server);
+    }
     return deployment;
 }
 

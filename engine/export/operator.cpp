@@ -1,5 +1,6 @@
 // Export target "operator": writes custom resources for prometheus-operator.
 
+#include "base/text.h"
 #include "export/operator_translator.h"
 #include "export/reasons.h"
 #include "export/versions.h"
@@ -92,10 +93,7 @@ spec:
   @FIELDS@
   serviceAccountName: prometheus-@NAME@
   @WRITABLE@
-  ruleSelector:
-    matchLabels: {app.kubernetes.io/instance: halab-@NAME@}
-  scrapeConfigSelector:
-    matchLabels: {app.kubernetes.io/instance: halab-@NAME@}
+  @SELECTORS@
   affinity:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
@@ -166,6 +164,17 @@ subjects:
 - {kind: ServiceAccount, name: prometheus-@NAME@, namespace: @NAMESPACE@}
 )yaml";
 
+/// Returns the selectors that the input had, and selectors for the export's own rules and jobs where it had none.
+std::string selectorsYaml(const ExportPlan& plan)
+{
+    const KeptSelection& kept = plan.selection;
+    std::string out = kept.selectors.isNull() ? "" : "# The selectors of your input.\n" + formatYaml(kept.selectors);
+    for (const std::string field : {"ruleSelector", "scrapeConfigSelector"})
+        if (memberOf(&kept.selectors, field) == nullptr)
+            out += field + ":\n  matchLabels: {app.kubernetes.io/instance: halab-" + plan.platform.name + "}\n";
+    return indentedText(out, 2);
+}
+
 /// Fills in a template for the resource of `group`.
 AnnotatedLines renderOperatorTemplate(
     const ExportPlan& plan, const ServerGroup& group, std::string_view text, const yaml::Node& fields)
@@ -182,16 +191,21 @@ AnnotatedLines renderOperatorTemplate(
             {"RESOURCES", kubernetesResourcesYaml(group, 2)}, {"CLAIM", claimSpecYaml(group, 8)},
             {"VERSION",
                 std::string(group.kind == ServerKind::Prometheus ? versions::prometheus : versions::alertmanager)},
-            {"FIELDS", indentedText(formatYaml(fields), 2)}}));
+            {"SELECTORS", selectorsYaml(plan)}, {"FIELDS", indentedText(formatYaml(fields), 2)}}));
 }
 
 /// Returns an object that belongs to the Prometheus resource, with `body` under the top-level key `section`.
 AnnotatedLines renderOwnedObject(const ExportPlan& plan, const std::string& apiVersion, const std::string& kind,
     const std::string& name, const std::string& section, AnnotatedLines body)
 {
+    auto labels = plan.selection.objectLabels;
+    labels.try_emplace("app.kubernetes.io/instance", "halab-" + plan.platform.name);
+    const auto formatLabel = [](const auto& label) {
+        return quotedForYaml(label.first) + ": " + quotedForYaml(label.second);
+    };
     AnnotatedLines out = linesOf("apiVersion: " + apiVersion + "\nkind: " + kind + "\nmetadata:\n  name: " + name +
-        "\n  namespace: " + plan.platform.nameSpace + "\n  labels: {app.kubernetes.io/instance: halab-" +
-        plan.platform.name + "}\n" + section + ":\n");
+        "\n  namespace: " + plan.platform.nameSpace + "\n  labels: {" + joined(labels, ", ", formatLabel) + "}\n" +
+        section + ":\n");
     appendLines(out, std::move(body));
     out.push_back({.text = "---"});
     return out;
@@ -239,7 +253,7 @@ AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
     const std::string name = plan.platform.name, account = "prometheus-" + name;
     AnnotatedLines objects, otherJobs, secretEntries;
     std::set<std::string> jobNames;
-    for (const EmbeddedJob& job : collectScrapeJobs(group))
+    for (const EmbeddedJob& job : collectScrapeJobs(plan))
         if (const auto spec = toScrapeConfigSpec(job.node))
             appendLines(objects,
                 renderOwnedObject(plan, "monitoring.coreos.com/v1alpha1", "ScrapeConfig",
@@ -263,7 +277,7 @@ AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
     if (AnnotatedLines lists = targetFileEntries(group); !lists.empty())
         appendLines(
             objects, renderOwnedObject(plan, "v1", "ConfigMap", account + "-targets", "data", std::move(lists)));
-    for (EmbeddedRuleFile& file : collectRuleFiles(group)) {
+    for (EmbeddedRuleFile& file : collectRuleFiles(plan)) {
         file.groups.insert(file.groups.begin(), {.text = "groups:"});
         appendLines(objects,
             renderOwnedObject(plan, "monitoring.coreos.com/v1", "PrometheusRule",
@@ -288,12 +302,14 @@ void writeOperator(const ExportPlan& plan, ExportResult& out)
     for (const ExportedFile& file : out.files)
         files += " --filename " + file.path;
     reportDifferingExternalUrls(plan, out);
-    out.prerequisites.emplace_back(
+    out.runbook.prerequisites.emplace_back(
         "prometheus-operator 0.93 or later with its resource definitions, watching this namespace. To install it, see "
         "https://prometheus-operator.dev/docs/getting-started/installation/.");
-    addKubernetesSteps(
-        plan, out, "kubectl create --dry-run=server" + files + " && kubectl apply" + files, "kubectl apply" + files);
-    out.removal.command = "kubectl delete" + files;
+    const std::string apply = "kubectl apply --server-side";
+    addKubernetesSteps(plan, out,
+        {.install = "kubectl create --dry-run=server" + files + " && " + apply + files,
+            .update = apply + " --force-conflicts" + files,
+            .remove = "kubectl delete" + files});
 }
 
 } // namespace halab::deploy

@@ -1,5 +1,6 @@
 #include "export/operator_fields.h"
 
+#include "base/durations.h"
 #include "base/text.h"
 #include "export/plan.h"
 #include "export/yaml_nodes.h"
@@ -7,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -21,6 +23,7 @@ struct OperatorField {
     enum class Type {
         Text, ///< A string, or a list or map of strings.
         Literal, ///< A number or a boolean.
+        GoDuration, ///< A duration of Go, which may have a fraction. The operator takes only whole units.
         Keyword, ///< A string that the operator spells differently.
         SecretFile, ///< A path in the settings, and a key of a Secret in the spec.
         SecretValue, ///< A value in the settings, and a key of a Secret in the spec.
@@ -140,8 +143,9 @@ const OperatorFields& operatorFieldsOf(ServerKind kind)
             {"alerting/alertmanagers", text, "alerting/alertmanagers", &alerting},
             {"remote_write", text, {}, &remoteWrite}, {"remote_read", text, {}, &remoteRead}});
     static const auto alertmanagerFields = with(common,
-        {{"flags/data.retention", text, "retention"}, {"flags/cluster.peer-timeout"}, {"flags/cluster.gossip-interval"},
-            {"flags/cluster.pushpull-interval"}, {"flags/web.get-concurrency", literal, "web/getConcurrency"},
+        {{"flags/data.retention", Type::GoDuration, "retention"}, {"flags/cluster.peer-timeout", Type::GoDuration},
+            {"flags/cluster.gossip-interval", Type::GoDuration}, {"flags/cluster.pushpull-interval", Type::GoDuration},
+            {"flags/web.get-concurrency", literal, "web/getConcurrency"},
             {"flags/silences.max-silences", literal, "limits/maxSilences"},
             {"gossip/tls_server_config", text, "clusterTLS/server", &serverTls},
             {"gossip/tls_client_config", text, "clusterTLS/client", &clientTls}});
@@ -152,6 +156,42 @@ const OperatorFields& operatorFieldsOf(ServerKind kind)
 constexpr auto operatorKeywords = std::to_array<std::pair<std::string_view, std::string_view>>({{"http", "HTTP"},
     {"https", "HTTPS"}, {"utf8", "UTF8"}, {"legacy", "Legacy"}, {"deny", "Deny"}, {"sameorigin", "SameOrigin"},
     {"nosniff", "NoSniff"}, {"prometheus.WriteRequest", "V1.0"}, {"io.prometheus.write.v2.Request", "V2.0"}});
+
+/// Converts "7.5h" to "27000s", and "0.2s" to "200ms". Returns any other text unchanged.
+std::string inWholeUnits(const std::string& text)
+{
+    const auto duration = parseGoDuration(text);
+    if (!duration || text.find('.') == std::string::npos)
+        return text;
+    const auto count = std::chrono::duration_cast<std::chrono::milliseconds>(*duration).count();
+    return count % 1000 == 0 ? std::to_string(count / 1000) + "s" : std::to_string(count) + "ms";
+}
+
+/// Removes the value at `path` as far as `members` describes it, and then the maps that have become empty.
+void removeMappedField(yaml::Node& node, std::span<const std::string> path, const OperatorFields* members);
+
+void removeMappedFields(yaml::Node& node, const OperatorFields& fields)
+{
+    for (yaml::Node& item : node.items)
+        removeMappedFields(item, fields);
+    if (std::ranges::all_of(node.items, [](const yaml::Node& item) { return item.members.empty(); }))
+        node.items.clear();
+    for (const OperatorField& row : fields)
+        removeMappedField(node, splitAt(row.fieldPath(), '/'), row.members);
+}
+
+void removeMappedField(yaml::Node& node, std::span<const std::string> path, const OperatorFields* members)
+{
+    if (memberOf(&node, path.front()) == nullptr)
+        return;
+    yaml::Node& child = ensureMember(node, path.front());
+    if (path.size() > 1)
+        removeMappedField(child, path.subspan(1), members);
+    else if (members != nullptr)
+        removeMappedFields(child, *members);
+    if ((path.size() == 1 && members == nullptr) || (child.members.empty() && child.items.empty()))
+        takeMember(node, path.front());
+}
 
 /// Converts in the direction of the spec if `provideSecret` is set, and otherwise back.
 struct OperatorFieldMapper {
@@ -194,6 +234,8 @@ struct OperatorFieldMapper {
         for (const auto& [ours, theirs] : operatorKeywords)
             if (row.type == Type::Keyword && (value.scalar == ours || value.scalar == theirs))
                 value.scalar = provideSecret != nullptr ? theirs : ours;
+        if (row.type == Type::GoDuration)
+            value.scalar = inWholeUnits(value.scalar);
         if (row.type == Type::Literal)
             value.quoted = value.scalar.empty() ||
                 !std::ranges::all_of(value.scalar, [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; });
@@ -250,10 +292,10 @@ bool hasOperatorField(ServerKind kind, const std::string& flag)
         operatorFieldsOf(kind), [&](const OperatorField& row) { return row.setting == "flags/" + flag; });
 }
 
-bool isMappedOperatorField(ServerKind kind, std::string_view field)
+yaml::Node withoutMappedFields(ServerKind kind, yaml::Node spec)
 {
-    return std::ranges::any_of(operatorFieldsOf(kind),
-        [&](const OperatorField& row) { return splitAt(row.fieldPath(), '/').front() == field; });
+    removeMappedFields(spec, operatorFieldsOf(kind));
+    return spec;
 }
 
 } // namespace halab::deploy

@@ -27,7 +27,7 @@ yaml::Node fromOperatorFields(ServerKind kind, const yaml::Node& spec);
 yaml::Node toOperatorTlsConfig(const yaml::Node* config);
 
 bool hasOperatorField(ServerKind kind, const std::string& flag);
-/// Returns whether this top-level field of a spec is in the table.
-bool isMappedOperatorField(ServerKind kind, std::string_view field);
+/// Returns the parts of `spec` that fromOperatorFields() does not read, at any depth.
+yaml::Node withoutMappedFields(ServerKind kind, yaml::Node spec);
 
 } // namespace halab::deploy

@@ -1,6 +1,7 @@
 #include "export/operator_translator.h"
 
 #include "base/letters.h"
+#include "export/markdown.h"
 #include "export/yaml_nodes.h"
 
 #include <algorithm>
@@ -60,14 +61,39 @@ AnnotatedLines topLevelListItems(const AnnotatedLines& file, std::string_view ke
     return out;
 }
 
+/// Distributes rule groups over resources. Fills only half of each, because the operator measures its own notation.
+std::vector<AnnotatedLines> splitLargeRuleFile(AnnotatedLines groups)
+{
+    constexpr std::size_t sizeMax = ruleResourceSizeMax / 2;
+    const std::string text = textOf(groups);
+    if (text.size() <= sizeMax)
+        return groups.empty() ? std::vector<AnnotatedLines>() : std::vector<AnnotatedLines>(1, groups);
+    const yaml::Node list = parseResolvedYaml(text);
+    auto items = splitListItems(std::move(groups));
+    items.resize(list.items.size());
+    std::vector<AnnotatedLines> out;
+    std::size_t size = 0;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        AnnotatedLines group = embeddableLines(std::move(items[i]), makeListNode({list.items[i]})); // resolves aliases
+        const std::size_t groupSize = textOf(group).size();
+        if (out.empty() || size + groupSize > sizeMax) {
+            out.emplace_back();
+            size = 0;
+        }
+        size += groupSize;
+        appendLines(out.back(), std::move(group));
+    }
+    return out;
+}
+
 } // namespace
 
 void appendLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
 
-std::vector<EmbeddedJob> collectScrapeJobs(const ServerGroup& prometheus)
+std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan)
 {
     std::vector<EmbeddedJob> out;
-    for (const ExportedFile& file : prometheus.files.front()) {
+    for (const ExportedFile& file : plan.prometheus.files.front()) {
         const yaml::Node root = parseResolvedYaml(textOf(file.lines));
         const auto& jobs = itemsOf(memberOf(&root, "scrape_configs"));
         auto texts = splitListItems(topLevelListItems(file.lines, "scrape_configs"));
@@ -77,22 +103,42 @@ std::vector<EmbeddedJob> collectScrapeJobs(const ServerGroup& prometheus)
                 .node = jobs[i],
                 .lines = embeddableLines(texts[i], makeListNode({jobs[i]}))});
     }
+    std::erase_if(out, [&](const EmbeddedJob& job) { return plan.selection.jobs.contains(job.name); });
     return out;
 }
 
-std::vector<EmbeddedRuleFile> collectRuleFiles(const ServerGroup& prometheus)
+AnnotatedLines embeddableRuleGroups(const ExportedFile& file)
+{
+    yaml::Node root = parseResolvedYaml(textOf(file.lines));
+    yaml::Node groups = takeMember(root, "groups");
+    return groups.items.empty() ? AnnotatedLines()
+                                : embeddableLines(topLevelListItems(file.lines, "groups"), std::move(groups));
+}
+
+std::vector<EmbeddedRuleFile> collectRuleFiles(const ExportPlan& plan)
 {
     std::vector<EmbeddedRuleFile> out;
     std::set<std::string> names;
-    for (const ExportedFile& file : prometheus.files.front()) {
-        const yaml::Node root = parseResolvedYaml(textOf(file.lines));
-        if (const yaml::Node* groups = memberOf(&root, "groups"); !itemsOf(groups).empty())
-            out.push_back({.name = claimResourceName(file.path.substr(0, file.path.rfind('.')), names),
-                .groups = embeddableLines(topLevelListItems(file.lines, "groups"), *groups),
-                .isGenerated = file.isGenerated});
-    }
+    for (const ExportedFile& file : plan.prometheus.files.front())
+        if (!plan.selection.ruleFiles.contains(file.path))
+            for (AnnotatedLines& groups : splitLargeRuleFile(embeddableRuleGroups(file)))
+                out.push_back({.name = claimResourceName(file.path.substr(0, file.path.rfind('.')), names),
+                    .groups = std::move(groups),
+                    .isGenerated = file.isGenerated});
     std::ranges::sort(out, {}, &EmbeddedRuleFile::name);
     return out;
+}
+
+void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out)
+{
+    for (const ExportedFile& file : plan.prometheus.files.front()) {
+        const yaml::Node root = parseResolvedYaml(textOf(file.lines));
+        for (const yaml::Node& group : itemsOf(memberOf(&root, "groups")))
+            if (formatYaml(group).size() > ruleResourceSizeMax)
+                out.newErrors.push_back("The operator skips the rule group " +
+                    markdownCode(memberText(&group, "name")) +
+                    ", because it is larger than 512 KiB. Split it in your input.");
+    }
 }
 
 AnnotatedLines fileEntry(const std::string& key, AnnotatedLines content)

@@ -19,8 +19,14 @@ struct EmbeddedJob {
     yaml::Node node;
     AnnotatedLines lines; ///< Starting at "- job_name: …".
 };
-/// Returns the jobs of prometheus.yml and of its scrape_config_files.
-std::vector<EmbeddedJob> collectScrapeJobs(const ServerGroup& prometheus);
+/// Returns the jobs of prometheus.yml and of its scrape_config_files, except those in ExportPlan::selection.
+std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan);
+
+/// Returns the list of groups of a rule file, for use in a PrometheusRule.
+AnnotatedLines embeddableRuleGroups(const ExportedFile& file);
+
+/// The operator skips a PrometheusRule whose rules have more bytes than this.
+inline constexpr std::size_t ruleResourceSizeMax = std::size_t{512} * 1024;
 
 /// The content of one PrometheusRule. Each file needs its own, because group names must be unique in a resource.
 struct EmbeddedRuleFile {
@@ -28,8 +34,10 @@ struct EmbeddedRuleFile {
     AnnotatedLines groups;
     bool isGenerated = false;
 };
-/// Returns the rule files, sorted by name.
-std::vector<EmbeddedRuleFile> collectRuleFiles(const ServerGroup& prometheus);
+/// Returns the rule files that the export owns, sorted by name. Splits a large file between its groups.
+std::vector<EmbeddedRuleFile> collectRuleFiles(const ExportPlan& plan);
+/// Adds an error for each group that is too large for the operator.
+void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out);
 
 /// Returns a file as an entry of a ConfigMap or Secret: "  nodes.yml: |" followed by the content.
 AnnotatedLines fileEntry(const std::string& key, AnnotatedLines content);

@@ -330,7 +330,9 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
         if (platform.hasOperator && !group->empty())
             planOperatorFields(plan, *group);
     }
-    reportUnexportedServices(deployment, plan);
+    if (platform.hasOperator && !plan.prometheus.empty())
+        plan.selection = planKeptSelection(plan);
+    findDeadAddresses(deployment, plan);
     return plan;
 }
 

@@ -7,6 +7,7 @@
 #include "base/time.h"
 #include "check/address_book.h"
 #include "deploy/yaml_editor.h"
+#include "export/selected_resources.h"
 #include "export/target.h"
 #include "redact/redactor.h"
 
@@ -127,6 +128,15 @@ inline constexpr std::string_view secretPlaceholder = "REPLACE-ME";
 /// Stands for "{{" in the values that the chart evaluates as a template.
 inline constexpr std::string_view escapedHelmBraces = "{{`{{`}}";
 
+/// A secret URL from ExportOptions, which the export writes to a file of its own.
+struct GivenSecret {
+    std::string path; ///< Below exportSecretsFolder.
+    std::string url;
+    /// What alertmanager.yml has in its place: the path at which the server reads the file. Debian 12 has no url_file,
+    /// so there it is a dummy URL, which the installation replaces.
+    std::string reference;
+};
+
 /// Everything that an export target needs to write its files.
 struct ExportPlan {
     const ExportOptions* options = nullptr;
@@ -146,8 +156,16 @@ struct ExportPlan {
     /// machine that the design does not have.
     std::vector<ServerPlacement> machinePlacements;
     std::vector<std::string> machineNames; ///< The machines' names as folder and file names, in the same order.
-    /// Notes for the user: what was left out, what was changed, and which secrets to supply.
-    std::vector<std::string> omissionNotes, changeNotes, secretNotes;
+    std::vector<std::string> omissionNotes, changeNotes; ///< What was left out, and what was changed.
+    std::vector<MissingValue> missingValues; ///< Without their places, which depend on the target's files.
+    std::vector<GivenSecret> givenSecrets;
+    /// The secret files that Helm must read into values of the chart, by the path of the value. The operator does not
+    /// let Alertmanager read these from files.
+    std::map<std::string, std::string> secretChartValues;
+    bool usesNotificationUrl = false, usesHeartbeatUrl = false; ///< Whether a receiver got the URL of the options.
+    /// The URLs at the lab's receiver that are still in the exported files, for notifications and for the heartbeat.
+    std::set<std::string> labNotificationUrls, labHeartbeatUrls;
+    KeptSelection selection; ///< For the operator's targets.
     /// The name of the always-firing heartbeat alert. The alert is either the user's own or added by the export.
     std::string heartbeatAlert = "Watchdog";
     bool hasOwnHeartbeat = false; ///< One of the user's exported rule files defines `heartbeatAlert`.
@@ -163,7 +181,7 @@ struct ExportPlan {
 
 PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions& options = {});
 /// Returns a copy of `deployment` in which servers managed by the Prometheus Operator have ordinary configuration files
-/// and flags. See operated.cpp.
+/// and flags, and in which each retention is a flag. See operated.cpp.
 Result<Deployment> withoutOperator(Deployment deployment);
 Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor);
@@ -202,25 +220,34 @@ Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan);
 /// Returns whether the longest peer wait in a cluster of this size is shorter than every group_interval of
 /// `alertmanager`.
 bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t clusterSize);
-/// Adds notes about references that the export breaks: services that are not exported, and `localhost` addresses whose
-/// meaning changes.
-void reportUnexportedServices(const Deployment& deployment, ExportPlan& plan);
+/// Adds a missing value for each address that the export breaks: services that are not exported, and `localhost` and
+/// Kubernetes names whose meaning changes.
+void findDeadAddresses(const Deployment& deployment, ExportPlan& plan);
+/// Points the lab's webhooks at the URLs of the options, and adds a route and a receiver for the heartbeat if it has
+/// none. `ownFolder` is as for moveSecretsToFiles(). See webhooks.cpp.
+Status connectWebhooks(YamlEditor& file, ExportPlan& plan, const std::string& ownFolder);
+/// Returns whether the matchers of this route name a heartbeat.
+bool isHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan, const YamlPath& route);
+/// Returns the name of the lab node that receives notifications, or "webhook" by default.
+std::string findLabReceiver(const Deployment& deployment, const ExportPlan& plan);
 /// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a
 /// prometheus.yml, and returns the edited text.
 std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text);
 /// Replaces inline secrets in `file` by the corresponding `*_file` settings. Also points existing `*_file` settings at
 /// the export's secrets folder. `ownFolder` is this server's configuration folder, or empty if the servers share their
-/// files. `displayName` is the file's name in messages.
-Status moveSecretsToFiles(
-    YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder, const std::string& displayName);
+/// files.
+Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder);
 /// Asks the user for a secret file with this `content`. Returns the path at which the server reads it. A number is
 /// added to `name` if it is taken.
 std::string requestSecretFile(
     ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content);
-/// Replaces the secrets in all flags by `secretPlaceholder`. Returns a note for the user about each such flag.
-std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& redactor);
+/// Returns the GivenSecret::reference for `url`, or an empty string if the URL is no secret. `name` is for its file.
+std::string storeIfSecret(
+    ExportPlan& plan, const std::string& ownFolder, const std::string& name, const std::string& url);
+/// Replaces the secrets in all flags by `secretPlaceholder`.
+void redactFlags(Deployment& deployment, redact::Redactor& redactor);
 /// Replaces all remaining secrets in one of the user's files by `secretPlaceholder`.
-void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& path);
+void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& path);
 /// Comments out settings that Debian's older releases do not support. `displayName` names the file in messages.
 void commentOutKeysUnknownToDebian(
     AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& displayName);

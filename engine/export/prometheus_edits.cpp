@@ -187,8 +187,6 @@ Status PrometheusConfigEditor::resolveLabelVariables()
         } else if (!names.empty() && expandedLabels && expandedLabels->contains(name) &&
             std::ranges::all_of(names, isSet)) {
             HALAB_TRY(file.replace(path, expandedLabels->at(name), reasons::expandedVariable));
-        } else if (!names.empty() && expandsVariables) {
-            unresolvedLabels.push_back(name);
         }
     }
     return {};

@@ -22,8 +22,6 @@ struct PrometheusConfigEditor {
     /// True if the external labels that identify a site already differ between all servers.
     bool hasUniqueSiteLabels = false;
     std::vector<std::string> missingTargetFiles = {}; ///< Output: file_sd files that are referenced but unavailable.
-    /// Output: external labels that use a variable with an unknown value.
-    std::vector<std::string> unresolvedLabels = {};
 
     Status rewriteAddresses(); ///< Replaces the servers' addresses with their exported ones.
     Status rewriteFilePaths(); ///< Points rule_files, scrape_config_files and file_sd_configs at the exported files.
@@ -59,5 +57,9 @@ private:
     /// Returns whether an external label uses variables to distinguish replicas.
     bool isReplicaLabel(const std::string& label, const std::string& value) const;
 };
+
+/// Scrapes the exported servers with the labels that the input's monitors gave the old ones, if a rule needs them. See
+/// server_monitors.cpp.
+Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor);
 
 } // namespace halab::deploy

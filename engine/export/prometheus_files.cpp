@@ -4,6 +4,8 @@
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/yaml_editor.h"
 #include "deploy/yaml_values.h"
+#include "export/markdown.h"
+#include "export/missing_values.h"
 #include "export/plan.h"
 #include "export/prometheus_edits.h"
 #include "export/reasons.h"
@@ -41,11 +43,9 @@ Result<AnnotatedLines> adaptReferencedYamlFile(
                 HALAB_TRY(editor->replace(path / k / "for", formatDuration(minForDuration), reasons::forDuration));
         }
     }
-    if (editor->at({"scrape_configs"}) == nullptr)
+    if (editor->at({"scrape_configs"}) == nullptr) // otherwise it is one of scrape_config_files
         return editor->lines();
-    const std::string name = file.path.substr(file.path.rfind('/') + 1); // one of scrape_config_files
-    HALAB_TRY(moveSecretsToFiles(
-        *editor, plan, ServerKind::Prometheus, ownFolder, plan.platform.containerOfFile(ServerKind::Prometheus, name)));
+    HALAB_TRY(moveSecretsToFiles(*editor, plan, ServerKind::Prometheus, ownFolder));
     return editor->lines();
 }
 
@@ -111,7 +111,7 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
         auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, ownFolder)
                              : Result<AnnotatedLines>(linesOf(file->document.text));
         HALAB_TRY(lines);
-        redactRemainingSecrets(*lines, plan, server.kind, path);
+        redactRemainingSecrets(*lines, plan, path);
         if (isRules && plan.platform.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
             commentOutKeysUnknownToDebian(*lines, plan, ServerKind::Prometheus, path);
         else if (isRules && !plan.platform.isForDebian)
@@ -128,14 +128,14 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     HALAB_TRY(editor.rewriteAddresses());
     HALAB_TRY(editor.migrateObsoleteSettings());
     HALAB_TRY(editor.rewriteFilePaths());
-    for (const std::string& name : editor.missingTargetFiles)
-        addNoteOnce(plan.omissionNotes, "`" + name + "`: this list of targets is missing. Add it by hand.");
+    for (const std::string& pattern : editor.missingTargetFiles)
+        addMissingValue(plan.missingValues,
+            {.kind = MissingValue::Kind::TargetList,
+                .name = pattern,
+                .text = exportedRelativePath(plan.platform, *main, pattern),
+                .instruction = markdownCode(pattern) + " is a list of targets that is not among your files. Add it."});
     HALAB_TRY(editor.addEvaluationInterval());
     HALAB_TRY(editor.resolveLabelVariables());
-    for (const std::string& name : editor.unresolvedLabels)
-        addNoteOnce(plan.omissionNotes,
-            "The value of the external label `" + name +
-                "`: it has a variable that the export does not set. Set the variable, or write the value.");
     if (plan.prometheus.size() > 1)
         HALAB_TRY(editor.ensureReplicaLabel(isShared));
     // the operator drops the pod name label even for a single server
@@ -147,6 +147,7 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
         .forDuration = std::max<Duration>(minForDuration, std::chrono::minutes{2})};
     if (ruleOptions.alertmanagerCount > 0)
         HALAB_TRY(editor.addRuleFile(haRulesFile));
+    HALAB_TRY(keepLabelsOfServerMonitors(editor));
     HALAB_TRY(editor.addSelfMonitoringTargets());
     if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
         plan.prometheusDownAlert =
@@ -163,14 +164,13 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     if (ruleOptions.alertmanagerCount > 0 || !ruleOptions.upSelector.empty())
         out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(renderHaRules(plan, ruleOptions))});
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
-    HALAB_TRY(moveSecretsToFiles(
-        editor.file, plan, server.kind, ownFolder, plan.platform.containerOfFile(server.kind, "prometheus.yml")));
+    HALAB_TRY(moveSecretsToFiles(editor.file, plan, server.kind, ownFolder));
     if (isShared && plan.prometheus.size() > 1)
         editor.file.addHeaderComment("Use the same file on " + bothOrAll(plan.prometheus.size()) +
                 " Prometheus servers. Only the variable REPLICA differs.",
             reasons::sharedFile);
     out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
-    redactRemainingSecrets(out.back().lines, plan, server.kind, "prometheus.yml");
+    redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
     if (plan.platform.isForDebian)
         commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Prometheus, "prometheus.yml");
     return out;

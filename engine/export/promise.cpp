@@ -11,8 +11,7 @@ namespace halab::deploy {
 std::string describePromise(ExportPromise promise)
 {
     static constexpr std::array sentences{I18n::trNoop("The servers start with these files."),
-        I18n::trNoop("The Alertmanagers form one cluster."),
-        I18n::trNoop("Prometheus scrapes every server and target."),
+        I18n::trNoop("The Alertmanagers form one cluster."), I18n::trNoop("Prometheus scrapes every exported server."),
         I18n::trNoop("A test alert gives one notification."),
         I18n::trNoop("When a Prometheus stops, you get one notification."),
         I18n::trNoop("When it starts again, you get one notification that the alert is resolved."),

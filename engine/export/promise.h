@@ -4,6 +4,7 @@
 
 #include "base/time.h"
 
+#include <map>
 #include <set>
 #include <string>
 
@@ -28,6 +29,9 @@ struct TrialPlan {
     std::string prometheusDownAlert; ///< Name of the alert that fires when a Prometheus stops.
     std::string severity; ///< Severity label of test alerts.
     std::string heartbeatAlert = {};
+    /// The receivers whose address is dead or still to be filled in, each with a sentence that says so. A notification
+    /// to one of them keeps no promise.
+    std::map<std::string, std::string> unreachableReceivers = {};
 };
 
 /// The result of testing one expected behaviour of an exported deployment (an ExportPromise).
@@ -36,7 +40,9 @@ struct PromiseOutcome {
 
     ExportPromise promise = ExportPromise::ServersStart;
     Verdict verdict = Verdict::NotTried;
-    Duration elapsed{}; ///< How long the simulated export took to meet the tested guarantee (`promise`).
+    /// How long the simulated export took to keep the promise. If only the receiver's address kept it from being tried,
+    /// the time until Alertmanager sends the notification.
+    Duration elapsed{};
     /// Details of the test result, in complete sentences. They say who was notified, or why the guarantee failed or was
     /// not tested.
     std::string detail = {};

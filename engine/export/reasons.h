@@ -44,11 +44,14 @@ inline constexpr EditReason repeatInterval{I18n::trNoop("The lab's value would s
 inline constexpr EditReason notificationRetention{
     I18n::trNoop("Alertmanager forgets a notification after --data.retention, and then sends it again.")};
 inline constexpr EditReason heartbeat{I18n::trNoop("Without it, nobody notices when all servers are down.")};
-inline constexpr EditReason secret{I18n::trNoop("Secrets are never exported.")};
+inline constexpr EditReason secret{
+    I18n::trNoop("This is a secret or a file of credentials, so it is kept out of this file.")};
 inline constexpr EditReason notInDebian{
     I18n::trNoop("Debian's program does not know this, and would refuse the whole file.")};
+inline constexpr EditReason notInOperator{
+    I18n::trNoop("The operator does not know this, and would start no Alertmanager.")};
 inline constexpr EditReason obsoleteSetting{I18n::trNoop("Current releases no longer accept the old one.")};
-inline constexpr EditReason notificationUrl{I18n::trNoop("The address that you entered for notifications.")};
+inline constexpr EditReason givenUrl{I18n::trNoop("The address that you entered.")};
 
 } // namespace reasons
 

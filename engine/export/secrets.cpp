@@ -3,15 +3,18 @@
 
 #include "base/text.h"
 #include "base/url.h"
+#include "deploy/sources/kubernetes/operator_keys.h"
+#include "export/markdown.h"
+#include "export/missing_values.h"
 #include "export/plan.h"
 #include "export/reasons.h"
+#include "export/yaml_nodes.h"
 #include "redact/field.h"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <map>
-#include <set>
 #include <utility>
 
 namespace halab::deploy {
@@ -121,7 +124,19 @@ std::string secretFileName(const YamlEditor& file, const SecretSetting& secret)
     return name.empty() ? secret.path.back() : name + "-" + secret.path.back();
 }
 
-std::string inBackticks(const std::string& word) { return "`" + word + "`"; }
+/// Returns a text such as "the `routing_key` of the receiver `pager`".
+std::string describeSecret(const YamlEditor& file, const SecretSetting& secret, const std::string& key)
+{
+    std::string out = key.ends_with("url") ? "the URL (" + markdownCode(key) + ")" : "the " + markdownCode(key);
+    if (secret.path.size() < 3)
+        return out;
+    const yaml::Node* owner = file.at({secret.path[0], secret.path[1]});
+    if (secret.path.front() == "receivers")
+        return out + " of the receiver " + markdownCode(memberText(owner, "name"));
+    if (secret.path.front() == "scrape_configs")
+        return out + " of the job " + markdownCode(memberText(owner, "job_name"));
+    return out + " of " + markdownCode(secret.path.front());
+}
 
 /// Returns true if a receiver's URL can be exported as it is. The URL must contain no recognized secret. It must also
 /// point to the lab's receiver, to another service in the deployment, or to a public API such as Slack's (an `api_url`
@@ -147,81 +162,104 @@ bool canReadSecretFromFile(const SecretSetting& secret, const std::string& key, 
     return (secret.isFile && !isForDebian) || alertmanagerHasFileVariant(key, isForDebian);
 }
 
-/// Returns a note that tells the user that a secret was removed from `line` of an exported file. `displayName` names
-/// that file.
-std::string describePlaceholder(const std::string& line, const std::string& displayName)
+/// Returns what stands for the secret file `name` in the setting `key`, until the installation inserts its content.
+std::string dummyFor(const std::string& key, const std::string& name)
 {
-    constexpr std::size_t maxQuotedLength = 120;
-    const auto text = trimSpace(line);
-    if (text.starts_with('#') || text.find(" #") < text.find(secretPlaceholder))
-        return "A comment of " + displayName + ": a secret was removed from it.";
-    const bool isQuotable = text.size() <= maxQuotedLength && text.find('`') == std::string::npos;
-    return (isQuotable ? inBackticks(text) : "A value") + " in " + displayName + ": write the secret in place of " +
-        std::string(secretPlaceholder) + ".";
+    return key.ends_with("url") ? "https://" + name + ".invalid/" : "<" + name + ">";
+}
+
+/// Returns the folder in the export for the secret files of a program, or of one server.
+std::string exportedSecretsFolder(ServerKind kind, const std::string& ownFolder)
+{
+    return std::string(exportSecretsFolder) + (ownFolder.empty() ? programName(kind) : ownFolder) + "/";
+}
+
+/// Returns `name` as a file name that `folder` does not have yet.
+std::string chooseSecretName(const ExportPlan& plan, const std::string& folder, std::string name)
+{
+    std::ranges::replace_if(
+        name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
+    const std::string stem = name;
+    for (int n = 2; std::ranges::count(plan.missingValues, folder + name, &MissingValue::name) +
+             std::ranges::count(plan.givenSecrets, folder + name, &GivenSecret::path) >
+         0;
+         ++n)
+        name = stem + "-" + std::to_string(n);
+    return name;
+}
+
+/// Replaces the secret with a dummy, over which `helm --set-file` writes the content of a secret file.
+Status passSecretThroughHelm(YamlEditor& file, ExportPlan& plan, const SecretSetting& secret, const std::string& key,
+    const std::string& description)
+{
+    requestSecretFile(plan, ServerKind::Alertmanager, {}, secretFileName(file, secret), description);
+    MissingValue& value = plan.missingValues.back();
+    value.text = dummyFor(key, std::string(fileNameOf(value.name)));
+    std::string path = "alertmanager.config";
+    for (const std::string& segment : YamlPath(secret.path.begin(), secret.path.end() - 1) / key)
+        path += segment.find_first_not_of("0123456789") == std::string::npos ? "[" + segment + "]" : "." + segment;
+    plan.secretChartValues[path] = value.name;
+    return file.replaceMember(secret.path, key, value.text, reasons::secret);
 }
 
 } // namespace
 
-std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& redactor)
+void redactFlags(Deployment& deployment, redact::Redactor& redactor)
 {
-    std::set<std::string> descriptions;
-    for (DeployedServer& server : deployment.servers) {
-        if (server.kind == ServerKind::Other)
-            continue;
-        for (ServerFlag& flag : server.flags) {
-            flag.value.value = redactor.redactValue(server.name, flag.name, flag.value.value);
-            if (flag.value.value.find(secretPlaceholder) != std::string::npos)
-                descriptions.insert(
-                    "`--" + flag.name + "`: write the secret in place of " + std::string(secretPlaceholder) + ".");
-        }
-    }
-    return descriptions;
+    for (DeployedServer& server : deployment.servers)
+        if (server.kind != ServerKind::Other)
+            for (ServerFlag& flag : server.flags)
+                flag.value.value = redactor.redactValue(server.name, flag.name, flag.value.value);
 }
 
-void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& path)
+void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& path)
 {
     auto redacted = splitLines(plan.redactor.redactFile(path, textOf(lines)));
     redacted.resize(lines.size());
     for (std::size_t i = 0; i < lines.size(); ++i) {
         AnnotatedLine& line = lines[i];
-        if (line.origin == AnnotatedLine::Origin::Added || line.reason.text == reasons::notificationUrl.text)
-            continue; // HA Lab's own text, or a URL that the user gave for this export
-        if (redacted[i] != line.text) {
-            if (line.origin == AnnotatedLine::Origin::Unchanged)
-                line.originalText = line.text;
-            line.text = std::move(redacted[i]);
-            line.origin = AnnotatedLine::Origin::Changed;
-            line.reason = reasons::secret;
-        } else if (line.origin == AnnotatedLine::Origin::Changed) {
-            continue; // moveSecretsToFiles() has written the note
-        }
-        if (line.text.find(secretPlaceholder) != std::string::npos)
-            addNoteOnce(plan.secretNotes, describePlaceholder(line.text, plan.platform.containerOfFile(kind, path)));
+        if (line.origin == AnnotatedLine::Origin::Added || redacted[i] == line.text) // HA Lab's own text stays
+            continue;
+        if (line.origin == AnnotatedLine::Origin::Unchanged)
+            line.originalText = line.text;
+        line.text = std::move(redacted[i]);
+        line.origin = AnnotatedLine::Origin::Changed;
+        line.reason = reasons::secret;
     }
 }
 
 std::string requestSecretFile(
     ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content)
 {
-    std::ranges::replace_if(
-        name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
-    const std::string folder = plan.platform.secretsFolderOf(kind), stem = name;
-    const auto noteStart = [&] {
-        if (plan.platform.isForDebian)
-            return inBackticks(folder + name) + (ownFolder.empty() ? "" : " for " + ownFolder) + ": ";
-        return inBackticks("secrets/" + (ownFolder.empty() ? programName(kind) : ownFolder) + "/" + name) + ": ";
-    };
-    for (int n = 2; std::ranges::any_of(
-             plan.secretNotes, [start = noteStart()](const std::string& note) { return note.starts_with(start); });
-         ++n)
-        name = stem + "-" + std::to_string(n);
-    plan.secretNotes.push_back(noteStart() + content + ".");
+    const std::string folder = exportedSecretsFolder(kind, ownFolder);
+    name = chooseSecretName(plan, folder, std::move(name));
     plan.groupOf(kind).secretFiles.push_back(name);
-    return folder + name;
+    plan.missingValues.push_back({.kind = MissingValue::Kind::SecretFile,
+        .name = folder + name,
+        .text = plan.platform.secretsFolderOf(kind) + name,
+        .instruction = "Create " + markdownCode(folder + name) + " with " + content + "."});
+    return plan.missingValues.back().text;
 }
 
-Status moveSecretsToFiles(
-    YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder, const std::string& displayName)
+std::string storeIfSecret(
+    ExportPlan& plan, const std::string& ownFolder, const std::string& name, const std::string& url)
+{
+    if (plan.redactor.redactValue(name, "webhook_url", url) == url)
+        return {};
+    const std::string folder = exportedSecretsFolder(ServerKind::Alertmanager, ownFolder);
+    for (const GivenSecret& secret : plan.givenSecrets)
+        if (secret.url == url && secret.path.starts_with(folder))
+            return secret.reference;
+    const std::string file = chooseSecretName(plan, folder, name);
+    plan.alertmanager.secretFiles.push_back(file);
+    plan.givenSecrets.push_back({.path = folder + file,
+        .url = url,
+        .reference = plan.platform.isForDebian ? dummyFor("url", file)
+                                               : plan.platform.secretsFolderOf(ServerKind::Alertmanager) + file});
+    return plan.givenSecrets.back().reference;
+}
+
+Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder)
 {
     std::vector<SecretSetting> secrets;
     collectSecretSettings(file, file.root(), {}, {}, secrets);
@@ -233,24 +271,29 @@ Status moveSecretsToFiles(
             file.removeCommentAfter(secret.path, reasons::secret);
         const std::string key =
             secret.isFile ? secret.path.back().substr(0, secret.path.back().size() - 5) : mappingKeyOf(secret.path);
+        const std::string description = describeSecret(file, secret, key);
+        // An older operator may be in the cluster, so only a key that the input has may rely on the chart's own.
+        const auto release = secret.isFile ? kubernetes::OperatorRelease::Current : kubernetes::OperatorRelease::Oldest;
+        if (plan.platform.isForChart() && kind == ServerKind::Alertmanager &&
+            kubernetes::isRefusedByOperator(mappingKeyOf(secret.path, 1), key + "_file", release)) {
+            HALAB_TRY(passSecretThroughHelm(file, plan, secret, key, description));
+            continue;
+        }
         const bool canUseFile = canReadSecretFromFile(secret, key, kind, plan.platform.isForDebian);
-        const std::string description = inBackticks(key).append(" in ").append(displayName);
         if (!canUseFile) {
             const std::string text = placeholderFor(key);
             HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, text, reasons::secret)
                                     : file.replace(secret.path, text, reasons::secret));
-            const yaml::Node* receiver =
-                secret.path.front() == "receivers" ? file.at({"receivers", secret.path[1], "name"}) : nullptr;
-            plan.secretNotes.push_back(inBackticks(key) +
-                (receiver == nullptr ? "" : " of " + inBackticks(receiver->scalar)) + " in " + displayName +
-                ": write it in place of " + std::string(secretPlaceholder) + ".");
             continue;
         }
         const bool keepsOriginalPath = plan.platform.isForDebian && secret.value.starts_with('/') &&
             secret.value.find("/secrets/") == std::string::npos;
         if (secret.isFile && keepsOriginalPath) { // on a machine, the existing path remains valid
-            if (moved.emplace(secret.value, secret.value).second)
-                plan.secretNotes.push_back(inBackticks(secret.value).append(": ").append(description) += ".");
+            addMissingValue(plan.missingValues,
+                {.kind = MissingValue::Kind::SecretFile,
+                    .name = secret.value,
+                    .text = secret.value,
+                    .instruction = "Each machine needs " + markdownCode(secret.value) + " with " + description + "."});
             continue;
         }
         // The jobs that scrape the servers repeat the password with which Prometheus sends alerts.

@@ -8,6 +8,8 @@
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
 #include "export/changes.h"
+#include "export/lost_alerts.h"
+#include "export/missing_values.h"
 #include "export/plan.h"
 #include "export/writers.h"
 
@@ -68,9 +70,7 @@ std::vector<std::string> findNewErrors(
         out.push_back(error.toString());
     std::optional<std::vector<lint::CheckFinding>> before;
     for (const lint::CheckFinding& finding : findings) {
-        // Like a secret, the address of a receiver is something that the README asks the user to fill in.
-        if (finding.severity != lint::Severity::Error || finding.rule == "lab-receiver-left" ||
-            namesExternalAlertmanager(finding, input))
+        if (finding.severity != lint::Severity::Error || namesExternalAlertmanager(finding, input))
             continue;
         if (!before) {
             DeploymentInput source;
@@ -101,7 +101,7 @@ Status verifyOptionsFitTarget(const ExportTarget& target, const ExportOptions& o
 void addPromises(const ExportPlan& plan, ExportResult& out)
 {
     auto& promises = out.trialPlan.promises;
-    for (const VerificationStep& proof : out.verificationSteps)
+    for (const RunbookStep& proof : out.runbook.verification)
         if (proof.promise)
             promises.insert(*proof.promise);
     if (!plan.prometheus.empty())
@@ -116,19 +116,49 @@ void addPromises(const ExportPlan& plan, ExportResult& out)
         promises.insert(ExportPromise::HeartbeatArrives);
 }
 
-/// Returns an error if a known secret appears in the exported files. Ignores the URLs that the user gave for this
-/// export.
+/// Returns an error if a known secret appears outside the folder for secrets.
 Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
 {
     const auto secrets = plan.redactor.secrets();
-    for (const ExportedFile& file : exported.files) {
-        auto text = textOf(file.lines);
-        for (const std::string& url : {plan.options->notificationUrl, plan.options->heartbeatUrl})
-            if (!url.empty())
-                replaceAll(text, url, " ");
-        HALAB_TRY(secrets.verifyAbsent(text, file.path));
-    }
+    for (const ExportedFile& file : exported.files)
+        if (!file.isSecret())
+            HALAB_TRY(secrets.verifyAbsent(textOf(file.lines), file.path));
     return {};
+}
+
+/// Returns the texts of the servers' files.
+std::vector<std::string> plannedTexts(const ExportPlan& plan)
+{
+    std::vector<std::string> out;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const ConfigFiles& files : group->files)
+            for (const ExportedFile& file : files)
+                out.push_back(textOf(file.lines));
+    return out;
+}
+
+std::vector<UnusedOption> findUnusedOptions(const Deployment& source, const ExportPlan& plan)
+{
+    using Option = UnusedOption::Option;
+    ExportOptions options = *plan.options;
+    const std::string withoutAlertmanager = I18n::tr("The export has no Alertmanager.");
+    std::vector<UnusedOption> out;
+    if (!options.notificationUrl.empty() && !plan.usesNotificationUrl)
+        out.push_back({Option::NotificationUrl,
+            plan.alertmanager.empty()
+                ? withoutAlertmanager
+                : I18n::tr("It replaces only the lab's webhook. Your own receivers stay as they are.")});
+    if (!options.heartbeatUrl.empty() && !plan.usesHeartbeatUrl)
+        out.push_back({Option::HeartbeatUrl,
+            plan.alertmanager.empty()     ? withoutAlertmanager
+                : plan.prometheus.empty() ? I18n::tr("The export has no Prometheus that could send a heartbeat.")
+                                          : I18n::tr("Your heartbeat has a route already, which stays as it is.")});
+    if (std::exchange(options.keepLabTimings, false))
+        if (const auto other = makeExportPlan(source, plan.platform, options, plan.redactor);
+            other && plannedTexts(*other) == plannedTexts(plan))
+            out.push_back(
+                {Option::KeepLabTimings, I18n::tr("The intervals in the files suit production, so they stay anyway.")});
+    return out;
 }
 
 } // namespace
@@ -157,7 +187,8 @@ DeploymentInput readExportBack(const ExportResult& exported)
 {
     std::map<std::string, std::string> texts;
     for (const ExportedFile& file : exported.files)
-        texts[file.path] = textOf(file.lines);
+        if (!file.isSecret())
+            texts[file.path] = textOf(file.lines);
     return readDeployment(std::move(texts));
 }
 
@@ -172,13 +203,11 @@ Result<ExportResult> exportDeployment(
         {.scope = redact::RedactionScope::Recognized,
             .comments = redact::CommentHandling::Redact,
             .placeholder = std::string(secretPlaceholder)});
-    const auto secretFlags = redactFlags(source, redactor);
+    redactFlags(source, redactor);
     const auto plan = makeExportPlan(source, platformTraitsOf(target, options), options, std::move(redactor));
     HALAB_TRY(plan);
     ExportResult out;
     out.omissionNotes = plan->omissionNotes;
-    out.secretNotes = plan->secretNotes;
-    out.secretNotes.insert(out.secretNotes.end(), secretFlags.begin(), secretFlags.end());
     out.changeNotes = plan->changeNotes;
     out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
     out.trialPlan = {.promises = {ExportPromise::ServersStart},
@@ -188,14 +217,25 @@ Result<ExportResult> exportDeployment(
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
     addPromises(*plan, out);
+    completeRunbook(target, *plan, out.runbook);
+    out.missingValues = findMissingValues(*plan, out.files);
+    out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
+    out.trialPlan.unreachableReceivers = findUnreachableReceivers(*plan, out.missingValues);
+    out.unusedOptions = findUnusedOptions(source, *plan);
+    for (const GivenSecret& secret : plan->givenSecrets)
+        out.files.push_back({.path = secret.path, .lines = linesOf(secret.url)});
     addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
     const DeploymentInput readBack = readExportBack(out);
     out.findings = lint::checkDeployment(readBack);
-    out.newErrors = findNewErrors(deployment, readBack, out.findings);
-    HALAB_TRY(reportChanges(source, readBack.deployment, *plan, out));
-    addReadme(target, *plan, out);
+    // The lab's receiver is among the missing values.
+    std::erase_if(out.findings, [](const lint::CheckFinding& finding) { return finding.rule == "lab-receiver-left"; });
+    std::ranges::move(findNewErrors(deployment, readBack, out.findings), std::back_inserter(out.newErrors));
+    const auto exported = withoutOperator(readBack.deployment);
+    HALAB_TRY(exported);
+    reportChanges(source, *exported, *plan, out);
+    out.alertVerdicts = judgeAlerts(source, *exported, *plan, out);
+    writeExportDocuments(out);
     HALAB_TRY(verifyNoSecrets(out, *plan));
-    std::ranges::sort(out.files, {}, &ExportedFile::path);
     return out;
 }
 

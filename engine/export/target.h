@@ -7,9 +7,10 @@
 #include "check/finding.h"
 #include "deploy/annotated_line.h"
 #include "deploy/deployment.h"
+#include "export/alert_fate.h"
 #include "export/promise.h"
+#include "export/runbook.h"
 
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -18,6 +19,7 @@
 namespace halab::deploy {
 
 inline constexpr std::string_view defaultExportNamespace = "monitoring";
+inline constexpr std::string_view exportSecretsFolder = "secrets/"; ///< Ignored by git.
 
 /// The user's choices for an export.
 struct ExportOptions {
@@ -47,29 +49,32 @@ struct ExportedFile {
     AnnotatedLines lines = {};
     bool isGenerated = true; ///< If false, this is one of the user's files, with any edited lines marked.
     bool isScript = false;
+
+    /// Returns whether the file holds a secret that the user gave for this export.
+    bool isSecret() const { return path.starts_with(exportSecretsFolder); }
 };
 
 /// Summarizes how a file differs from the user's: "new", "unchanged" or "15 added, 3 changed".
 std::string summarizeChanges(const ExportedFile& file);
 
-/// A shell command that starts or verifies the exported deployment, and what the user should see.
-struct VerificationStep {
-    std::string command, expectedResult;
-    /// The behaviour that the command demonstrates. Set only if a simulated test run of the export can confirm that
-    /// behaviour.
-    std::optional<ExportPromise> promise = {};
+/// An option that changes nothing in the export.
+struct UnusedOption {
+    enum class Option { NotificationUrl, HeartbeatUrl, KeepLabTimings };
+
+    Option option = Option::NotificationUrl;
+    std::string reason; ///< A translated sentence.
 };
 
 /// The files of an export, with notes and instructions for the user.
 struct ExportResult {
     std::vector<ExportedFile> files; ///< The generated files, sorted by path.
-    std::vector<VerificationStep> verificationSteps;
-    std::vector<std::string> prerequisites; ///< What the user needs before the first command.
-    VerificationStep removal; ///< The command that removes this export and nothing else.
+    Runbook runbook;
+    std::vector<MissingValue> missingValues;
+    std::vector<ExportedLine> suspectedSecrets; ///< Lines that were kept, although they may hold a secret.
+    AlertVerdicts alertVerdicts;
+    std::vector<UnusedOption> unusedOptions;
     std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
     std::vector<std::string> changeNotes; ///< How the effective settings differ from those of the input.
-    /// Notes that tell the user which secret files to create and which placeholders to replace.
-    std::vector<std::string> secretNotes;
     std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
     /// The errors of the exported files that the input does not have. If there are any, the export has failed.
     std::vector<std::string> newErrors;
@@ -104,16 +109,15 @@ const ExportTarget* findExportTarget(std::string_view name);
 std::vector<std::string> exportedMachineNames(const Deployment& deployment);
 
 struct DeploymentInput;
-/// Reads the exported files like those of any user.
+/// Reads the exported files like those of any user, without the secrets.
 DeploymentInput readExportBack(const ExportResult& exported);
 
 /// Builds the exported files in memory, without testing them in a simulation. The same inputs produce identical files.
 Result<ExportResult> exportDeployment(
     const Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 
-/// Stores the results of testing the exported files in a simulation. Also adds these results to the export's README.md
-/// and verification steps. Call at most once per export.
-void recordTrialOutcomes(ExportResult& exported, std::vector<PromiseOutcome> outcomes);
+/// Adds README.md and REPORT.md, or replaces them. Call it again after changing the outcomes or the runbook.
+void writeExportDocuments(ExportResult& exported);
 
 /// The start of every exported README.md. A folder with a different README.md is not an earlier export.
 inline constexpr std::string_view exportReadmeMarker = "Written by HA Lab";

@@ -38,7 +38,8 @@ std::string spellCount(std::size_t number, std::string_view singular, std::strin
 std::string toolInServer(
     const ExportPlan& plan, const ServerGroup& group, const std::string& execPrefix, const std::string& name)
 {
-    const std::string host = group.web.hasTls ? plan.platform.hostNameOf(group.kind, name) : "127.0.0.1";
+    const bool usesName = group.web.hasTls || plan.platform.isForDebian; // there, no server listens on loopback
+    const std::string host = usesName ? plan.platform.hostNameOf(group.kind, name) : "127.0.0.1";
     return fillPlaceholders(execPrefix, {{"NAME", name}, {"PROGRAM", programName(group.kind)}}) +
         (group.kind == ServerKind::Prometheus ? "promtool query instant " + toolConnection(plan, group, host)
                                               : amtoolCommand(plan, host));
@@ -57,13 +58,21 @@ std::string describeServerCounts(const ExportPlan& plan)
     return out;
 }
 
-std::string otherMachinesHint(const ExportPlan& plan, const std::string& suffix)
+std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& group)
 {
-    std::string out;
-    for (std::size_t i = 1; i < plan.machineAddresses.size(); ++i)
-        out += (i == 1 ? "" : ", ") + plan.machineNames[i] + suffix;
-    return out.empty() ? out
-                       : (plan.machineAddresses.size() == 2 ? "On the other machine: " : "On the others: ") + out + ".";
+    std::vector<std::string> out;
+    for (std::size_t i = 0; i < plan.machineCount(); ++i)
+        if (group.memberOnMachine(i) != nullptr)
+            out.push_back(plan.machineNames[i]);
+    return out;
+}
+
+void addContainerSecretsStep(const ExportPlan& plan, ExportResult& out, std::vector<std::string> machines)
+{
+    if (!plan.prometheus.secretFiles.empty() || !plan.alertmanager.secretFiles.empty())
+        out.runbook.installation.push_back({.command = "chmod 700 secrets && chmod -R a+rX secrets/*",
+            .description = "Lets the containers read the secret files, but no other user of the machine.",
+            .machines = std::move(machines)});
 }
 
 std::string joinMemberNames(const ServerGroup& group) { return joined(group.members, " ", &PlannedServer::name); }
@@ -82,19 +91,21 @@ std::string testAlertArguments(const ExportPlan& plan)
 void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const PlatformCommands& commands)
 {
     const ServerGroup& alertmanagers = plan.alertmanager;
-    out.verificationSteps.push_back({commands.deployCommand, describeServerCounts(plan) + " start."});
     if (alertmanagers.size() > 1)
-        out.verificationSteps.push_back(
+        out.runbook.verification.push_back(
             {toolInServer(plan, alertmanagers, commands.execPrefix, alertmanagers.members.front().name) +
                     "cluster show -o extended",
                 "You see the status ready, and " + spellCount(alertmanagers.size(), "address", "addresses") + ".",
                 ExportPromise::ClusterForms});
     if (!plan.prometheus.empty())
-        out.verificationSteps.push_back(
+        out.runbook.verification.push_back(
             {toolInServer(plan, plan.prometheus, commands.execPrefix, plan.prometheus.members.front().name) + "up",
-                "You see the value 1 for each server.", ExportPromise::AllServersScraped});
+                "You see the value 1 for " +
+                    spellCount(plan.prometheus.size() + alertmanagers.size(), "server", "servers") +
+                    ", and for each of your own targets.",
+                ExportPromise::AllServersScraped});
     if (!commands.logs.empty())
-        out.verificationSteps.push_back({commands.logs,
+        out.runbook.verification.push_back({commands.logs,
             notifiesLabReceiver(plan) ? "Prints every notification, in place of your pager."
                                       : "Prints the heartbeat. Notifications go to your own receivers."});
     if (!alertmanagers.empty()) {
@@ -109,26 +120,29 @@ void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const Platf
                 "; do " + toolInServer(plan, alertmanagers, commands.execPrefix, names) + testAlertArguments(plan) +
                 "; done";
         }
-        out.verificationSteps.push_back({command,
-            alertmanagers.size() == 1 ? "Sends a test alert. You get a notification."
-                                      : "Sends a test alert to " + bothOrAll(alertmanagers.size()) +
-                    " Alertmanagers. You get one notification.",
+        out.runbook.verification.push_back({command,
+            (alertmanagers.size() == 1
+                    ? "Sends a test alert. "
+                    : "Sends a test alert to " + bothOrAll(alertmanagers.size()) + " Alertmanagers. ") +
+                std::string(testAlertOutcome),
             ExportPromise::TestAlert});
     }
     addOutageSteps(plan, out, commands.stop, commands.start);
-    out.verificationSteps.push_back({commands.reload, "Reloads the files on all servers after a change."});
 }
 
-void addOutageSteps(const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start,
-    const std::string& where)
+void addOutageSteps(
+    const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start, bool namesMachine)
 {
     if (plan.prometheusDownAlert.empty() || stop.empty())
         return;
-    const std::vector<PlaceholderValue> last{{"NAME", plan.prometheus.members.back().name}};
-    out.verificationSteps.push_back({fillPlaceholders(stop, last),
-        where + "You get one notification for " + plan.prometheusDownAlert + ".", ExportPromise::PrometheusStops});
-    out.verificationSteps.push_back({fillPlaceholders(start, last),
-        "Starts it again. You get one notification that the alert is resolved.", ExportPromise::PrometheusReturns});
+    const PlannedServer& last = plan.prometheus.members.back();
+    const auto machines = namesMachine ? std::vector{plan.machineNames[last.machineIndex]} : std::vector<std::string>();
+    out.runbook.verification.push_back({fillPlaceholders(stop, {{"NAME", last.name}}),
+        "Stops one Prometheus. You get one notification for " + plan.prometheusDownAlert + ".",
+        ExportPromise::PrometheusStops, machines});
+    out.runbook.verification.push_back({fillPlaceholders(start, {{"NAME", last.name}}),
+        "Starts it again. You get one notification that " + plan.prometheusDownAlert + " is resolved.",
+        ExportPromise::PrometheusReturns, machines});
 }
 
 std::string amtoolCommand(const ExportPlan& plan, const std::string& host)

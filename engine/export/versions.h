@@ -7,8 +7,8 @@
 
 namespace halab::deploy::versions {
 
-inline constexpr std::string_view prometheus = "v3.13.2";
-inline constexpr std::string_view alertmanager = "v0.34.0";
+inline constexpr std::string_view prometheus = "v3.13.5";
+inline constexpr std::string_view alertmanager = "v0.34.2";
 inline constexpr std::string_view busybox = "1.37";
 inline constexpr std::string_view kubePrometheusStack = "88.5.3";
 

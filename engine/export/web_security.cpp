@@ -136,8 +136,7 @@ Status addSecurityFiles(
         if (!hasSecurityFlag(server, kind.flag))
             continue;
         const std::string name = programName(server.kind) + "-" + std::string(kind.name) + ".yml";
-        const std::string flag = "--" + std::string(kind.flag),
-                          displayName = plan.platform.containerOfFile(server.kind, name);
+        const std::string flag = "--" + std::string(kind.flag);
         const ServerFile* source = fileNamedByFlag(server, kind.flag);
         if (source == nullptr) {
             addNoteOnce(group.arguments,
@@ -148,9 +147,9 @@ Status addSecurityFiles(
         }
         auto editor = YamlEditor::open(source->document.text, source->path);
         HALAB_TRY(editor);
-        HALAB_TRY(moveSecretsToFiles(*editor, plan, server.kind, ownFolder, displayName));
+        HALAB_TRY(moveSecretsToFiles(*editor, plan, server.kind, ownFolder));
         AnnotatedLines lines = editor->lines();
-        redactRemainingSecrets(lines, plan, server.kind, name);
+        redactRemainingSecrets(lines, plan, name);
         if (plan.platform.hasOperator) {
             ensureMember(group.securitySettings, kind.name) = parseResolvedYaml(textOf(lines));
             continue;

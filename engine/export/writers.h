@@ -87,9 +87,6 @@ std::string quotedForShell(std::string_view text);
 
 /// Returns a text such as "Two Prometheus servers and two Alertmanagers".
 std::string describeServerCounts(const ExportPlan& plan);
-/// Returns a sentence that names the file for each machine except the first, such as "On the other machine:
-/// machine-2.env.". `suffix` is appended to each machine's name. Returns an empty string if there is only one machine.
-std::string otherMachinesHint(const ExportPlan& plan, const std::string& suffix);
 /// Returns the names separated by spaces: "prometheus-1 prometheus-2".
 std::string joinMemberNames(const ServerGroup& group);
 std::string joinAllServerNames(const ExportPlan& plan);
@@ -100,37 +97,44 @@ inline constexpr std::string_view toolClientFileName = "http-client.yml";
 std::string amtoolCommand(const ExportPlan& plan, const std::string& host);
 /// Returns the amtool arguments that send a test alert: "alert add alertname=TryIt severity=page".
 std::string testAlertArguments(const ExportPlan& plan);
+inline constexpr std::string_view testAlertOutcome =
+    "You get one notification for TryIt. The alert ends by itself after a few minutes, which can bring a second one.";
 
 /// Templates of the shell commands with which a user verifies an export on one platform. @NAME@ stands for a server's
 /// name, and @PROGRAM@ for its program.
 struct PlatformCommands {
-    /// `deployCommand` deploys the servers. `execPrefix` is prepended to a command to run that command inside a server.
-    std::string deployCommand, execPrefix;
+    std::string execPrefix; ///< Runs the rest of the command inside a server.
     /// The shell command that shows the received notifications. Empty if notifications go to the user's own receiver.
-    std::string logs;
-    /// `stop` stops one Prometheus, and `start` starts it again. `reload` makes all servers reload their files.
-    std::string stop, start, reload;
+    std::string logs = {};
+    std::string stop = {}, start = {}; ///< Stop one Prometheus, and start it again. Empty if that is not possible.
 };
 void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const PlatformCommands& commands);
-/// Adds the steps that stop one Prometheus and start it again, if an alert would report that. `where` starts their
-/// descriptions.
+/// Adds the steps that stop the last Prometheus and start it again, if an alert would report that. They are for its
+/// machine if `namesMachine` is set.
 void addOutageSteps(const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start,
-    const std::string& where = {});
+    bool namesMachine = false);
+/// Returns the names of the machines that have a server of `group`.
+std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& group);
+/// Adds the step that lets the containers read their secret files, if there are any.
+void addContainerSecretsStep(const ExportPlan& plan, ExportResult& out, std::vector<std::string> machines = {});
 /// Returns a command that sends SIGHUP from inside each container. After `docker kill`, Docker would no longer restart
 /// them.
 std::string containerReloadCommand(const std::string& execPrefix, const std::string& servers);
 /// Returns "kubectl --namespace NAME ".
 std::string kubectlPrefix(const ExportPlan& plan);
-/// Adds the prerequisites and steps of a target for Kubernetes. `install` must fail rather than replace an object.
-void addKubernetesSteps(
-    const ExportPlan& plan, ExportResult& out, const std::string& install, const std::string& update);
+struct KubernetesCommands {
+    std::string install; ///< Must fail rather than replace an object.
+    std::string update, remove;
+};
+/// Adds the prerequisites and steps of a target for Kubernetes, and the file with the resources that it selects.
+void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const KubernetesCommands& commands);
 
 /// Returns the numbers from 1 to `count`: "1 2 3".
 std::string numberSequence(std::size_t count);
 /// Returns true if the servers in `group` are named after their program and numbered from 1, such as prometheus-1 and
 /// prometheus-2. A shell loop can then generate the names.
 bool hasSequentialNames(const ServerGroup& group);
-/// Adds README.md. Must be called after all other files and notes have been added.
-void addReadme(const ExportTarget& target, const ExportPlan& plan, ExportResult& out);
+/// Fills in the parts of the runbook that all targets share.
+void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook& runbook);
 
 } // namespace halab::deploy

@@ -6331,20 +6331,12 @@
         <translation>Ohne diese Zeile merkt niemand, wenn alle Server ausgefallen sind.</translation>
     </message>
     <message>
-        <source>Secrets are never exported.</source>
-        <translation>Geheimnisse werden nie exportiert.</translation>
-    </message>
-    <message>
         <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
         <translation>Debians Programm kennt das nicht und würde die ganze Datei ablehnen.</translation>
     </message>
     <message>
         <source>Current releases no longer accept the old one.</source>
         <translation>Aktuelle Versionen akzeptieren das alte nicht mehr.</translation>
-    </message>
-    <message>
-        <source>The address that you entered for notifications.</source>
-        <translation>Die Adresse, die du für Benachrichtigungen angegeben hast.</translation>
     </message>
     <message>
         <source>new</source>
@@ -9508,10 +9500,6 @@
         <translation>Als das Log gelesen wurde, hatte %1 noch keine Benachrichtigung angenommen.</translation>
     </message>
     <message>
-        <source>Prometheus scrapes every server and target.</source>
-        <translation>Prometheus scrapt jeden Server und jedes Target.</translation>
-    </message>
-    <message>
         <source>The last “%1” ended early: %2. Undo that, and press it again.</source>
         <translation>„%1“ brach zuletzt ab: %2. Mach das rückgängig und drücke noch einmal.</translation>
     </message>
@@ -9896,6 +9884,187 @@
     <message>
         <source>not in your files</source>
         <translation>nicht in deinen Dateien</translation>
+    </message>
+    <message>
+        <source>prometheus-operator 0.93 does not know %1, and refuses the whole configuration.</source>
+        <translation>prometheus-operator 0.93 kennt %1 nicht und lehnt die ganze Konfiguration ab.</translation>
+    </message>
+    <message>
+        <source>The export does not have the rule.</source>
+        <translation>Der Export enthält die Regel nicht.</translation>
+    </message>
+    <message>
+        <source>The export does not have the recording rule %1.</source>
+        <translation>Der Export enthält die Recording-Regel %1 nicht.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 notifies nobody after this export.</source>
+        <translation>Der Empfänger %1 benachrichtigt nach diesem Export niemanden.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 sends to %2, where nothing answers.</source>
+        <translation>Der Empfänger %1 sendet an %2, wo nichts antwortet.</translation>
+    </message>
+    <message>
+        <source>The address of the receiver %1 is still to be filled in.</source>
+        <translation>Die Adresse des Empfängers %1 ist noch einzutragen.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every exported server.</source>
+        <translation>Prometheus scrapt jeden exportierten Server.</translation>
+    </message>
+    <message>
+        <source>This is a secret or a file of credentials, so it is kept out of this file.</source>
+        <translation>Das ist ein Geheimnis oder eine Datei mit Zugangsdaten und steht deshalb nicht in dieser Datei.</translation>
+    </message>
+    <message>
+        <source>The address that you entered.</source>
+        <translation>Die Adresse, die du eingegeben hast.</translation>
+    </message>
+    <message>
+        <source>The scrape jobs in the Secret %1 are not among your files.</source>
+        <translation>Die Scrape-Jobs im Secret %1 sind nicht unter deinen Dateien.</translation>
+    </message>
+    <message>
+        <source>The servers are no longer scraped as the job %1, but as %2.</source>
+        <translation>Die Server werden nicht mehr als Job %1 gescrapt, sondern als %2.</translation>
+    </message>
+    <message>
+        <source>The export does not scrape the targets of the %1 %2.</source>
+        <translation>Der Export scrapt die Targets von %1 %2 nicht.</translation>
+    </message>
+    <message>
+        <source>The %1 %2 reads a file that the exported servers do not have.</source>
+        <translation>%1 %2 liest eine Datei, die die exportierten Server nicht haben.</translation>
+    </message>
+    <message>
+        <source>The export does not scrape the targets of the job %1.</source>
+        <translation>Der Export scrapt die Targets des Jobs %1 nicht.</translation>
+    </message>
+    <message>
+        <source>The job %1 cannot use its %2 after this export.</source>
+        <translation>Der Job %1 kann seine %2 nach diesem Export nicht nutzen.</translation>
+    </message>
+    <message>
+        <source>The job %1 needs %2, which is still to be filled in.</source>
+        <translation>Der Job %1 braucht %2, was noch einzutragen ist.</translation>
+    </message>
+    <message>
+        <source>The export does not have the chart&apos;s own scrape jobs.</source>
+        <translation>Der Export enthält die eigenen Scrape-Jobs des Charts nicht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>REPORT.md has %n more reason.|REPORT.md has %n more reasons.</source>
+        <translation>
+            <numerusform>REPORT.md nennt %n weiteren Grund.</numerusform>
+            <numerusform>REPORT.md nennt %n weitere Gründe.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No alert is lost, but %n of %1 needs an address that is still to be filled in.|No alert is lost, but %n of %1 need an address that is still to be filled in.</source>
+        <translation>
+            <numerusform>Kein Alarm geht verloren, aber %n von %1 braucht eine Adresse, die noch einzutragen ist.</numerusform>
+            <numerusform>Kein Alarm geht verloren, aber %n von %1 brauchen eine Adresse, die noch einzutragen ist.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The export keeps your %n alert.|The export keeps all of your %n alerts.</source>
+        <translation>
+            <numerusform>Der Export behält deinen %n Alarm.</numerusform>
+            <numerusform>Der Export behält alle deine %n Alarme.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n value is to be filled in: %1|%n values are to be filled in: %1</source>
+        <translation>
+            <numerusform>%n Wert ist einzutragen: %1</numerusform>
+            <numerusform>%n Werte sind einzutragen: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>In a simulated trial, %1 of %2 promises held.</source>
+        <translation>Im simulierten Probelauf hielten %1 von %2 Versprechen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n promise was not tried.|%n promises were not tried.</source>
+        <translation>
+            <numerusform>%n Versprechen wurde nicht ausprobiert.</numerusform>
+            <numerusform>%n Versprechen wurden nicht ausprobiert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chart&apos;s own alerts are lost: about %1 with its defaults.</source>
+        <translation>Die eigenen Alarme des Charts gehen verloren: mit seinen Vorgaben etwa %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 alerts is lost.|%n of %1 alerts are lost.</source>
+        <translation>
+            <numerusform>%n von %1 Alarmen geht verloren.</numerusform>
+            <numerusform>%n von %1 Alarmen gehen verloren.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 alerts may be lost.</source>
+        <translation>Vielleicht verloren: %1 von %2 Alarmen.</translation>
+    </message>
+    <message>
+        <source>Do not apply these files. They have errors that the input does not have.</source>
+        <translation>Wende diese Dateien nicht an. Sie haben Fehler, die die Eingabe nicht hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line looks as if it held a secret. README.md names it.|%n lines look as if they held a secret. README.md names them.</source>
+        <translation>
+            <numerusform>%n Zeile sieht aus, als enthielte sie ein Geheimnis. README.md nennt sie.</numerusform>
+            <numerusform>%n Zeilen sehen aus, als enthielten sie ein Geheimnis. README.md nennt sie.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Differences from the input: %1. Findings of the check: %2. REPORT.md lists them.</source>
+        <translation>Unterschiede zur Eingabe: %1. Befunde der Prüfung: %2. REPORT.md listet sie auf.</translation>
+    </message>
+    <message>
+        <source>Next: correct the errors at the top of %1.</source>
+        <translation>Als Nächstes: Behebe die Fehler am Anfang von %1.</translation>
+    </message>
+    <message>
+        <source>Next: install it as %1 describes.</source>
+        <translation>Als Nächstes: Installiere es, wie %1 es beschreibt.</translation>
+    </message>
+    <message>
+        <source>Next: fill in the values that %1 lists, and install it.</source>
+        <translation>Als Nächstes: Trage die Werte ein, die %1 auflistet, und installiere es.</translation>
+    </message>
+    <message>
+        <source>The export has no Alertmanager.</source>
+        <translation>Der Export hat keinen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>It replaces only the lab&apos;s webhook. Your own receivers stay as they are.</source>
+        <translation>Das ersetzt nur den Webhook des Labs. Deine eigenen Empfänger bleiben, wie sie sind.</translation>
+    </message>
+    <message>
+        <source>The export has no Prometheus that could send a heartbeat.</source>
+        <translation>Der Export hat keinen Prometheus, der einen Heartbeat senden könnte.</translation>
+    </message>
+    <message>
+        <source>Your heartbeat has a route already, which stays as it is.</source>
+        <translation>Dein Heartbeat hat schon eine Route, und sie bleibt, wie sie ist.</translation>
+    </message>
+    <message>
+        <source>The intervals in the files suit production, so they stay anyway.</source>
+        <translation>Die Intervalle in den Dateien taugen für die Produktion und bleiben ohnehin.</translation>
+    </message>
+    <message>
+        <source>Remove the key. In place of a key that names a file, write the value itself.</source>
+        <translation>Entferne den Schlüssel. Schreibe statt eines Schlüssels, der eine Datei nennt, den Wert selbst.</translation>
+    </message>
+    <message>
+        <source>The operator does not know this, and would start no Alertmanager.</source>
+        <translation>Der Operator kennt das nicht und würde keinen Alertmanager starten.</translation>
+    </message>
+    <message>
+        <source>The check finds errors in these files.</source>
+        <translation>Die Prüfung findet Fehler in diesen Dateien.</translation>
     </message>
 </context>
 <context>
@@ -14234,10 +14403,6 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <translation>%1 Dateien werden geschrieben</translation>
     </message>
     <message>
-        <source>Left out: %1</source>
-        <translation>Nicht exportiert: %1</translation>
-    </message>
-    <message>
         <source>Saved. Open the folder</source>
         <translation>Gespeichert. Ordner öffnen</translation>
     </message>
@@ -14286,20 +14451,8 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <translation>Kopieren</translation>
     </message>
     <message>
-        <source>Prove that it works</source>
-        <translation>Prüfen, ob es funktioniert</translation>
-    </message>
-    <message>
         <source>%1, with its current files and flags. Stopped nodes are exported too, silences are not.</source>
         <translation>%1, mit den Dateien und Flags von jetzt. Gestoppte Knoten werden auch exportiert, Silences nicht.</translation>
-    </message>
-    <message>
-        <source>No errors found</source>
-        <translation>Keine Fehler gefunden</translation>
-    </message>
-    <message>
-        <source>Errors found: %1</source>
-        <translation>Gefundene Fehler: %1</translation>
     </message>
     <message>
         <source>Choose an empty folder for %1 files</source>
@@ -14326,20 +14479,28 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <translation>Die Dateien sind in deinen Downloads, als eine .zip-Datei.</translation>
     </message>
     <message>
-        <source>Changed: %1</source>
-        <translation>Geändert: %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 promises held in the trial</source>
-        <translation>%1 von %2 Zusagen haben im Probelauf gehalten</translation>
-    </message>
-    <message>
         <source>The files are tried before they are saved</source>
         <translation>Die Dateien werden vor dem Speichern ausprobiert</translation>
     </message>
     <message>
-        <source>Do not apply these files. They have a new error: %1</source>
-        <translation>Wende diese Dateien nicht an. Sie haben einen neuen Fehler: %1</translation>
+        <source>Next: save the files.</source>
+        <translation>Als Nächstes: Speichere die Dateien.</translation>
+    </message>
+    <message>
+        <source>Save an export that loses alerts?</source>
+        <translation>Einen Export speichern, der Alarme verliert?</translation>
+    </message>
+    <message>
+        <source>REPORT.md says which, and why.</source>
+        <translation>REPORT.md sagt, welche und warum.</translation>
+    </message>
+    <message>
+        <source>Save without them</source>
+        <translation>Ohne sie speichern</translation>
+    </message>
+    <message>
+        <source>Install and verify</source>
+        <translation>Installieren und prüfen</translation>
     </message>
 </context>
 <context>
@@ -14385,10 +14546,6 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <translation>Der Heartbeat geht an</translation>
     </message>
     <message>
-        <source>the same receiver, /heartbeat/</source>
-        <translation>denselben Empfänger, /heartbeat/</translation>
-    </message>
-    <message>
         <source>Use a service outside your network that warns you when no heartbeat has come for 15 minutes.</source>
         <translation>Nimm einen Dienst außerhalb deines Netzes, der dich warnt, wenn 15 Minuten lang kein Heartbeat kam.</translation>
     </message>
@@ -14411,6 +14568,29 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
     <message>
         <source>Address of %1</source>
         <translation>Adresse von %1</translation>
+    </message>
+    <message>
+        <source>a service that warns you when it stops</source>
+        <translation>ein Dienst, der warnt, wenn er ausbleibt</translation>
+    </message>
+    <message>
+        <source>This has no effect. %1</source>
+        <translation>Das hat keine Wirkung. %1</translation>
+    </message>
+    <message>
+        <source>Notifications still go to the lab&apos;s webhook, which does not exist there.</source>
+        <translation>Benachrichtigungen gehen noch an den Webhook des Labs, den es dort nicht gibt.</translation>
+    </message>
+    <message>
+        <source>The heartbeat still goes to the lab&apos;s webhook, which does not exist there.</source>
+        <translation>Der Heartbeat geht noch an den Webhook des Labs, den es dort nicht gibt.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ExportSummaryView</name>
+    <message>
+        <source>Summary of the export</source>
+        <translation>Zusammenfassung des Exports</translation>
     </message>
 </context>
 <context>
@@ -19645,12 +19825,16 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
 <context>
     <name>halab::app::VerificationList</name>
     <message>
-        <source>Prove that it works</source>
-        <translation>Prüfen, ob es funktioniert</translation>
-    </message>
-    <message>
         <source>Copy all</source>
         <translation>Alle kopieren</translation>
+    </message>
+    <message>
+        <source>Install and verify</source>
+        <translation>Installieren und prüfen</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>Auf %1</translation>
     </message>
 </context>
 <context>

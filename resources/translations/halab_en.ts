@@ -378,6 +378,55 @@
             <numerusform>%n weak spots</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>REPORT.md has %n more reason.|REPORT.md has %n more reasons.</source>
+        <translation>
+            <numerusform>REPORT.md has %n more reason.</numerusform>
+            <numerusform>REPORT.md has %n more reasons.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No alert is lost, but %n of %1 needs an address that is still to be filled in.|No alert is lost, but %n of %1 need an address that is still to be filled in.</source>
+        <translation>
+            <numerusform>No alert is lost, but %n of %1 needs an address that is still to be filled in.</numerusform>
+            <numerusform>No alert is lost, but %n of %1 need an address that is still to be filled in.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The export keeps your %n alert.|The export keeps all of your %n alerts.</source>
+        <translation>
+            <numerusform>The export keeps your %n alert.</numerusform>
+            <numerusform>The export keeps all of your %n alerts.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n value is to be filled in: %1|%n values are to be filled in: %1</source>
+        <translation>
+            <numerusform>%n value is to be filled in: %1</numerusform>
+            <numerusform>%n values are to be filled in: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n promise was not tried.|%n promises were not tried.</source>
+        <translation>
+            <numerusform>%n promise was not tried.</numerusform>
+            <numerusform>%n promises were not tried.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 alerts is lost.|%n of %1 alerts are lost.</source>
+        <translation>
+            <numerusform>%n of %1 alerts is lost.</numerusform>
+            <numerusform>%n of %1 alerts are lost.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line looks as if it held a secret. README.md names it.|%n lines look as if they held a secret. README.md names them.</source>
+        <translation>
+            <numerusform>%n line looks as if it held a secret. README.md names it.</numerusform>
+            <numerusform>%n lines look as if they held a secret. README.md names them.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -6331,20 +6331,12 @@
         <translation>Sans cette ligne, personne ne remarque que tous les serveurs sont tombés.</translation>
     </message>
     <message>
-        <source>Secrets are never exported.</source>
-        <translation>Les secrets ne sont jamais exportés.</translation>
-    </message>
-    <message>
         <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
         <translation>Le programme de Debian ne connaît pas cela et refuserait tout le fichier.</translation>
     </message>
     <message>
         <source>Current releases no longer accept the old one.</source>
         <translation>Les versions actuelles n&apos;acceptent plus l&apos;ancien.</translation>
-    </message>
-    <message>
-        <source>The address that you entered for notifications.</source>
-        <translation>L&apos;adresse que vous avez indiquée pour les notifications.</translation>
     </message>
     <message>
         <source>new</source>
@@ -9508,10 +9500,6 @@
         <translation>À la lecture du journal, %1 n&apos;avait encore accepté aucune notification.</translation>
     </message>
     <message>
-        <source>Prometheus scrapes every server and target.</source>
-        <translation>Prometheus collecte chaque serveur et chaque cible.</translation>
-    </message>
-    <message>
         <source>The last “%1” ended early: %2. Undo that, and press it again.</source>
         <translation>« %1 » s&apos;est interrompu : %2. Annulez cela, puis recommencez.</translation>
     </message>
@@ -9896,6 +9884,187 @@
     <message>
         <source>not in your files</source>
         <translation>absent de vos fichiers</translation>
+    </message>
+    <message>
+        <source>prometheus-operator 0.93 does not know %1, and refuses the whole configuration.</source>
+        <translation>prometheus-operator 0.93 ne connaît pas %1 et refuse toute la configuration.</translation>
+    </message>
+    <message>
+        <source>The export does not have the rule.</source>
+        <translation>L&apos;export ne contient pas la règle.</translation>
+    </message>
+    <message>
+        <source>The export does not have the recording rule %1.</source>
+        <translation>L&apos;export ne contient pas la règle d&apos;enregistrement %1.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 notifies nobody after this export.</source>
+        <translation>Après cet export, le destinataire %1 ne notifie personne.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 sends to %2, where nothing answers.</source>
+        <translation>Le destinataire %1 envoie à %2, où rien ne répond.</translation>
+    </message>
+    <message>
+        <source>The address of the receiver %1 is still to be filled in.</source>
+        <translation>L&apos;adresse du destinataire %1 reste à renseigner.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every exported server.</source>
+        <translation>Prometheus collecte chaque serveur exporté.</translation>
+    </message>
+    <message>
+        <source>This is a secret or a file of credentials, so it is kept out of this file.</source>
+        <translation>C&apos;est un secret ou un fichier d&apos;identifiants, il reste donc hors de ce fichier.</translation>
+    </message>
+    <message>
+        <source>The address that you entered.</source>
+        <translation>L&apos;adresse que vous avez saisie.</translation>
+    </message>
+    <message>
+        <source>The scrape jobs in the Secret %1 are not among your files.</source>
+        <translation>Les jobs de collecte du Secret %1 ne sont pas parmi vos fichiers.</translation>
+    </message>
+    <message>
+        <source>The servers are no longer scraped as the job %1, but as %2.</source>
+        <translation>Les serveurs ne sont plus collectés sous le job %1, mais sous %2.</translation>
+    </message>
+    <message>
+        <source>The export does not scrape the targets of the %1 %2.</source>
+        <translation>L&apos;export ne collecte pas les cibles de %1 %2.</translation>
+    </message>
+    <message>
+        <source>The %1 %2 reads a file that the exported servers do not have.</source>
+        <translation>%1 %2 lit un fichier que les serveurs exportés n&apos;ont pas.</translation>
+    </message>
+    <message>
+        <source>The export does not scrape the targets of the job %1.</source>
+        <translation>L&apos;export ne collecte pas les cibles du job %1.</translation>
+    </message>
+    <message>
+        <source>The job %1 cannot use its %2 after this export.</source>
+        <translation>Après cet export, le job %1 ne peut plus utiliser ses %2.</translation>
+    </message>
+    <message>
+        <source>The job %1 needs %2, which is still to be filled in.</source>
+        <translation>Le job %1 a besoin de %2, qui reste à renseigner.</translation>
+    </message>
+    <message>
+        <source>The export does not have the chart&apos;s own scrape jobs.</source>
+        <translation>L&apos;export ne contient pas les jobs de collecte propres au chart.</translation>
+    </message>
+    <message numerus="yes">
+        <source>REPORT.md has %n more reason.|REPORT.md has %n more reasons.</source>
+        <translation>
+            <numerusform>REPORT.md donne %n autre raison.</numerusform>
+            <numerusform>REPORT.md donne %n autres raisons.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No alert is lost, but %n of %1 needs an address that is still to be filled in.|No alert is lost, but %n of %1 need an address that is still to be filled in.</source>
+        <translation>
+            <numerusform>Aucune alerte n&apos;est perdue, mais %n sur %1 dépend d&apos;une adresse qui reste à renseigner.</numerusform>
+            <numerusform>Aucune alerte n&apos;est perdue, mais %n sur %1 dépendent d&apos;une adresse qui reste à renseigner.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The export keeps your %n alert.|The export keeps all of your %n alerts.</source>
+        <translation>
+            <numerusform>L&apos;export conserve %n alerte.</numerusform>
+            <numerusform>L&apos;export conserve vos %n alertes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n value is to be filled in: %1|%n values are to be filled in: %1</source>
+        <translation>
+            <numerusform>%n valeur est à renseigner&#xa0;: %1</numerusform>
+            <numerusform>%n valeurs sont à renseigner&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>In a simulated trial, %1 of %2 promises held.</source>
+        <translation>Dans un essai simulé, %1 promesses sur %2 ont été tenues.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n promise was not tried.|%n promises were not tried.</source>
+        <translation>
+            <numerusform>%n promesse n&apos;a pas été essayée.</numerusform>
+            <numerusform>%n promesses n&apos;ont pas été essayées.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chart&apos;s own alerts are lost: about %1 with its defaults.</source>
+        <translation>Les alertes propres au chart sont perdues&#xa0;: environ %1 avec ses valeurs par défaut.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 alerts is lost.|%n of %1 alerts are lost.</source>
+        <translation>
+            <numerusform>%n alerte sur %1 est perdue.</numerusform>
+            <numerusform>%n alertes sur %1 sont perdues.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 alerts may be lost.</source>
+        <translation>Alertes peut-être perdues&#xa0;: %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>Do not apply these files. They have errors that the input does not have.</source>
+        <translation>N&apos;appliquez pas ces fichiers. Ils ont des erreurs que l&apos;entrée n&apos;a pas.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line looks as if it held a secret. README.md names it.|%n lines look as if they held a secret. README.md names them.</source>
+        <translation>
+            <numerusform>%n ligne semble contenir un secret. README.md l&apos;indique.</numerusform>
+            <numerusform>%n lignes semblent contenir un secret. README.md les indique.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Differences from the input: %1. Findings of the check: %2. REPORT.md lists them.</source>
+        <translation>Différences avec l&apos;entrée&#xa0;: %1. Constats de la vérification&#xa0;: %2. REPORT.md les énumère.</translation>
+    </message>
+    <message>
+        <source>Next: correct the errors at the top of %1.</source>
+        <translation>Ensuite&#xa0;: corrigez les erreurs indiquées au début de %1.</translation>
+    </message>
+    <message>
+        <source>Next: install it as %1 describes.</source>
+        <translation>Ensuite&#xa0;: installez-le comme le décrit %1.</translation>
+    </message>
+    <message>
+        <source>Next: fill in the values that %1 lists, and install it.</source>
+        <translation>Ensuite&#xa0;: renseignez les valeurs listées dans %1, puis installez-le.</translation>
+    </message>
+    <message>
+        <source>The export has no Alertmanager.</source>
+        <translation>L&apos;export n&apos;a pas d&apos;Alertmanager.</translation>
+    </message>
+    <message>
+        <source>It replaces only the lab&apos;s webhook. Your own receivers stay as they are.</source>
+        <translation>Cela ne remplace que le webhook du lab. Vos propres destinataires restent tels quels.</translation>
+    </message>
+    <message>
+        <source>The export has no Prometheus that could send a heartbeat.</source>
+        <translation>L&apos;export n&apos;a pas de Prometheus qui pourrait envoyer un heartbeat.</translation>
+    </message>
+    <message>
+        <source>Your heartbeat has a route already, which stays as it is.</source>
+        <translation>Votre heartbeat a déjà une route, qui reste telle quelle.</translation>
+    </message>
+    <message>
+        <source>The intervals in the files suit production, so they stay anyway.</source>
+        <translation>Les intervalles des fichiers conviennent à la production et restent de toute façon.</translation>
+    </message>
+    <message>
+        <source>Remove the key. In place of a key that names a file, write the value itself.</source>
+        <translation>Retirez la clé. À la place d&apos;une clé qui nomme un fichier, écrivez la valeur elle-même.</translation>
+    </message>
+    <message>
+        <source>The operator does not know this, and would start no Alertmanager.</source>
+        <translation>L&apos;opérateur ne connaît pas ceci et ne démarrerait aucun Alertmanager.</translation>
+    </message>
+    <message>
+        <source>The check finds errors in these files.</source>
+        <translation>La vérification trouve des erreurs dans ces fichiers.</translation>
     </message>
 </context>
 <context>
@@ -14234,10 +14403,6 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <translation>%1 fichiers seront écrits</translation>
     </message>
     <message>
-        <source>Left out: %1</source>
-        <translation>Non exporté : %1</translation>
-    </message>
-    <message>
         <source>Saved. Open the folder</source>
         <translation>Enregistré. Ouvrir le dossier</translation>
     </message>
@@ -14286,20 +14451,8 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <translation>Copier</translation>
     </message>
     <message>
-        <source>Prove that it works</source>
-        <translation>Vérifier que tout fonctionne</translation>
-    </message>
-    <message>
         <source>%1, with its current files and flags. Stopped nodes are exported too, silences are not.</source>
         <translation>%1, avec ses fichiers et options actuels. Les nœuds arrêtés sont exportés aussi, mais pas les silences.</translation>
-    </message>
-    <message>
-        <source>No errors found</source>
-        <translation>Aucune erreur trouvée</translation>
-    </message>
-    <message>
-        <source>Errors found: %1</source>
-        <translation>Erreurs trouvées : %1</translation>
     </message>
     <message>
         <source>Choose an empty folder for %1 files</source>
@@ -14326,20 +14479,28 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <translation>Les fichiers sont dans vos téléchargements, en une archive .zip.</translation>
     </message>
     <message>
-        <source>Changed: %1</source>
-        <translation>Modifié : %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 promises held in the trial</source>
-        <translation>%1 promesses sur %2 ont tenu pendant l&apos;essai</translation>
-    </message>
-    <message>
         <source>The files are tried before they are saved</source>
         <translation>Les fichiers sont essayés avant d&apos;être enregistrés</translation>
     </message>
     <message>
-        <source>Do not apply these files. They have a new error: %1</source>
-        <translation>N&apos;appliquez pas ces fichiers. Ils ont une nouvelle erreur : %1</translation>
+        <source>Next: save the files.</source>
+        <translation>Ensuite&#xa0;: enregistrez les fichiers.</translation>
+    </message>
+    <message>
+        <source>Save an export that loses alerts?</source>
+        <translation>Enregistrer un export qui perd des alertes&#xa0;?</translation>
+    </message>
+    <message>
+        <source>REPORT.md says which, and why.</source>
+        <translation>REPORT.md dit lesquelles, et pourquoi.</translation>
+    </message>
+    <message>
+        <source>Save without them</source>
+        <translation>Enregistrer sans elles</translation>
+    </message>
+    <message>
+        <source>Install and verify</source>
+        <translation>Installer et vérifier</translation>
     </message>
 </context>
 <context>
@@ -14385,10 +14546,6 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <translation>Le heartbeat va à</translation>
     </message>
     <message>
-        <source>the same receiver, /heartbeat/</source>
-        <translation>le même destinataire, /heartbeat/</translation>
-    </message>
-    <message>
         <source>Use a service outside your network that warns you when no heartbeat has come for 15 minutes.</source>
         <translation>Utilisez un service hors de votre réseau qui vous avertit après 15 minutes sans heartbeat.</translation>
     </message>
@@ -14411,6 +14568,29 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
     <message>
         <source>Address of %1</source>
         <translation>Adresse de %1</translation>
+    </message>
+    <message>
+        <source>a service that warns you when it stops</source>
+        <translation>un service qui avertit s&apos;il s&apos;arrête</translation>
+    </message>
+    <message>
+        <source>This has no effect. %1</source>
+        <translation>Cela n&apos;a aucun effet. %1</translation>
+    </message>
+    <message>
+        <source>Notifications still go to the lab&apos;s webhook, which does not exist there.</source>
+        <translation>Les notifications vont encore au webhook du lab, qui n&apos;existe pas là-bas.</translation>
+    </message>
+    <message>
+        <source>The heartbeat still goes to the lab&apos;s webhook, which does not exist there.</source>
+        <translation>Le heartbeat va encore au webhook du lab, qui n&apos;existe pas là-bas.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ExportSummaryView</name>
+    <message>
+        <source>Summary of the export</source>
+        <translation>Résumé de l&apos;export</translation>
     </message>
 </context>
 <context>
@@ -19645,12 +19825,16 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
 <context>
     <name>halab::app::VerificationList</name>
     <message>
-        <source>Prove that it works</source>
-        <translation>Vérifier que tout fonctionne</translation>
-    </message>
-    <message>
         <source>Copy all</source>
         <translation>Tout copier</translation>
+    </message>
+    <message>
+        <source>Install and verify</source>
+        <translation>Installer et vérifier</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>Sur %1</translation>
     </message>
 </context>
 <context>

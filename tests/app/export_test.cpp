@@ -2,10 +2,12 @@
 
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"
+#include "deploy/operator_inputs.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/export_settings_form.h"
+#include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/pair_list.h"
 #include "support/registry.h"
 
@@ -35,6 +37,8 @@ void selectRowById(PairList& list, const QString& id)
         list.setCurrentRow(row);
     QCOMPARE(list.currentId(), id);
 }
+
+QString summaryOf(const ExportPage& page) { return page.findChild<ExportSummaryView*>()->text(); }
 
 } // namespace
 
@@ -86,8 +90,10 @@ private Q_SLOTS:
         const auto target = folder.filePath(QStringLiteral("pair"));
         page->save(target); // deferred until the export has been verified
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
-        QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("8 of 8")));
-        QVERIFY(readFileBytes(target + QStringLiteral("/README.md")).contains("Holds after"));
+        QVERIFY(summaryOf(*page).contains(QStringLiteral("8 of 8")));
+        QCOMPARE(
+            student.find<QLabel>(QStringLiteral("exportChecked"))->text(), "Next: install it as README.md describes.");
+        QVERIFY(readFileBytes(target + QStringLiteral("/REPORT.md")).contains("Holds after"));
         const auto* openButton = student.find(QStringLiteral("exportOpen"));
         QVERIFY(openButton && openButton->hasFocus());
         QCOMPARE(QString::fromUtf8(readFileBytes(target + QStringLiteral("/conf/rules.yml"))),
@@ -138,7 +144,31 @@ private Q_SLOTS:
         student.find<QLineEdit>(QStringLiteral("exportHeartbeat"))->setText(QStringLiteral("https://beat.example/1"));
         QVERIFY(urlField->property("state").toString().isEmpty());
         QVERIFY2(!errorLabel->isVisible(), qPrintable(errorLabel->text()));
-        QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("No errors")));
+        QVERIFY2(summaryOf(*page).contains(QStringLiteral("2 values are to be filled in: 192.0.2.11, 192.0.2.12")),
+            qPrintable(summaryOf(*page)));
+        student.find(QStringLiteral("exportMachine2"))->setFocus();
+        student.key(Qt::Key_Tab);
+        QVERIFY(urlField->hasFocus());
+    }
+
+    void asksBeforeLosingAlerts()
+    {
+        LabWindow lab;
+        Student student(lab.window());
+        auto* page = openExportPage(lab, student);
+        page->showDeployment(QStringLiteral("Quay"), deploy::readDeployment(test::chartWithMonitorsFiles()).deployment);
+        student.find<QLineEdit>(QStringLiteral("exportNotifications"))
+            ->setText(QStringLiteral("http://pager.example/"));
+        QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
+        QVERIFY2(summaryOf(*page).section(u'\n', 0, 0).endsWith(QStringLiteral("1 of 1 alerts is lost.")),
+            qPrintable(summaryOf(*page)));
+        QVERIFY(student.find<QLabel>(QStringLiteral("exportMistake"))->text().contains(QStringLiteral("no effect")));
+        lab.pictures(QStringLiteral("export-lost"));
+        student.click(student.find(QStringLiteral("exportSave")));
+        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
+        const auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+        QVERIFY(question && question->text().contains(QStringLiteral("loses alerts")));
+        QApplication::activeModalWidget()->close();
     }
 
     /// The nodes of an opened deployment run without TLS and limits, but its export must have them.

@@ -233,13 +233,13 @@ private Q_SLOTS:
                                        : ""));
         if (isUnequal && target == "compose-two-machines") {
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));
-            QVERIFY(written.at("README.md").find("On the others: machine-2.env, machine-3.env.") != std::string::npos);
+            QVERIFY(written.at("README.md").find("cp machine-3.env .env") != std::string::npos);
         }
-        for (const auto& [name, text] : written) // only the README may mention the old address
-            QVERIFY2(name == "README.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
+        for (const auto& [name, text] : written) // only the report may mention the old address
+            QVERIFY2(name == "REPORT.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
     }
 
-    void readmeListsChangedValueWithoutItsComment()
+    void reportListsChangedValueWithoutItsComment()
     {
         FileTextsByPath texts = twoMachineFiles("podman");
         const QString remark = " # " + QString(100, u'x');
@@ -252,8 +252,8 @@ private Q_SLOTS:
             deploy::readDeployment(texts).deployment, *deploy::findExportTarget("compose"), {});
         QVERIFY(exported);
         const FileTextsByPath written = test::textsOf(*exported);
-        const auto readme = QString::fromStdString(written.at("README.md")).simplified();
-        QVERIFY2(readme.contains("removed `10.7.0.1") && !readme.contains(remark), qPrintable(readme));
+        const auto report = QString::fromStdString(written.at("REPORT.md")).simplified();
+        QVERIFY2(report.contains("removed `10.7.0.1") && !report.contains(remark), qPrintable(report));
         QVERIFY(QString::fromStdString(written.at("conf/prometheus.yml")).contains(remark));
     }
 

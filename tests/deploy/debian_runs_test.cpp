@@ -238,7 +238,8 @@ private Q_SLOTS:
                     certificate.toStdString() + "}}";
             else if (path.find("password") == std::string::npos)
                 text = run("cat", {path.find(".key") != std::string::npos ? key : certificate}).out.toStdString();
-            files["machine-1" + path] = files["machine-2" + path] = text;
+            const std::string installed = path.starts_with('/') ? path : "/etc/prometheus/" + path;
+            files["machine-1" + installed] = files["machine-2" + installed] = text;
         }
         files["machine-1/data/keep"] = files["machine-2/data/keep"] = "";
         writeTexts(files, folder.path());
@@ -263,7 +264,7 @@ private Q_SLOTS:
         };
         const auto runStep = [&](halab::deploy::ExportPromise promise) {
             const auto step =
-                std::ranges::find(exported.verificationSteps, promise, &halab::deploy::VerificationStep::promise);
+                std::ranges::find(exported.runbook.verification, promise, &halab::deploy::RunbookStep::promise);
             return run("unshare",
                 onMachine("machine-2", "prometheus") << "sh"
                                                      << "-c" << step->command.c_str())

@@ -35,7 +35,7 @@ private Q_SLOTS:
         const auto secondTexts = textsOf(*second);
         QCOMPARE(joined(second->changeNotes), std::string());
         for (const auto& [name, text] : texts) {
-            if (name == "README.md") // It describes the differences from the input.
+            if (name.ends_with(".md")) // They describe the differences from the input.
                 continue;
             QVERIFY2(secondTexts.contains(name), name.c_str());
             const auto mismatch = firstDifference(text, secondTexts.at(name));

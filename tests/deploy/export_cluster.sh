@@ -22,9 +22,10 @@ await() {
 run_in() {
     sed -E "s|kube-prometheus-stack --repo [^ ]+|'$chart' --no-hooks|" | (cd "$1" && bash -e)
 }
-# Runs the README's commands up to the one that waits for the pods.
-install() { sed -n '/^kubectl get namespace/,/rollout status/p' "$1/README.md" | sed 's/ && kubectl --namespace .*//' | run_in "$1"; }
-remove() { tail -n 1 "$1/README.md" | cut -d '`' -f 2 | run_in "$1"; }
+# run_section TITLE FOLDER: runs the commands of that section of the README, except those that wait for pods.
+run_section() { sed -n "/^## $1\$/,/^## /p" "$2/README.md" | grep -E '^(kubectl|helm) ' | grep -v 'rollout status' | run_in "$2"; }
+install() { run_section Install "$1"; }
+remove() { run_section Remove "$1"; }
 upgrade() { sed -n "/^# $1\$/,/^\(\`\`\`\)\?\$/p" "$manual" | grep -E '^(kubectl|helm) ' | run_in "new/$1"; }
 
 # Stands in for prometheus-operator: creates a StatefulSet with its labels for each of its resources.

@@ -1,6 +1,6 @@
 // Tests the `halab export` command end to end: what it writes, what it rejects, and what it never overwrites.
 
-#include "deploy/export_support.h"
+#include "deploy/operator_inputs.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 
@@ -65,7 +65,8 @@ private Q_SLOTS:
     {
         const QStringList command{"lose-one-prometheus", "--target=docker", "--no-trial", "--to=" + tempPath("pair")};
         const auto first = runExport(command);
-        QVERIFY2(first.code == 0 && first.out.contains("15 added") && first.out.contains("were not tried"),
+        QVERIFY2(first.code == 0 && first.out.contains("were not tried") &&
+                first.out.trimmed().split('\n').last().startsWith("Next: install"),
             first.err.constData());
         QVERIFY(QFileInfo(tempPath("pair/start.sh")).isExecutable() &&
             !QFileInfo(tempPath("pair/README.md")).isExecutable());
@@ -83,11 +84,32 @@ private Q_SLOTS:
         QCOMPARE(
             runExport({"lose-one-prometheus", "--target=kubernetes", "--no-trial", "--to=" + tempPath("own")}).code, 0);
         const auto result = runExport({tempPath("own"), "--to=" + tempPath("from-own")});
-        QVERIFY2(result.code == 0 && result.out.contains("compose.yaml"), result.err.constData());
-        QVERIFY2(result.out.count("Holds") == 8, result.out.constData());
+        QVERIFY2(result.code == 0 && QFile::exists(tempPath("from-own/compose.yaml")), result.err.constData());
+        QVERIFY2(result.out.contains("8 of 8 promises held"), result.out.constData());
         const auto withoutServers = runExport({tempPath("from-own/webhook"), "--to=" + tempPath("from-nothing")});
         QVERIFY2(withoutServers.code == 1 && withoutServers.err.contains("no file here describes a Prometheus"),
             withoutServers.err.constData());
+    }
+
+    void failsUnlessLostAlertsAreAccepted()
+    {
+        writeTexts(operatorWithMonitorsFiles(), tempPath("monitors"));
+        const QStringList command{tempPath("monitors"), "--no-trial", "--replace", "--to=" + tempPath("lossy")};
+        const auto refused = runExport(command + QStringList{"--notifications=http://pager.example/"});
+        QVERIFY2(refused.code == 1 && refused.out.startsWith("1 of 1 alerts is lost.\n"), refused.out.constData());
+        QVERIFY2(refused.err.contains("--notifications has no effect. It replaces only"), refused.err.constData());
+        const auto accepted = runExport(command + QStringList{"--accept-lost-alerts"});
+        QVERIFY2(accepted.code == 0 && accepted.out.startsWith("1 of 1 alerts is lost.\n"), accepted.out.constData());
+    }
+
+    void keepsOtherUsersFromGivenSecret()
+    {
+        const QByteArray url = "https://hc-ping.com/Kq7Zt2Lm9Xw4";
+        const auto result =
+            runExport({"lose-one-prometheus", "--no-trial", "--heartbeat=" + url, "--to=" + tempPath("secret")});
+        QVERIFY2(result.code == 0 && !(result.out + result.err).contains("Kq7Z"), result.out.constData());
+        QCOMPARE(run("cat", {tempPath("secret/secrets/alertmanager/heartbeat-url")}).out, url);
+        QVERIFY(!QFile::permissions(tempPath("secret/secrets")).testAnyFlags(QFile::ExeGroup | QFile::ExeOther));
     }
 
 private:

@@ -1,7 +1,9 @@
 // Tests that exporting the lose-one-prometheus lab gives exactly the expected files, apart from comments. examples/ has
 // the export of HA Lab 1.1, and examples/current/ the files that differ today.
 
+#include "base/text.h"
 #include "deploy/export_support.h"
+#include "export/versions.h"
 #include "support/examples.h"
 #include "support/registry.h"
 
@@ -34,12 +36,14 @@ private Q_SLOTS:
         const auto exported = exportLab("lose-one-prometheus", target.c_str());
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         auto texts = textsOf(*exported);
-        QVERIFY(texts.erase("README.md") == 1);
+        QVERIFY(texts.erase("README.md") + texts.erase("REPORT.md") == 2);
         auto expectedFiles = examples::filesForTarget("current/" + target);
         expectedFiles.merge(examples::filesForTarget(target));
         expectedFiles.erase("namespace.yaml");
         expectedFiles[".gitignore"] = "secrets/\n";
-        for (const auto& [name, expected] : expectedFiles) {
+        for (auto& [name, expected] : expectedFiles) {
+            replaceAll(expected, "v3.13.2", deploy::versions::prometheus);
+            replaceAll(expected, "v0.34.0", deploy::versions::alertmanager);
             QVERIFY2(texts.contains(name), (name + " is not written").c_str());
             const auto mismatch = firstDifference(withoutComments(expected), withoutComments(texts[name]));
             QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());

@@ -35,6 +35,7 @@ class ExportMeaningTest : public QObject {
     {
         auto texts = textsOf(exported);
         texts.erase("README.md");
+        texts.erase("REPORT.md");
         return joined(texts, "\n", [](const auto& file) { return file.first + "\n" + file.second; }).c_str();
     }
     static deploy::ExportResult exportTo(
@@ -56,8 +57,8 @@ private Q_SLOTS:
             {"tide", "cranes", "ferries", "queue_config", "tls_", "limits.", "GOGC", "repeat_interval", "group_by",
                 "inhibit_rules", "scrape_interval", "templates", "central", "berth", "retention", "urgent"})
             QVERIFY2(!changes.contains(kept), qPrintable(kept + ("\n" + changes)));
-        QVERIFY2(changes.contains("`environment variables`: removed `BERTH`."), qPrintable(changes));
-        QCOMPARE(changes.contains("removed `buoys`"), target == "debian"); // 2.42 has no scrape_config_files
+        QVERIFY2(changes.contains("`environment variables`: removed `BERTH: north`."), qPrintable(changes));
+        QCOMPARE(changes.contains("removed `buoys: "), target == "debian"); // 2.42 has no scrape_config_files
         const auto back = contentOf(exportFiles(textsOf(*there), "compose").value());
         for (const char* part : {"mem_limit: 6G", "cpus: 1.50", "GOGC: '60'", "--web.config.file",
                  "--cluster.tls-config", "--query.max-samples=900", "resend-delay=20s", "--web.enable-admin-api",
@@ -93,7 +94,7 @@ private Q_SLOTS:
         files["conf/prometheus.yml"] += "tracing: {endpoint: 'traces.example:4317'}\n";
         const auto changes = changesOf(exportFiles(files, "operator").value());
         for (const char* lost :
-            {"`tolerations`", "`graphs.example`", "`endpoint: traces", "`prometheus-2.prometheus:9090`"})
+            {"`tolerations: ", "`graphs.example`", "`endpoint: traces", "`prometheus-2.prometheus:9090`"})
             QVERIFY2(
                 changes.contains(QRegularExpression(QString("removed [^;\n]*") + lost)), qPrintable(lost + changes));
     }
@@ -133,7 +134,7 @@ private Q_SLOTS:
         QFETCH(const std::string, target);
         const auto exported = exportFiles(productionPairFiles(), target).value();
         const auto readme = readmeOf(exported);
-        QVERIFY(readme.contains("## What you need") && !readme.contains("kill --signal"));
+        QVERIFY(readme.contains("You need:") && !readme.contains("kill --signal"));
         QCOMPARE(readme.count(" stop prometheus"), readme.count(" start prometheus"));
         QVERIFY(textsOf(exported).at(".gitignore").ends_with("\nsecrets/\n"));
         const QString paths =
@@ -252,6 +253,7 @@ private Q_SLOTS:
     void trialWaitsForSlowRule()
     {
         auto exported = exportLab("lose-one-prometheus", "helm").value();
+        exported.trialPlan.unreachableReceivers.clear();
         exported.trialPlan.promises = {deploy::ExportPromise::PrometheusStops};
         const auto outcome = deploy::runExportTrial(exported).outcomes.at(0);
         QVERIFY2(outcome.verdict == deploy::PromiseOutcome::Verdict::Held && outcome.elapsed > std::chrono::minutes{5},

@@ -2,6 +2,7 @@
 // secrets.
 
 #include "deploy/export_support.h"
+#include "export/missing_values.h"
 #include "support/registry.h"
 
 using namespace halab;
@@ -66,9 +67,7 @@ private Q_SLOTS:
         const auto allText = concatenateExport(result);
         QVERIFY2(allText.find("- targets: ['198.51.100.7:9100']") != std::string::npos, allText.c_str());
         QVERIFY2(allText.find("# the north side") != std::string::npos, allText.c_str());
-        const bool isLeftOut = std::ranges::any_of(
-            result.omissionNotes, [](const auto& note) { return note.find("`/srv/boats.json`") != std::string::npos; });
-        QVERIFY(isLeftOut);
+        QVERIFY(deploy::findValueAt(result.missingValues, "/srv/boats.json"));
         if (target == "operator" || target == "helm") {
             const std::string name = target == "helm" ? "prometheus-monitoring-targets" : "prometheus-ha-targets";
             QVERIFY2(allText.find("- " + name + "\n") != std::string::npos, allText.c_str());
@@ -109,8 +108,7 @@ private Q_SLOTS:
         const auto allText = concatenateExport(result);
         QVERIFY2(allText.find("http://bridge:9095/") != std::string::npos, allText.c_str());
         QVERIFY2(allText.find("\n  bridge:\n") == std::string::npos, allText.c_str());
-        QVERIFY(
-            std::ranges::any_of(result.omissionNotes, [](const auto& note) { return note.starts_with("`bridge`"); }));
+        QVERIFY(deploy::findValueAt(result.missingValues, "bridge:9095"));
     }
 
     /// Checks that every export target replaces DNS discovery of the exported servers. Names such as "tasks.horn"
@@ -134,7 +132,7 @@ private Q_SLOTS:
                 "  dns_sd_configs: [{names: [tasks.horn], type: A, port: 9093}]\n- job_name: boats\n"
                 "  dns_sd_configs: [{names: [tasks.boats], type: A, port: 9100}]\n"}};
         auto result = exportOrAbort(texts, target.toStdString());
-        std::erase_if(result.files, [](const auto& file) { return file.path == "README.md"; }); // it lists the change
+        std::erase_if(result.files, [](const auto& file) { return file.path == "REPORT.md"; }); // it lists the change
         const auto allText = concatenateExport(result);
         QVERIFY2(allText.find("tasks.horn") == std::string::npos, allText.c_str());
         QVERIFY2(allText.find("tasks.boats") != std::string::npos, allText.c_str());

@@ -43,6 +43,7 @@ deploy::ExportResult exportSamplePair(const char* target, const std::string& bef
         deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target), {});
     if (!exported)
         qFatal("%s", exported.error().toString().c_str());
+    exported->trialPlan.unreachableReceivers.clear(); // as if the user had filled in their addresses
     return std::move(*exported);
 }
 
@@ -85,19 +86,19 @@ private Q_SLOTS:
     {
         QFETCH(const QString, target);
         const auto untried = export_trial::exportSamplePair(qPrintable(target));
-        QVERIFY(textsOf(untried).at("README.md").find("Nobody has seen these files work") != std::string::npos);
+        QVERIFY(textsOf(untried).at("REPORT.md").find("Nobody has seen these files work") != std::string::npos);
         const auto exported = deploy::runExportTrial(untried);
-        const auto readme = textsOf(exported).at("README.md");
-        QVERIFY2(exported.outcomes.size() >= 7, readme.c_str());
+        const auto report = textsOf(exported).at("REPORT.md");
+        QVERIFY2(exported.outcomes.size() >= 7, report.c_str());
         for (const deploy::PromiseOutcome& outcome : exported.outcomes) {
-            QVERIFY2(outcome.verdict == Verdict::Held, readme.c_str());
-            QVERIFY(readme.find(deploy::describeOutcome(outcome)) != std::string::npos);
+            QVERIFY2(outcome.verdict == Verdict::Held, report.c_str());
+            QVERIFY(report.find(deploy::describeOutcome(outcome)) != std::string::npos);
             if (outcome.promise == Promise::TestAlert) // group_wait
-                QVERIFY2(outcome.elapsed >= 30s && outcome.elapsed <= 35s, readme.c_str());
+                QVERIFY2(outcome.elapsed >= 30s && outcome.elapsed <= 35s, report.c_str());
             if (outcome.promise == Promise::PrometheusStops) // the rule's `for`, and group_wait
-                QVERIFY2(outcome.elapsed >= 150s && outcome.elapsed <= 7min, readme.c_str());
+                QVERIFY2(outcome.elapsed >= 150s && outcome.elapsed <= 7min, report.c_str());
         }
-        QVERIFY(readme.find("Nobody has seen") == std::string::npos);
+        QVERIFY(report.find("Nobody has seen") == std::string::npos);
     }
 
     /// Each row breaks the exported files after they were generated. The trial must detect the damage, because it runs
@@ -136,10 +137,10 @@ private Q_SLOTS:
         auto exported = export_trial::exportSamplePair(qPrintable(target));
         export_trial::replaceInExport(exported, before.toStdString(), after.toStdString());
         exported = export_trial::runTrialFor(std::move(exported), Promise(promise));
-        const auto readme = QString::fromStdString(textsOf(exported).at("README.md"));
-        QVERIFY2(exported.outcomes.back().verdict == Verdict::Failed, qPrintable(readme));
+        const auto report = QString::fromStdString(textsOf(exported).at("REPORT.md"));
+        QVERIFY2(exported.outcomes.back().verdict == Verdict::Failed, qPrintable(report));
         QVERIFY2(
-            readme.contains("DOES NOT HOLD") && readme.contains(expectedText), exported.outcomes.back().detail.c_str());
+            report.contains("DOES NOT HOLD") && report.contains(expectedText), exported.outcomes.back().detail.c_str());
     }
 
     void reportsUntriedPromises()
@@ -165,6 +166,7 @@ private Q_SLOTS:
             auto exported = deploy::exportDeployment(deploy::readDeployment(export_trial::samplePairFiles()).deployment,
                 *deploy::findExportTarget(target), answers)
                                 .value();
+            exported.trialPlan.unreachableReceivers.clear();
             exported.trialPlan.promises = {Promise::ClusterForms, Promise::AllServersScraped, Promise::TestAlert};
             // In a container, a loopback address refers to the container itself.
             const bool holds = target == std::string_view("debian");
@@ -216,7 +218,7 @@ private Q_SLOTS:
         row("the replica's variable", "compose", side, side, "side: ${REPLICA}", "\n    side: ${SIDE}");
         row("one value for all", "helm", side, "    side: ${SIDE}\n    coast: ${COAST}\n", "coast: cold",
             "Name: coast");
-        row("no value", "operator", side, "    side: ${SIDE}\n    owner: ${owner}\n", "external label `owner`",
+        row("no value", "operator", side, "    side: ${SIDE}\n    owner: ${owner}\n", "`${owner}` is a variable",
             "Name: owner");
         row("itself on a machine", "debian", "[eye-east:9090]", "[localhost:9090]",
             "targets`: removed `localhost:9090`; added `eye-east:9090`", "\n  - targets: [localhost");
@@ -235,7 +237,7 @@ private Q_SLOTS:
             "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=heartbeat], receiver: crew, group_interval: "
             "20s}\n",
             "group_interval: 20s", "replicas: 3");
-        row("the release of the chart", "helm", side, side, "image: {tag: v3.13.2}", "`ledger`");
+        row("the release of the chart", "helm", side, side, "image: {tag: v3.13.5}", "`ledger`");
     }
     void preservesMeaningOfUserConfig()
     {

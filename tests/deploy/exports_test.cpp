@@ -116,7 +116,7 @@ remote_write:
             for (const auto& line : file.lines)
                 QVERIFY2(line.origin != deploy::AnnotatedLine::Origin::Changed || !line.originalText.empty(),
                     line.text.c_str());
-        QVERIFY(exported->secretNotes.size() >= 9);
+        QVERIFY(exported->missingValues.size() >= 9);
         const auto readme = textsOf(*exported).at("README.md");
         QVERIFY(readme.find("pager-routing_key") != std::string::npos);
         for (const auto& [name, text] : textsOf(*exported))
@@ -127,17 +127,17 @@ remote_write:
     {
         deploy::ExportOptions answers;
         answers.machineAddresses = {"10.0.0.1", "10.0.0.2"};
-        answers.notificationUrl = "https://pager.example/x";
-        answers.heartbeatUrl = "https://beat.example/y";
+        answers.notificationUrl = "https://pager.example/";
+        answers.heartbeatUrl = "https://beat.example/";
         const auto exported = exportLab("lose-one-prometheus", "debian", answers);
         QVERIFY(exported);
         const auto texts = textsOf(*exported);
         QVERIFY(texts.at("hosts").find("10.0.0.2 prometheus-2 alertmanager-2") != std::string::npos);
         const auto& config = texts.at("machine-1/etc/prometheus/alertmanager.yml");
-        QVERIFY(config.find("url: 'https://pager.example/x'") != std::string::npos);
-        QVERIFY(config.find("url: 'https://beat.example/y'") != std::string::npos);
+        QVERIFY(config.find("url: 'https://pager.example/'") != std::string::npos);
+        QVERIFY(config.find("url: 'https://beat.example/'") != std::string::npos);
         QVERIFY(config.find("webhook:8080") == std::string::npos);
-        QVERIFY(texts.at("README.md").find("The receiver") == std::string::npos);
+        QVERIFY(exported->missingValues.empty());
 
         answers.machineAddresses.pop_back();
         const auto tooFewMachines = exportLab("lose-one-prometheus", "debian", answers);

@@ -80,9 +80,9 @@ inline Result<deploy::ExportResult> exportFiles(
 inline std::vector<std::string> requestedSecretFiles(const deploy::ExportResult& exported)
 {
     std::vector<std::string> out;
-    for (const std::string& note : exported.secretNotes)
-        if (note.starts_with("`secrets/") || note.starts_with("`/"))
-            out.push_back(splitAt(note, '`').at(1));
+    for (const deploy::MissingValue& value : exported.missingValues)
+        if (value.kind == deploy::MissingValue::Kind::SecretFile)
+            out.push_back(value.name);
     return out;
 }
 

@@ -571,6 +571,7 @@ inline const std::vector<RuleCase>& ruleCases()
             {}, "alert-api-refused"},
 
         {"a chart", {}, withIgnoredKey(IgnoredSetting::Reason::NotReadByChart), "chart-ignores-it"},
+        {"a refused key", {}, withIgnoredKey(IgnoredSetting::Reason::RefusedByOperator), "operator-refuses-key"},
         {"a namespace", {}, withIgnoredKey(IgnoredSetting::Reason::NamespaceMatcher), "namespace-matcher"},
         {"an open switch", {},
             [](Deployment& d) {

@@ -29,14 +29,6 @@ Result<std::string> renderExportDiagram(const ExportResult& exported)
     return lab::renderTopologySvg(exercise);
 }
 
-AnnotatedLines unannotatedLines(const std::string& text)
-{
-    AnnotatedLines out = linesOf(text);
-    for (AnnotatedLine& line : out)
-        line = {.text = line.text};
-    return out;
-}
-
 } // namespace
 
 Result<ExportResult> exportWithDiagram(
@@ -45,19 +37,16 @@ Result<ExportResult> exportWithDiagram(
     auto out = exportDeployment(deployment, target, answers);
     HALAB_TRY(out);
     const auto diagram = renderExportDiagram(*out);
-    const auto readmeSection = unannotatedLines(diagram
-            ? "\n![The servers, their machines and their links](" + std::string(exportDiagramFileName) +
-                ")\n\nHA Lab drew this from the exported files. Stand-ins show your targets and receivers." +
-                (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n")
-            : "\nThere is no picture, because HA Lab cannot run these files yet: " +
-                escapeMarkdownLine(diagram.error().toString()) + "\n");
-    AnnotatedLines& readme = std::ranges::find(out->files, "README.md", &ExportedFile::path)->lines;
-    const auto title =
-        std::ranges::find_if(readme, [](const AnnotatedLine& line) { return line.text.starts_with("# "); });
-    readme.insert(title + 1, readmeSection.begin(), readmeSection.end());
-    if (diagram)
-        out->files.push_back({.path = exportDiagramFileName, .lines = unannotatedLines(*diagram)});
-    std::ranges::sort(out->files, {}, &ExportedFile::path);
+    if (diagram) {
+        out->files.push_back({.path = exportDiagramFileName, .lines = linesOf(*diagram)});
+        out->runbook.picture = "![The servers, their machines and their links](" + std::string(exportDiagramFileName) +
+            ")\n\nHA Lab drew this from the exported files. The receivers and targets in it stand for yours." +
+            (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n");
+    } else {
+        out->runbook.picture = "There is no picture, because HA Lab cannot run these files yet: " +
+            escapeMarkdownLine(diagram.error().toString()) + "\n";
+    }
+    writeExportDocuments(*out);
     return out;
 }
 

@@ -42,7 +42,8 @@ std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult expor
         auto outcomes = steps();
         if (!outcomes)
             return std::nullopt;
-        recordTrialOutcomes(what, std::move(*outcomes));
+        what.outcomes = std::move(*outcomes);
+        writeExportDocuments(what);
         return std::move(what);
     };
 }

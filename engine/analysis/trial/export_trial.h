@@ -8,7 +8,7 @@
 namespace halab::deploy {
 
 /// Tests the exported configuration in a simulation. Returns the export with the outcomes recorded in its results and
-/// described in its README.
+/// described in its documents.
 ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress = {});
 /// Returns a step function for runExportTrial(), for callers that must repaint between steps. Call the function
 /// repeatedly. It returns std::nullopt until the trial is finished, and then the export.

@@ -99,15 +99,19 @@ private:
 
     /// Starts a run and simulates it for as long as its failure lasts.
     void simulate(drill::DrillRun run);
-    /// Checks the guarantees in `promises` against the latest simulated run. Returns a failed outcome for the first
-    /// violation that a better configuration could have prevented. If there is no such violation, returns the success
-    /// outcome from testAlertDelivery().
+    /// Checks the guarantees in `promises` against the latest simulated run. Returns the outcome for the first
+    /// violation that a better configuration could have prevented, or std::nullopt if there is none.
+    std::optional<PromiseOutcome> findViolation(std::initializer_list<drill::DrillPromise> promises);
+    /// Returns the outcome of findViolation(), or else that of testAlertDelivery().
     PromiseOutcome evaluateRun(std::initializer_list<drill::DrillPromise> promises);
     /// Returns the outcome for `finding`, with its root cause if that can be found.
     PromiseOutcome explainFinding(const drill::DrillFinding& finding) const;
     /// Builds the success outcome for the latest run, without checking anything. It reports the delay and the receivers
     /// of the last test alert.
     PromiseOutcome testAlertDelivery();
+    /// Returns the outcome of a promise whose notifications went to `receivers`. It holds unless one of them has an
+    /// address at which only a stand-in would answer.
+    PromiseOutcome deliveredOutcome(const std::set<std::string>& receivers, Duration elapsed, std::string detail) const;
     /// Calls the progress callback. Returns false if this simulated test of the exported files has been cancelled.
     bool shouldContinue();
 
@@ -183,6 +187,15 @@ bool Trial::shouldContinue()
     return !m_isCancelled;
 }
 
+PromiseOutcome Trial::deliveredOutcome(
+    const std::set<std::string>& receivers, Duration elapsed, std::string detail) const
+{
+    for (const std::string& receiver : receivers)
+        if (const auto reason = m_plan.unreachableReceivers.find(receiver); reason != m_plan.unreachableReceivers.end())
+            return {.verdict = Verdict::NotTried, .elapsed = elapsed, .detail = reason->second};
+    return {.verdict = Verdict::Held, .elapsed = elapsed, .detail = std::move(detail)};
+}
+
 PromiseOutcome Trial::testClusterFormation()
 {
     const auto isUnsettled = [&](const std::string& node) {
@@ -247,7 +260,7 @@ PromiseOutcome Trial::explainFinding(const drill::DrillFinding& finding) const
     return failedOutcome(finding.headline + " " + cause.explanation + (cause.advice.empty() ? "" : " " + cause.advice));
 }
 
-PromiseOutcome Trial::evaluateRun(std::initializer_list<drill::DrillPromise> promises)
+std::optional<PromiseOutcome> Trial::findViolation(std::initializer_list<drill::DrillPromise> promises)
 {
     const auto judgements = m_judges->evaluate(m_run, m_player->result());
     for (const drill::DrillPromise promise : promises) {
@@ -257,7 +270,13 @@ PromiseOutcome Trial::evaluateRun(std::initializer_list<drill::DrillPromise> pro
             violation != judgement.violations.end())
             return explainFinding(drill::makeFinding(*m_scenario, promise, m_run, judgement, *violation));
     }
-    return testAlertDelivery();
+    return std::nullopt;
+}
+
+PromiseOutcome Trial::evaluateRun(std::initializer_list<drill::DrillPromise> promises)
+{
+    const auto violation = findViolation(promises);
+    return violation ? *violation : testAlertDelivery();
 }
 
 PromiseOutcome Trial::testAlertDelivery()
@@ -266,16 +285,16 @@ PromiseOutcome Trial::testAlertDelivery()
     const auto last = std::ranges::max_element(alerts, {}, [](const drill::DrillTestAlert& alert) {
         return alert.role == drill::DrillTestAlert::Role::Plain ? alert.startsAt : Duration{};
     });
-    PromiseOutcome out{.verdict = Verdict::Held};
+    Duration elapsed{};
     std::set<std::string> receivers;
     for (const drill::DrillNotification& notification : m_player->result().notifications)
         if (notification.alertIndex == static_cast<std::size_t>(last - alerts.begin()) &&
             !notification.receiverNode.empty()) {
-            out.elapsed = receivers.empty() ? notification.at - last->startsAt : out.elapsed;
+            elapsed = receivers.empty() ? notification.at - last->startsAt : elapsed;
             receivers.insert(notification.receiver);
         }
-    out.detail = formatText(I18n::tr("%1 goes to the receiver %2."), {trialAlertName, joined(receivers)});
-    return out;
+    return deliveredOutcome(
+        receivers, elapsed, formatText(I18n::tr("%1 goes to the receiver %2."), {trialAlertName, joined(receivers)}));
 }
 
 /// Tests that a test alert is notified exactly once when nothing fails. This simulation is the baseline for the runs
@@ -314,17 +333,15 @@ PromiseOutcome Trial::testPrometheusStop()
     });
     if (found != notifications.end())
         m_stopNotification = *found;
-    PromiseOutcome out = evaluateRun({drill::DrillPromise::Noticed, drill::DrillPromise::Notified,
-        drill::DrillPromise::Once, drill::DrillPromise::Truthful});
-    if (out.verdict != Verdict::Held)
-        return out;
+    if (auto violation = findViolation({drill::DrillPromise::Noticed, drill::DrillPromise::Notified,
+            drill::DrillPromise::Once, drill::DrillPromise::Truthful}))
+        return std::move(*violation);
     if (!m_stopNotification)
         return failedOutcome(formatText(I18n::tr("No notification for %1 comes within %2."),
             {m_plan.prometheusDownAlert, formatHumanDuration(m_run.failureEnd - at)}));
-    return {.verdict = Verdict::Held,
-        .elapsed = m_stopNotification->at - at,
-        .detail = formatText(
-            I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver})};
+    return deliveredOutcome({m_stopNotification->receiver}, m_stopNotification->at - at,
+        formatText(
+            I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver}));
 }
 
 /// Tests that a "resolved" notification arrives after the stopped Prometheus starts again. Continues the simulation
@@ -348,13 +365,11 @@ PromiseOutcome Trial::testPrometheusRestart()
             " " + formatText(I18n::tr("Look at send_resolved of the receiver %1."), {m_stopNotification->receiver}));
     const Duration waited = end->at - m_run.failureEnd;
     m_player->advance(m_run, {}); // Let the peer wait of the other Alertmanagers pass.
-    PromiseOutcome out = evaluateRun({drill::DrillPromise::Once, drill::DrillPromise::Truthful});
-    if (out.verdict == Verdict::Held)
-        out = {.verdict = Verdict::Held,
-            .elapsed = waited,
-            .detail = formatText(
-                I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver})};
-    return out;
+    if (auto violation = findViolation({drill::DrillPromise::Once, drill::DrillPromise::Truthful}))
+        return std::move(*violation);
+    return deliveredOutcome({m_stopNotification->receiver}, waited,
+        formatText(
+            I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver}));
 }
 
 /// Tests the cluster with one Alertmanager stopped: the one that would normally send the notification first.
@@ -395,13 +410,12 @@ PromiseOutcome Trial::testHeartbeat()
     const auto text = [](Duration duration) {
         return formatHumanDuration(std::chrono::round<std::chrono::seconds>(duration));
     };
-    return {.verdict = Verdict::Held,
-        .elapsed = first->at,
-        .detail = longestGap > Duration{}
+    return deliveredOutcome({first->receiver}, first->at,
+        longestGap > Duration{}
             ? formatText(
                   I18n::tr("It goes to the receiver %1, with pauses of up to %2."), {first->receiver, text(longestGap)})
             : formatText(I18n::tr("It goes to the receiver %1. The next one does not come within %2."),
-                  {first->receiver, text(observedFor)})};
+                  {first->receiver, text(observedFor)}));
 }
 
 PromiseOutcome Trial::testPromise(ExportPromise promise)

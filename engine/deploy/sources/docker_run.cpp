@@ -234,7 +234,8 @@ void applyRunOption(DeploymentInput& input, const DockerOptionParser& option, co
     DockerContainer& container = run.container;
     const std::string& name = option.name;
     const SourceValue& value = option.value;
-    container.platform.readResourceOption(name, value.value);
+    if (name != "name" && name != "env" && name != "publish") // these are compared as what they become
+        container.platform.readOption(name, value.value);
     if (name == "name") {
         container.name = value.value;
     } else if (name == "env") {

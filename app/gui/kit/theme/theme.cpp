@@ -299,7 +299,7 @@ QLabel[role="code"] { background: @soft; border-radius: 6px; padding: 5px 8px; }
 QFrame#topBar, QFrame#statusBar { background: @panel; }
 QFrame#topBar { border-bottom: 1px solid @line; }
 QFrame#statusBar { border-top: 1px solid @line; }
-QFrame#guidePanel, QFrame#inspectorPanel, QFrame#eventsPanel, QFrame#bottomPane { background: @panel; }
+QFrame#guidePanel, QFrame#exportSummary, QFrame#inspectorPanel, QFrame#eventsPanel, QFrame#bottomPane { background: @panel; }
 QFrame#hairline { background: @line; }
 QFrame#canvasBar, QWidget#canvasPage { background: @canvas; }
 QMenuBar { background: @panel; color: @muted; border: none; padding: 2px 6px; }

@@ -12,6 +12,7 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_settings_form.h"
+#include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/export_trial.h"
 #include "gui/operate/export/pair_list.h"
 #include "gui/operate/export/verification_list.h"
@@ -74,7 +75,6 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
         machines.size() > 1 ? QStringLiteral("compose-two-machines") : QStringLiteral("compose"));
     m_subtitle->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
                             .arg(sanitizeLine(title)));
-    m_openFolderButton->hide();
     regenerate();
     return true;
 }
@@ -89,11 +89,10 @@ void ExportPage::regenerate()
         m_export = {};
         m_files->show({});
         m_fileView->show({}, {}, true);
-        m_verificationList->show({});
-        m_settingsForm->showErrors({});
-        m_statusLabel->setText(sanitizeText(generated.error().toString()));
-        m_notes->setText(m_statusLabel->text());
-        m_notes->show();
+        m_verificationList->show(m_export);
+        m_settingsForm->showErrors(m_export);
+        m_statusLabel->clear();
+        m_summary->setLines({{deploy::ExportSummaryLine::Tone::Error, generated.error().toString()}});
         m_fileName->clear();
         m_fileCount->clear();
         return;
@@ -110,7 +109,7 @@ void ExportPage::onTrialFinished(const deploy::ExportResult& result)
 {
     m_export = result;
     showSummary();
-    if (m_files->currentId() == QStringLiteral("README.md"))
+    if (m_files->currentId().endsWith(QStringLiteral(".md")))
         showFile();
     if (const auto folder = std::exchange(m_pendingSaveFolder, {}); !folder.isEmpty())
         save(folder);
@@ -121,36 +120,12 @@ void ExportPage::showSummary()
     const int count = int(m_export.files.size());
     m_saveButton->setText(tr("Save %1 files…").arg(count));
     m_fileCount->setText(tr("%1 files will be written").arg(count));
-    m_verificationList->show(m_export.verificationSteps);
-
-    QString receiverWarning;
-    QStringList messages;
-    int errors = 0;
-    for (const auto& finding : m_export.findings) {
-        errors += finding.severity == deploy::lint::Severity::Error ? 1 : 0;
-        messages << sanitizeText(finding.message);
-        if (finding.rule == "lab-receiver-left")
-            receiverWarning = messages.back();
-    }
-    for (const auto& item : m_export.omissionNotes)
-        messages << tr("Left out: %1").arg(sanitizeText(item));
-    for (const auto& item : m_export.changeNotes)
-        messages << tr("Changed: %1").arg(sanitizeText(item));
-    m_settingsForm->showErrors(receiverWarning);
-    QStringList held, notHeld;
-    for (const auto& outcome : m_export.outcomes)
-        (outcome.verdict == deploy::PromiseOutcome::Verdict::Held ? held : notHeld)
-            << sanitizeText(deploy::describeOutcome(outcome));
-    messages = notHeld + messages;
-    for (const auto& error : m_export.newErrors)
-        messages.prepend(tr("Do not apply these files. They have a new error: %1").arg(sanitizeText(error)));
-    m_notes->setText((messages + held).join(QStringLiteral("\n\n")));
-    m_notes->setVisible(!m_notes->text().isEmpty());
-    messages.prepend(isTrialFinished()
-            ? tr("%1 of %2 promises held in the trial").arg(held.size()).arg(m_export.outcomes.size())
-            : tr("The files are tried before they are saved"));
-    messages.prepend(errors == 0 ? tr("No errors found") : tr("Errors found: %1").arg(errors));
-    m_statusLabel->setText(messages.join(QStringLiteral("  ·  ")));
+    m_verificationList->show(m_export);
+    m_settingsForm->showErrors(m_export);
+    m_summary->setLines(deploy::summarizeExport(m_export));
+    m_statusLabel->setText(
+        isTrialFinished() ? tr("Next: save the files.") : tr("The files are tried before they are saved"));
+    m_openFolderButton->hide();
 }
 
 void ExportPage::showFile()
@@ -172,10 +147,17 @@ void ExportPage::focusFirst()
 
 void ExportPage::chooseFolder()
 {
-    chooseNewFolder(this,
-        {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
-            .initialPath = QStringLiteral("halab-export")},
-        [this](const QString& folder) { save(folder); });
+    const auto choose = [this] {
+        chooseNewFolder(this,
+            {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
+                .initialPath = QStringLiteral("halab-export")},
+            [this](const QString& folder) { save(folder); });
+    };
+    if (!m_export.alertVerdicts.hasLosses())
+        return choose();
+    askConfirmation(this, tr("Save an export that loses alerts?"),
+        sanitizeText(deploy::describeLostAlerts(m_export.alertVerdicts)) + u' ' + tr("REPORT.md says which, and why."),
+        tr("Save without them"), choose);
 }
 
 void ExportPage::save(const QString& folder)
@@ -190,6 +172,7 @@ void ExportPage::save(const QString& folder)
         if (!saved)
             return showMessageBox(this, sanitizeText(saved.error().toString()));
         deliverSavedFile(folder);
+        m_statusLabel->setText(sanitizeText(deploy::describeNextStep(m_export, "README.md")));
         if (!hasCapability(Capability::Folders))
             return showMessageBox(this, tr("The files are in your downloads, as one .zip."));
         m_openFolderButton->setProperty("folder", folder);

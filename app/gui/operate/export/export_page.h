@@ -18,6 +18,7 @@ namespace halab::app {
 
 class ElidedLabel;
 class ExportSettingsForm;
+class ExportSummaryView;
 class ExportTrial;
 class PairList;
 class VerificationList;
@@ -35,7 +36,7 @@ public:
     bool showDeployment(const QString& title, Result<deploy::Deployment> deployment);
     /// Focuses the list of export targets, or the file view if the list is hidden.
     void focusFirst();
-    /// Asks for a folder and saves the export into it.
+    /// Asks for a folder and saves the export into it. If alerts are lost, first asks whether the user accepts that.
     void chooseFolder();
     /// Writes the exported files to `folder` once the simulated test of the export has finished. Asks before replacing
     /// an older export. Refuses a folder that holds only other files.
@@ -89,9 +90,7 @@ private:
     VerificationList* m_verificationList = nullptr;
     ExportTrial* m_trial = nullptr;
     ElidedLabel* m_statusLabel = nullptr;
-    /// The label with notes on the export: lint findings, what was omitted or changed, and the results of the simulated
-    /// test run.
-    WrapLabel* m_notes = nullptr;
+    ExportSummaryView* m_summary = nullptr;
     QToolButton* m_openFolderButton = nullptr; ///< opens the folder that was saved to
 };
 

@@ -9,6 +9,7 @@
 #include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/export_settings_form.h"
+#include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/export_trial.h"
 #include "gui/operate/export/pair_list.h"
 #include "gui/operate/export/verification_list.h"
@@ -60,6 +61,9 @@ ExportPage::ExportPage(QWidget* parent)
     auto* file = new QVBoxLayout(m_fileBox);
     file->setContentsMargins(0, 0, 0, 0);
     file->setSpacing(0);
+    m_summary = new ExportSummaryView(m_fileBox);
+    file->addWidget(m_summary);
+    file->addWidget(makeHairline(m_fileBox));
     file->addWidget(makeFileHeader());
     file->addWidget(makeHairline(m_fileBox));
     m_fileView = new AnnotatedFileView(m_fileBox);
@@ -138,10 +142,6 @@ QWidget* ExportPage::makeSettingsPane()
     m_files = new PairList(tr("Files"), panel);
     m_files->setObjectName(QStringLiteral("exportFiles"));
     column->addWidget(m_files);
-    m_notes = new WrapLabel(panel);
-    m_notes->setObjectName(QStringLiteral("exportNotes"));
-    m_notes->setProperty("role", "muted");
-    column->addWidget(m_notes);
     column->addStretch(1);
     scroll->setWidget(panel);
     m_settingsPane = scroll;
@@ -212,7 +212,7 @@ void ExportPage::updateLayout()
         tabs.append({.id = settingsTabId, .title = tr("Settings")});
     tabs.append({.id = fileTabId, .title = tr("Files")});
     if (!isTall || !isWide)
-        tabs.append({.id = verificationTabId, .title = tr("Prove that it works")});
+        tabs.append({.id = verificationTabId, .title = tr("Install and verify")});
     m_tabs->setTabs(tabs);
     m_tabs->setVisible(tabs.size() > 1);
     const auto current = m_tabs->current();

@@ -101,7 +101,7 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     column->addWidget(m_notificationUrlField);
     addHeading(tr("The heartbeat goes to"), this, column);
     m_heartbeatUrlField =
-        makeField("exportHeartbeat", tr("The heartbeat goes to"), tr("the same receiver, /heartbeat/"), this);
+        makeField("exportHeartbeat", tr("The heartbeat goes to"), tr("a service that warns you when it stops"), this);
     m_heartbeatUrlField->setToolTip(
         tr("Use a service outside your network that warns you when no heartbeat has come for 15 minutes."));
     column->addWidget(m_heartbeatUrlField);
@@ -142,6 +142,7 @@ void ExportSettingsForm::setMachines(const std::vector<std::string>& names)
         m_machineGrid->addWidget(label, number, 0);
         m_machineGrid->addWidget(field, number, 1);
         connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        setTabOrder(m_machineFields.isEmpty() ? m_namespaceField : m_machineFields.last(), field);
         m_machineFields << field;
     }
     const auto labelAt = [this](
@@ -217,10 +218,26 @@ void ExportSettingsForm::onInputChanged()
     Q_EMIT changed();
 }
 
-void ExportSettingsForm::showErrors(const QString& receiverWarning)
+void ExportSettingsForm::showErrors(const deploy::ExportResult& exported)
 {
-    auto text = receiverWarning;
-    QWidget* anchor = m_notificationUrlField->text().isEmpty() ? m_notificationUrlField : m_heartbeatUrlField;
+    using Kind = deploy::MissingValue::Kind;
+    using Option = deploy::UnusedOption::Option;
+    const auto isMissing = [&](Kind kind) {
+        return std::ranges::count(exported.missingValues, kind, &deploy::MissingValue::kind) > 0;
+    };
+    QString text;
+    QWidget* anchor = m_notificationUrlField;
+    if (!exported.unusedOptions.empty()) {
+        const auto& [option, reason] = exported.unusedOptions.front();
+        text = tr("This has no effect. %1").arg(sanitizeText(reason));
+        if (option != Option::NotificationUrl)
+            anchor = option == Option::HeartbeatUrl ? static_cast<QWidget*>(m_heartbeatUrlField) : m_timings;
+    } else if (isMissing(Kind::NotificationUrl)) {
+        text = tr("Notifications still go to the lab's webhook, which does not exist there.");
+    } else if (isMissing(Kind::HeartbeatUrl)) {
+        text = tr("The heartbeat still goes to the lab's webhook, which does not exist there.");
+        anchor = m_heartbeatUrlField;
+    }
     for (auto* field : activeFields()) {
         const auto error = field->accessibleDescription();
         if (error.isEmpty())

@@ -36,8 +36,8 @@ public:
     deploy::ExportOptions answers() const;
     /// Returns true if the last call of answers() found no invalid field.
     bool isValid() const;
-    /// Shows the error of the first invalid field, or else `receiverWarning`, which may be empty.
-    void showErrors(const QString& receiverWarning);
+    /// Shows the error of the first invalid field, or else says which field `exported` lacks or does not use.
+    void showErrors(const deploy::ExportResult& exported);
 
     PairList* targets() const { return m_targets; }
 

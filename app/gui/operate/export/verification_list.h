@@ -9,13 +9,13 @@ class QPushButton;
 
 namespace halab::app {
 
-/// Lists the shell commands that verify an exported deployment, each next to its expected result.
+/// Lists the shell commands that install and verify an exported deployment, each next to its expected result.
 class VerificationList : public QScrollArea {
     Q_OBJECT
 
 public:
     explicit VerificationList(QWidget* parent = nullptr);
-    void show(const std::vector<deploy::VerificationStep>& proofs);
+    void show(const deploy::ExportResult& exported);
     /// Returns all commands, one per line.
     QString text() const { return m_text; }
 

@@ -75,14 +75,15 @@ private:
         PlatformSettings& platform = m_service.platform;
         for (const char* key : {"mem_limit", "mem_reservation", "cpus"})
             if (const auto* value = member(key))
-                platform.readResourceOption(key, interpolate(*value).value);
+                platform.readOption(key, interpolate(*value).value);
         for (const std::string section : {"limits", "reservations"})
             for (const char* key : {"memory", "cpus"})
                 if (const auto* value = memberOf(memberOf(memberOf(member("deploy"), "resources"), section), key))
-                    platform.readResourceOption(section + "." + key, interpolate(*value).value);
-        platform.readOthers(m_node,
-            "image command environment env_file ports expose volumes configs secrets deploy extends profiles hostname "
-            "container_name depends_on mem_limit mem_reservation cpus");
+                    platform.readOption(section + "." + key, interpolate(*value).value);
+        platform.readOthers(
+            m_node, "image command environment env_file ports deploy extends mem_limit mem_reservation cpus");
+        if (const auto* deploy = member("deploy"))
+            platform.readOthers(*deploy, "replicas resources", "deploy.");
     }
 
     void readBuild()

@@ -1,6 +1,8 @@
 // Emulates the prometheus and alertmanager Helm charts, which create pods without an operator.
 
 #include "base/i18n.h"
+#include "base/ranges.h"
+#include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_values.h"
@@ -117,6 +119,27 @@ void addArguments(Node& spec, const Node* map)
             addArgument(spec, "--" + key.scalar + (value.scalar.empty() ? "" : "=" + value.scalar), key);
 }
 
+/// Adds the flag with the value of `key`, if that is set.
+void addFlagFromValue(Node& spec, const std::string& flag, const Node& values, std::string_view key)
+{
+    if (const auto* value = memberOf(&values, key); isNonEmpty(value))
+        addArgument(spec, "--" + flag + "=" + value->scalar, *value);
+}
+
+/// Returns `values` without the space-separated `readKeys`.
+Node withoutKeys(Node values, std::string_view readKeys)
+{
+    const auto keys = splitAt(readKeys, ' ');
+    std::erase_if(values.members, [&](const yaml::Member& member) { return containsValue(keys, member.key.scalar); });
+    return values;
+}
+
+void copyResources(const Node& values, Node& spec)
+{
+    if (const auto* resources = memberOf(&values, "resources"))
+        ensureMember(firstContainerOf(spec), "resources") = *resources;
+}
+
 void setStorage(Node& spec, const Node* persistence, std::string_view storageClassKey)
 {
     const bool isPersistent = isTrue(memberOf(persistence, "enabled"));
@@ -124,9 +147,10 @@ void setStorage(Node& spec, const Node* persistence, std::string_view storageCla
     if (isPersistent && claim.empty()) {
         ensureMember(spec, "volumeClaimTemplates") =
             parseSnippetAt("[{metadata: {name: storage}, spec: {}}]", *persistence);
-        setScalar(ensureMember(ensureMember(ensureMember(spec, "volumeClaimTemplates").items.front(), "spec"),
-                      "storageClassName"),
-            memberText(persistence, storageClassKey));
+        Node& claimSpec = ensureMember(ensureMember(spec, "volumeClaimTemplates").items.front(), "spec");
+        setScalar(ensureMember(claimSpec, "storageClassName"), memberText(persistence, storageClassKey));
+        if (const auto* size = memberOf(persistence, "size"))
+            ensureMember(ensureMember(ensureMember(claimSpec, "resources"), "requests"), "storage") = *size;
         return;
     }
     Node& volumes = ensureMember(podSpecOf(spec), "volumes");
@@ -249,8 +273,8 @@ void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& clust
     for (const auto& peer : additionalPeers)
         addArgument(spec, "--cluster.peer=" + peer.scalar, peer);
     addArguments(spec, memberOf(&values, "extraArgs"));
-    if (const auto* url = memberOf(&values, "baseURL"); isNonEmpty(url))
-        addArgument(spec, "--web.external-url=" + url->scalar, *url);
+    addFlagFromValue(spec, "web.external-url", values, "baseURL");
+    copyResources(values, spec);
     setStorage(spec, memberOf(&values, "persistence"), "storageClass");
     addConfigVolume(spec, name);
 
@@ -263,6 +287,8 @@ void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& clust
             cluster.objects.back().files[key.scalar] = embeddedDocument(release.document, text);
     }
     cluster.objects.push_back(makeChartObject(release, "apps", "StatefulSet", name, locationNode, std::move(spec)));
+    cluster.objects.back().unreadValues = std::make_shared<const Node>(withoutKeys(
+        release.values, "enabled replicaCount additionalPeers extraArgs baseURL resources config templates"));
     addService(release, name, label, "{ports: [{name: http, port: 9093}]}", values, cluster);
     addService(
         release, name + "-headless", label, "{clusterIP: None, ports: [{name: http, port: 9093}]}", values, cluster);
@@ -291,15 +317,23 @@ void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster
         "server");
     copySchedulingFields(server, podSpecOf(spec));
     setImageTag(spec, server);
+    addFlagFromValue(spec, "storage.tsdb.retention.time", server, "retention");
+    addFlagFromValue(spec, "storage.tsdb.retention.size", server, "retentionSize");
     addArguments(spec, memberOf(&server, "extraArgs"));
+    addFlagFromValue(spec, "web.route-prefix", server, "prefixURL");
+    addFlagFromValue(spec, "web.external-url", server, "baseURL");
+    copyResources(server, spec);
     const bool isStatefulSet = isTrue(memberAt(&server, "statefulSet.enabled"));
     const auto* volume = memberOf(&server, "persistentVolume");
     setStorage(spec, volume, "storageClass");
     if (const auto* claims = isStatefulSet ? nullptr : memberOf(&spec, "volumeClaimTemplates")) {
         // All pods of a Deployment share one claim.
+        cluster.objects.push_back(makeChartObject(
+            release, {}, "PersistentVolumeClaim", name, *claims, mapOrEmpty(claims->items.front(), "spec")));
         Node& volumes = ensureMember(podSpecOf(spec), "volumes");
         volumes.kind = Node::Kind::Sequence;
-        volumes.items.push_back(parseSnippetAt("{name: storage, persistentVolumeClaim: {claimName: server}}", *claims));
+        volumes.items.push_back(parseSnippetAt("{name: storage, persistentVolumeClaim: {}}", *claims));
+        setScalar(ensureMember(ensureMember(volumes.items.back(), "persistentVolumeClaim"), "claimName"), name);
         std::erase_if(spec.members, [](const auto& member) { return member.key.text() == "volumeClaimTemplates"; });
     }
     const std::string configMap = memberText(&server, "configMapOverrideName");
@@ -311,6 +345,13 @@ void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster
         addArgument(spec, "--" + flag.scalar, flag);
     cluster.objects.push_back(makeChartObject(
         release, "apps", isStatefulSet ? "StatefulSet" : "Deployment", name, locationNode, std::move(spec)));
+    Node unread = withoutKeys(release.values,
+        "server alertmanager serverFiles ruleFiles scrapeConfigs extraScrapeConfigs alertRelabelConfigs");
+    for (const auto& [key, value] : withoutKeys(mapOrEmpty(release.values, "server"),
+             "replicaCount retention retentionSize extraArgs extraFlags prefixURL baseURL resources env global")
+                                        .members)
+        ensureMember(unread, "server." + key.scalar) = value;
+    cluster.objects.back().unreadValues = std::make_shared<const Node>(std::move(unread));
     const bool hasSessionAffinity = memberText(memberOf(&server, "service"), "sessionAffinity") == "ClientIP";
     addService(release, name, "prometheus",
         hasSessionAffinity ? "{sessionAffinity: ClientIP, ports: [{name: http, port: 80, targetPort: 9090}]}"

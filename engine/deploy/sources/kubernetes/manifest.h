@@ -33,6 +33,8 @@ struct Manifest {
     SourceLocation location;
     /// For an operator resource of kube-prometheus-stack, the user's values. Otherwise nullptr.
     std::shared_ptr<const yaml::Node> chartValues = {};
+    /// For the workload of another chart, the user's values that do not become part of it. Otherwise nullptr.
+    std::shared_ptr<const yaml::Node> unreadValues = {};
 };
 
 /// Returns the data of a ConfigMap or Secret by key. Encrypted values are marked as unknown.

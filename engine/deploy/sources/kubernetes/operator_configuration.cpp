@@ -6,6 +6,7 @@
 #include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator_keys.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
@@ -350,6 +351,13 @@ Tristate selectsResource(
 void addOperatorConfiguration(ClusterContext& site, const Manifest& manifest, DeployedServer& server)
 {
     OperatorConfigReader(site, manifest, server).read();
+    const SourceDocument& document = server.files.back().document;
+    if (!document.root || memberAt(manifest.root.get(), "spec.alertmanagerConfigSelector") == nullptr)
+        return;
+    if (const Node* key = findKeyRefusedByOperator(*document.root, OperatorRelease::Current))
+        site.deployment.ignoredSettings.push_back({.reason = IgnoredSetting::Reason::RefusedByOperator,
+            .key = scalarOf(key, document.location.file),
+            .subject = manifest.name});
 }
 
 void recordNamespaceMismatches(ClusterContext& site)

@@ -56,9 +56,22 @@ std::string trimTrailingComments(const std::string& text)
     return edit::textOf(lines);
 }
 
+SelectedResource describeResource(const Manifest& manifest, std::string generatedName)
+{
+    return {.kind = manifest.kind,
+        .name = manifest.name,
+        .nameSpace = manifest.nameSpace,
+        .labels = manifest.labels,
+        .root = manifest.root,
+        .isFromChart = manifest.document == nullptr,
+        .generatedName = std::move(generatedName)};
+}
+
 /// Returns a rule file for each PrometheusRule that `prometheus` may select, by file name. Group names are unique only
 /// within a resource. Omits the chart's built-in rules. The self-monitoring group of an HA Lab export becomes ha.yml.
-std::map<std::string, std::string> renderRuleFiles(const ClusterContext& site, const Manifest& prometheus)
+/// Adds the resources to `selected`.
+std::map<std::string, std::string> renderRuleFiles(
+    const ClusterContext& site, const Manifest& prometheus, std::vector<SelectedResource>& selected)
 {
     std::map<std::string, std::string> out;
     for (const Manifest& manifest : site.cluster.objects) {
@@ -83,10 +96,18 @@ std::map<std::string, std::string> renderRuleFiles(const ClusterContext& site, c
         std::ranges::replace(name, '/', '-');
         while (name == "ha" || name == "prometheus" || name == "alertmanager" || out.contains(name + ".yml"))
             name += "-rules";
-        if (!text.empty())
-            out[name + ".yml"] = "groups:\n" + text;
+        if (text.empty())
+            continue;
+        out[name + ".yml"] = "groups:\n" + text;
+        selected.push_back(describeResource(manifest, name + ".yml"));
     }
     return out;
+}
+
+std::string jobNameOf(const Manifest& scrapeConfig)
+{
+    const std::string name = memberText(memberOf(scrapeConfig.root.get(), "spec"), "jobName");
+    return name.empty() ? scrapeConfig.name : name;
 }
 
 /// Converts a ScrapeConfig to a scrape job in YAML. Returns an empty string if it uses unsupported fields.
@@ -102,8 +123,7 @@ std::string renderScrapeJob(const Manifest& manifest)
     };
     if (spec == nullptr || !std::ranges::all_of(spec->members, isSupported))
         return {};
-    const std::string name = memberText(spec, "jobName").empty() ? manifest.name : memberText(spec, "jobName");
-    std::string out = "- job_name: " + yaml::quoteScalar(name) + "\n";
+    std::string out = "- job_name: " + yaml::quoteScalar(jobNameOf(manifest)) + "\n";
     for (const auto& [field, setting] : fieldNames)
         if (const auto value = memberText(spec, field); !value.empty())
             out += "  " + std::string(setting) + ": " + yaml::quoteScalar(value) + "\n";
@@ -120,14 +140,18 @@ std::string renderScrapeJob(const Manifest& manifest)
     return out;
 }
 
-/// Returns true if a ServiceMonitor selects a Service with at least one backend in the deployment. Also returns true if
+/// Returns true if a ServiceMonitor selects a Service of a Prometheus or an Alertmanager. Also returns true if
 /// the monitor has no selector, like the ServiceMonitors that HA Lab generates for a Helm chart.
 bool monitorsServers(const ClusterContext& site, const Manifest& monitor)
 {
     const auto* selector = memberAt(monitor.root.get(), "spec.selector");
     return selector == nullptr || std::ranges::any_of(site.cluster.objects, [&](const Manifest& manifest) {
         const auto isServiceWithServers = [&](const ServiceFrontend& frontend) {
-            return frontend.names.front() == manifest.name && !frontend.servers.empty();
+            return frontend.names.front() == manifest.name &&
+                std::ranges::any_of(frontend.servers, [&](const std::string& name) {
+                    const DeployedServer* server = site.deployment.server(name);
+                    return server != nullptr && server->kind != ServerKind::Other;
+                });
         };
         return manifest.kind == "Service" && selects(selector, manifest.labels) == Tristate::Yes &&
             std::ranges::any_of(site.deployment.frontends, isServiceWithServers);
@@ -136,14 +160,16 @@ bool monitorsServers(const ClusterContext& site, const Manifest& monitor)
 
 std::string renderSelfMonitoringJob(const ClusterContext& site)
 {
-    std::string out = "- job_name: monitoring\n  static_configs:\n  - targets:\n";
+    std::string out = "- job_name: " + std::string(selfMonitoringJobName) + "\n  static_configs:\n  - targets:\n";
     for (const DeployedServer& server : site.deployment.servers)
         if (server.site == site.cluster.site && server.kind != ServerKind::Other && !server.names.empty())
             out += "    - " + server.names.front() + (server.kind == ServerKind::Prometheus ? ":9090\n" : ":9093\n");
     return out;
 }
 
-std::string renderScrapeConfigs(const ClusterContext& site, const Manifest& prometheus)
+/// Returns the `scrape_configs` of `prometheus`, and adds the resources behind them to `selected`.
+std::string renderScrapeConfigs(
+    const ClusterContext& site, const Manifest& prometheus, std::vector<SelectedResource>& selected)
 {
     std::string jobs, todoComments;
     bool hasSelfMonitoring = false;
@@ -160,7 +186,9 @@ std::string renderScrapeConfigs(const ClusterContext& site, const Manifest& prom
             selectsResource(site.cluster, prometheus, selectorPrefix, manifest) == Tristate::No)
             continue;
         const auto job = isJob ? renderScrapeJob(manifest) : std::string();
-        if (manifest.kind == "ServiceMonitor" && monitorsServers(site, manifest))
+        selected.push_back(describeResource(manifest, job.empty() ? "" : jobNameOf(manifest)));
+        selected.back().watchesServers = manifest.kind == "ServiceMonitor" && monitorsServers(site, manifest);
+        if (selected.back().watchesServers)
             hasSelfMonitoring = true;
         else if (job.empty())
             todoComments += "# " + manifest.kind + " " + manifest.name + ": add its targets here.\n";
@@ -171,10 +199,12 @@ std::string renderScrapeConfigs(const ClusterContext& site, const Manifest& prom
     if (additional != nullptr) {
         const auto files = secret != nullptr ? filesOf(*secret) : std::map<std::string, SourceDocument>();
         const auto file = files.find(memberText(additional, "key"));
-        if (file != files.end() && file->second.known)
+        if (file != files.end() && file->second.known) {
             jobs += file->second.originalText.empty() ? file->second.text : file->second.originalText;
-        else
+        } else {
             todoComments += "# Secret " + memberText(additional, "name") + ": add its scrape jobs here.\n";
+            selected.push_back({.kind = "Secret", .name = memberText(additional, "name")});
+        }
     }
     if (hasSelfMonitoring)
         jobs = renderSelfMonitoringJob(site) + jobs;
@@ -236,17 +266,19 @@ void addOperatorFiles(ClusterContext& site)
         const auto* spec = memberOf(manifest.root.get(), "spec");
         std::vector<ServerFile> sharedFiles;
         std::string rest;
-        for (const auto& [name, rules] : renderRuleFiles(site, manifest)) {
+        const auto selected = std::make_shared<std::vector<SelectedResource>>();
+        for (const auto& [name, rules] : renderRuleFiles(site, manifest, *selected)) {
             sharedFiles.push_back(makeGeneratedFile(manifest, std::string(generatedConfigFolder) + name, rules));
             rest += (rest.empty() ? "\nrule_files:\n- " : "- ") + yaml::quoteScalar(name) + "\n";
         }
         addConfigMapFiles(site, manifest, sharedFiles);
-        rest += "\n" + renderScrapeConfigs(site, manifest);
+        rest += "\n" + renderScrapeConfigs(site, manifest, *selected);
         for (DeployedServer& server : site.deployment.servers) {
             if (server.site != site.cluster.site || server.kind != ServerKind::Prometheus ||
                 server.location != nameLocation(manifest))
                 continue;
             const auto pod = server.environment["POD_NAME"].value;
+            server.platform.selectedResources = selected;
             server.operatorGeneratedFiles = sharedFiles;
             server.operatorGeneratedFiles.push_back(
                 makeGeneratedFile(manifest, std::string(generatedConfigFolder) + "prometheus.yml",

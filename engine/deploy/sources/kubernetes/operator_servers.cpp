@@ -266,6 +266,7 @@ PlatformSettings readOperatorPlatform(const ClusterContext& site, const Manifest
             value = *list;
     }
     PlatformSettings out{.operatorSpec = std::make_shared<const yaml::Node>(spec), .chartValues = manifest.chartValues};
+    out.nameSpace = manifest.nameSpace;
     out.readKubernetesResources(spec);
     return out;
 }

@@ -45,6 +45,7 @@ Manifest makeChartObject(const HelmRelease& release, std::string_view group, std
     out.kind = kind;
     out.name = out.originalName = name;
     out.nameSpace = release.nameSpace;
+    out.labels = stringMapOf(memberOf(&release.values, "commonLabels"));
     out.labels["release"] = release.name;
     out.labels["helm.sh/chart"] = release.chart;
     out.location = locationOf(locationNode, release.document.location.file);

@@ -129,6 +129,28 @@ void addHostPorts(const yaml::Node& container, bool isOnHostNetwork, const std::
     }
 }
 
+/// Records all that the workload sets for the server in `container`, apart from its image, flags and variables.
+PlatformSettings readWorkloadPlatform(const Manifest& manifest, const yaml::Node& pod, const yaml::Node& container)
+{
+    PlatformSettings out;
+    out.readKubernetesResources(container);
+    if (manifest.unreadValues) { // the rest of the workload only imitates the chart
+        out.readOthers(*manifest.unreadValues, {}, "chart value ");
+        return out;
+    }
+    out.readOthers(pod, "containers");
+    out.readOthers(container, "name image command args env resources", "container.");
+    for (const auto& sidecar : itemsOf(memberOf(&pod, "containers")))
+        if (&sidecar != &container)
+            out.others["container " + memberText(&sidecar, "name")] = canonicalYaml(sidecar);
+    const yaml::Node* spec = memberOf(manifest.root.get(), "spec");
+    if (spec != nullptr && spec != &pod)
+        out.readOthers(*spec, "replicas selector template", manifest.kind + ".");
+    if (const yaml::Node* metadata = memberAt(spec, "template.metadata"))
+        out.readOthers(*metadata, "name", "pod.");
+    return out;
+}
+
 DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifest, const yaml::Node& pod,
     const yaml::Node& container, const PodIdentity& identity, const PodVolumes& volumes)
 {
@@ -146,11 +168,7 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     out.flags = readFlags(command.words);
     if (out.kind == ServerKind::Other)
         return out;
-    out.platform.readKubernetesResources(container);
-    out.platform.readOthers(pod, "containers volumes");
-    for (const auto& sidecar : itemsOf(memberOf(&pod, "containers")))
-        if (&sidecar != &container)
-            out.platform.others["container " + memberText(&sidecar, "name")] = canonicalYaml(sidecar);
+    out.platform = readWorkloadPlatform(manifest, pod, container);
     out.receivesFlagsDirectly = command.isKnown && startsServerDirectly(command.words);
     // The entrypoint of a custom image may add flags.
     const bool runsProgramDirectly =

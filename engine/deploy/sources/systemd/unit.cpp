@@ -161,7 +161,7 @@ void readUnit(std::string_view text, const std::string& file, ServiceUnit& unit)
         else if (key == "EnvironmentFile")
             addTo(unit.environmentFiles);
         else
-            unit.platform.readResourceOption(key, value.value);
+            unit.platform.readOption(key, value.value);
     }
 }
 

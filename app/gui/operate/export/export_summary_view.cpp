@@ -1,0 +1,69 @@
+#include "gui/operate/export/export_summary_view.h"
+
+#include "base/text.h"
+#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+namespace {
+
+const char* labelRoleOf(deploy::ExportSummaryLine::Tone tone)
+{
+    switch (tone) {
+    case deploy::ExportSummaryLine::Tone::Good:
+        return "ok";
+    case deploy::ExportSummaryLine::Tone::Warning:
+        return "pending";
+    case deploy::ExportSummaryLine::Tone::Error:
+        return "error";
+    case deploy::ExportSummaryLine::Tone::Plain:
+        break;
+    }
+    return "";
+}
+
+} // namespace
+
+ExportSummaryView::ExportSummaryView(QWidget* parent)
+    : QFrame(parent)
+    , m_column(new QVBoxLayout(this))
+{
+    setObjectName(QStringLiteral("exportSummary"));
+    setAccessibleName(tr("Summary of the export"));
+    m_column->setContentsMargins(18, 10, 14, 10);
+    m_column->setSpacing(2);
+}
+
+void ExportSummaryView::setLines(const std::vector<deploy::ExportSummaryLine>& lines)
+{
+    qDeleteAll(findChildren<WrapLabel*>());
+    const auto addLabel = [this](const std::string& text, const char* role) {
+        auto* label = new WrapLabel(this);
+        label->setProperty("role", role);
+        label->setText(sanitizeText(text));
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        m_column->addWidget(label);
+        label->show();
+        return label;
+    };
+    for (const deploy::ExportSummaryLine& line : lines) {
+        QLabel* label = addLabel(line.text, labelRoleOf(line.tone));
+        if (line.tone == deploy::ExportSummaryLine::Tone::Error)
+            label->setStyleSheet(QStringLiteral("font-weight: 600"));
+        if (!line.details.empty())
+            addLabel(joined(line.details, " "), "muted")->setIndent(fontMetrics().height());
+    }
+}
+
+QString ExportSummaryView::text() const
+{
+    QStringList out;
+    for (const auto* label : findChildren<WrapLabel*>())
+        out << label->text();
+    return out.join(u'\n');
+}
+
+} // namespace halab::app

@@ -1,0 +1,34 @@
+#pragma once
+
+// What becomes of an alert of the input after an export.
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// From best to worst.
+enum class AlertFate {
+    Kept,
+    Waiting, ///< It depends on an address that is still to be filled in.
+    MaybeLost, ///< It loses some of its series, or the files do not show whether it needs what was lost.
+    Lost, ///< It can no longer fire, or no longer reach one of its receivers.
+};
+
+struct AlertVerdict {
+    std::string alert;
+    AlertFate fate = AlertFate::Kept;
+    std::string reason = {}; ///< A translated sentence, unless the alert is kept. Alerts with one cause share it.
+};
+
+struct AlertVerdicts {
+    std::vector<AlertVerdict> alerts; ///< One for each alerting rule of the input, except the heartbeat.
+    /// The input is a release of kube-prometheus-stack with the chart's own alerts, and the export lacks them.
+    bool losesChartAlerts = false;
+
+    std::size_t count(AlertFate fate) const;
+    bool hasLosses() const { return losesChartAlerts || count(AlertFate::Lost) + count(AlertFate::MaybeLost) > 0; }
+};
+
+} // namespace halab::deploy

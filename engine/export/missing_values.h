@@ -1,0 +1,36 @@
+#pragma once
+
+// Finds what the user must still supply in an export, and where. The README lists these values first, and the trial
+// keeps no promise that depends on one.
+
+#include "export/plan.h"
+#include "export/target.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::deploy {
+
+/// Adds `value` unless `values` has one of the same kind and name.
+void addMissingValue(std::vector<MissingValue>& values, MissingValue value);
+
+/// Returns the "host:port" or "host" of a URL. Returns any other text unchanged.
+std::string authorityOf(std::string_view address);
+
+/// Returns the missing values of the plan and of the written `files`, with their places.
+std::vector<MissingValue> findMissingValues(const ExportPlan& plan, const std::vector<ExportedFile>& files);
+
+/// Returns the value that must be supplied before `address` works, or nullptr. `address` is a URL, "host:port" or the
+/// path of a file.
+const MissingValue* findValueAt(const std::vector<MissingValue>& values, std::string_view address);
+
+/// Returns the value for TrialPlan::unreachableReceivers.
+std::map<std::string, std::string> findUnreachableReceivers(
+    const ExportPlan& plan, const std::vector<MissingValue>& values);
+
+/// Returns the lines that come from the user's files and look as if they held a secret.
+std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files);
+
+} // namespace halab::deploy

@@ -1,0 +1,55 @@
+#pragma once
+
+// What the README of an export tells its reader to do: the values to fill in, and the commands to run.
+
+#include "export/promise.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+struct ExportedLine {
+    std::string file; ///< Relative to the export folder.
+    int line = 0; ///< Starts at 1.
+};
+
+/// Something that the user must supply before the export works.
+struct MissingValue {
+    enum class Kind {
+        MachineAddress, ///< An example address.
+        NotificationUrl, ///< Notifications go to the lab's receiver, which the target does not have.
+        HeartbeatUrl, ///< Likewise for the heartbeat.
+        DeadAddress, ///< An address of the input that leads nowhere after the export.
+        TargetList, ///< A file_sd file that is not among the input files.
+        SecretFile,
+        Placeholder, ///< A removed secret or an unexpanded variable within a file.
+    };
+
+    Kind kind = Kind::Placeholder;
+    std::string name; ///< The address, the variable or the setting. For a secret file, its path in the export.
+    std::string text; ///< What stands for the value in the exported files.
+    std::string instruction; ///< Sentences for the README, with Markdown code spans.
+    std::vector<ExportedLine> places = {}; ///< The lines with `text`.
+};
+
+/// A shell command, and what it does or what the user should see.
+struct RunbookStep {
+    std::string command, description;
+    /// The behaviour that the command demonstrates. Set only if the trial can confirm that behaviour.
+    std::optional<ExportPromise> promise = {};
+    std::vector<std::string> machines = {}; ///< Where to run the command. Empty for a target without machines.
+};
+
+struct Runbook {
+    std::string title;
+    /// Paragraphs of Markdown: the picture, the servers on each machine, the heartbeat, advice for later, and the
+    /// releases.
+    std::string picture, machines, heartbeat, advice, releases;
+    std::vector<std::string> prerequisites; ///< What the user needs before the first command.
+    std::vector<RunbookStep> installation, verification, reload;
+    std::vector<RunbookStep> removal; ///< Removes this export and nothing else.
+};
+
+} // namespace halab::deploy
