@@ -8,7 +8,7 @@ halab_exclude_from_quick_tier(vectors ".*_vector")
 halab_exclude_from_quick_tier(external
     "oracle\\..*" "web\\..*" ".*_oracle"
     app.course_day app.decimal_comma app.recordings app.worlds base.workbook deploy.debian_runs deploy.export_checks
-    deploy.export_cluster
+    deploy.export_cluster deploy.export_operator
     deploy.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
     prometheus.web_pages scripts.lint_selection scripts.namespaces scripts.test_run)
 
