@@ -38,6 +38,7 @@ constexpr auto passwordOptions = std::to_array<PasswordOption>({
 TextRange findShellWord(std::string_view text, std::size_t begin)
 {
     text = text.substr(0, std::min(text.size(), begin + embeddedLengthMax));
+    text = text.substr(0, text.find("{{", begin)); // template actions must stay complete
     if (begin >= text.size())
         return {};
     if (text[begin] == '"' || text[begin] == '\'')
@@ -48,13 +49,14 @@ TextRange findShellWord(std::string_view text, std::size_t begin)
 /// Returns whether the command that `offset` is in names one of `programs`.
 bool isArgumentOf(std::string_view text, std::size_t offset, std::string_view programs)
 {
-    const auto before = lineBefore(text, offset);
-    return std::ranges::any_of(
-        splitAt(before.substr(before.find_last_of(";|") + 1), ' '), [&](const std::string& word) {
-            const auto parts = splitWords(word);
-            return word.find("://") == std::string::npos &&
-                std::ranges::any_of(parts, [&](std::string_view part) { return isListed(programs, part); });
-        });
+    const std::size_t length = std::min(offset, embeddedLengthMax);
+    std::string before(text.substr(offset - length, length));
+    replaceAll(before, "\\\n", " ");
+    before.erase(0, before.find_last_of(";|\n") + 1);
+    return std::ranges::any_of(splitAt(before, ' '), [&](const std::string& word) {
+        return word.find("://") == std::string::npos &&
+            std::ranges::any_of(splitWords(word), [&](std::string_view part) { return isListed(programs, part); });
+    });
 }
 
 TextRange findOptionPassword(std::string_view text, TextRange word)

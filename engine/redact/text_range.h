@@ -22,13 +22,4 @@ inline std::size_t findOrEnd(std::string_view text, std::string_view characters,
     return std::min(text.find_first_of(characters, from), text.size());
 }
 
-/// Returns the part of the line before `offset`, but at most its last 200 bytes. That limit keeps the work linear on
-/// very long lines.
-inline std::string_view lineBefore(std::string_view text, std::size_t offset)
-{
-    const auto length = std::min<std::size_t>(offset, 200);
-    const auto before = text.substr(offset - length, length);
-    return before.substr(before.rfind('\n') + 1);
-}
-
 } // namespace halab::redact

@@ -36,6 +36,15 @@ bool startsWithPasswordHash(std::string_view text)
     return text.starts_with('$') && hash.matches(text);
 }
 
+/// Returns the part of the line before `offset`, but at most its last 200 bytes. That limit keeps the work linear on
+/// very long lines.
+std::string_view lineBefore(std::string_view text, std::size_t offset)
+{
+    const auto length = std::min<std::size_t>(offset, 200);
+    const auto before = text.substr(offset - length, length);
+    return before.substr(before.rfind('\n') + 1);
+}
+
 /// Returns the end offset of the YAML value that starts at `from`. The value covers the rest of its line and all lines
 /// nested below its key. `column` is the key's column.
 std::size_t findBlockEnd(std::string_view text, std::size_t from, std::size_t column)

@@ -35,6 +35,8 @@ private Q_SLOTS:
         row("curl --user=pilot:tide crane", "curl --user=pilot:X crane");
         row("Run `mysql -u pilot -ptide quay`.", "Run `mysql -u pilot -pX quay`.");
         row("mysqldump -p'high tide' quay", "mysqldump -p'X' quay");
+        row("curl -X POST \\\n  -u pilot:tide crane", "curl -X POST \\\n  -u pilot:X crane");
+        row("{{ if .A }}mysql -ptide{{ end }}", "{{ if .A }}mysql -pX{{ end }}");
         row("sshpass -p tide ssh crane", "sshpass -p X ssh crane");
         row("redis-cli -h cache -a tide ping", "redis-cli -h cache -a X ping");
         row("ipmitool -U pilot -P tide power on", "ipmitool -U pilot -P X power on");
