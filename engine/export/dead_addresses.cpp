@@ -79,10 +79,14 @@ std::string explainDeadAddress(
     const auto isHostOf = [&host = host](const ServerGroup& servers) {
         return std::ranges::count(servers.members, host, &PlannedServer::host) > 0;
     };
-    if (isGivenUrl || host == plan.labReceiverHost || isHostOf(plan.prometheus) || isHostOf(plan.alertmanager))
+    if (host == plan.labReceiverHost || isHostOf(plan.prometheus) || isHostOf(plan.alertmanager))
         return {};
-    const bool isClusterName = host.ends_with(".svc") || host.ends_with(".svc.cluster.local");
-    if (isClusterName)
+    if (host == "host.docker.internal" || host == "host.containers.internal")
+        return " is a name that the exported servers may not have for their machine.";
+    const bool wasInCluster = server.syntax != ServerSyntax::Other && server.syntax != ServerSyntax::Compose;
+    if (host.ends_with(".svc") || host.ends_with(".svc.cluster.local") ||
+        (wasInCluster && !isGivenUrl && !plan.platform.isKubernetes && host.find_first_of(".:$") == std::string::npos &&
+            host != secretPlaceholder))
         return plan.platform.isKubernetes ? "" : " is a name inside a Kubernetes cluster.";
     for (const DeployedServer* other : input.serversOfKind(ServerKind::Other))
         if (other->name == host || containsValue(other->names, host))

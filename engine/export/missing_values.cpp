@@ -205,9 +205,9 @@ std::vector<MissingValue> findMissingValues(const ExportPlan& plan, const std::v
                                                         : hasWholeText(line, value.text);
         });
     addRemovedSecrets(files, out);
-    // Only some targets have machines, and Debian may not have the setting.
-    std::erase_if(out, [](const MissingValue& value) {
-        return value.places.empty() && value.kind != ValueKind::SecretFile && value.kind != ValueKind::DeadAddress;
+    std::erase_if(out, [](const MissingValue& value) { // only some targets have machines
+        return value.places.empty() && value.kind != ValueKind::File && value.kind != ValueKind::SecretFile &&
+            value.kind != ValueKind::DeadAddress;
     });
     std::ranges::stable_sort(out, {}, &MissingValue::kind);
     return out;

@@ -210,6 +210,8 @@ Status PrometheusConfigEditor::rewritePathList(const YamlPath& list, const std::
     for (std::size_t i = 0; i < count; ++i) {
         const std::string pattern = file.at(list)->items[i].scalar;
         const auto matches = filesMatching(server, pattern);
+        if (matches.empty())
+            missingFiles.push_back(pattern);
         const auto pathOf = [&](const std::string& path) {
             return folder + exportedRelativePath(plan.platform, main, path);
         };
@@ -234,9 +236,6 @@ Status PrometheusConfigEditor::rewriteFilePaths()
         for (std::size_t i = 0; i < itemsOf(file.at(entries)).size(); ++i)
             for (std::size_t k = 0; k < itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
                 const YamlPath list = entries / i / "file_sd_configs" / k / "files";
-                for (const std::string& pattern : listValuesAt(file, list))
-                    if (filesMatching(server, pattern).empty())
-                        missingTargetFiles.push_back(pattern);
                 HALAB_TRY(rewritePathList(list, plan.platform.targetsFolder));
             }
     return {};

@@ -21,7 +21,7 @@ struct PrometheusConfigEditor {
     std::set<std::string> replicaLabelNames; ///< External labels that differ between servers with the same targets.
     /// True if the external labels that identify a site already differ between all servers.
     bool hasUniqueSiteLabels = false;
-    std::vector<std::string> missingTargetFiles = {}; ///< Output: file_sd files that are referenced but unavailable.
+    std::vector<std::string> missingFiles = {}; ///< Output: the paths and globs that match no available file.
 
     Status rewriteAddresses(); ///< Replaces the servers' addresses with their exported ones.
     Status rewriteFilePaths(); ///< Points rule_files, scrape_config_files and file_sd_configs at the exported files.

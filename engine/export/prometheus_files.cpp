@@ -128,12 +128,13 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     HALAB_TRY(editor.rewriteAddresses());
     HALAB_TRY(editor.migrateObsoleteSettings());
     HALAB_TRY(editor.rewriteFilePaths());
-    for (const std::string& pattern : editor.missingTargetFiles)
+    for (const std::string& pattern : editor.missingFiles)
         addMissingValue(plan.missingValues,
-            {.kind = MissingValue::Kind::TargetList,
+            {.kind = MissingValue::Kind::File,
                 .name = pattern,
                 .text = exportedRelativePath(plan.platform, *main, pattern),
-                .instruction = markdownCode(pattern) + " is a list of targets that is not among your files. Add it."});
+                .instruction = markdownCode(pattern) +
+                    " is not among your files, but prometheus.yml takes rules or targets from it. Add it."});
     HALAB_TRY(editor.addEvaluationInterval());
     HALAB_TRY(editor.resolveLabelVariables());
     if (plan.prometheus.size() > 1)

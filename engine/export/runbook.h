@@ -22,7 +22,7 @@ struct MissingValue {
         NotificationUrl, ///< Notifications go to the lab's receiver, which the target does not have.
         HeartbeatUrl, ///< Likewise for the heartbeat.
         DeadAddress, ///< An address of the input that leads nowhere after the export.
-        TargetList, ///< A file_sd file that is not among the input files.
+        File, ///< A file with rules, jobs or targets that is not among the input files.
         SecretFile,
         Placeholder, ///< A removed secret or an unexpanded variable within a file.
     };

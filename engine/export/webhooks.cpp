@@ -75,6 +75,8 @@ WebhookAddress useGivenUrl(ExportPlan& plan, const std::string& ownFolder, bool 
 {
     (isHeartbeat ? plan.usesHeartbeatUrl : plan.usesNotificationUrl) = true;
     const std::string& url = isHeartbeat ? plan.options->heartbeatUrl : plan.options->notificationUrl;
+    if (isLabReceiverUrl(plan, url))
+        (isHeartbeat ? plan.labHeartbeatUrls : plan.labNotificationUrls).insert(url);
     const std::string reference =
         storeIfSecret(plan, ownFolder, isHeartbeat ? "heartbeat-url" : "notification-url", url);
     if (reference.empty())

@@ -15,6 +15,7 @@
 #include "gui/teach/present/projector_view.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
+#include "host/vocabulary.h"
 #include "support/registry.h"
 
 #include <QFileDialog>

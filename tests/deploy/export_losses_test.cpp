@@ -75,6 +75,10 @@ private Q_SLOTS:
             QTest::addRow("the chart's monitor for %s", target)
                 << chartWithMonitorsFiles() << std::string(target) << AlertFate::Kept << "";
         }
+        const auto bridged = edited(edited(operatorWithMonitorsFiles(), "up{job=\"cranes\"}", "prometheus_ready"),
+            "pagerduty_configs: [{", "pagerduty_configs: [{url: 'http://bridge:8060/', ");
+        row("a Service's name in the cluster", bridged, "operator", AlertFate::Kept);
+        row("a Service's name outside", bridged, "debian", AlertFate::Waiting, "bridge:8060");
         row("a monitor without an operator", operatorWithMonitorsFiles(), "kubernetes", AlertFate::Lost,
             "ServiceMonitor cranes");
         row("a job that may be the monitor's", edited(operatorWithMonitorsFiles(), "job=\"cranes\"", "job=\"lifts\""),

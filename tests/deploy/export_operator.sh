@@ -28,7 +28,7 @@ unpack_secret() { k get secret "$1" -o jsonpath="{.data.${2//./\\.}\\.gz}" | bas
 # The operator starts after the installation, so its first pass sees all objects.
 process_export() {
     local class
-    for class in $(sed -n 's/^ *storageClassName: //p' ./*.yaml | sort -u); do
+    sed -n 's/^ *storageClassName: //p' ./*.yaml | sort -u | while read -r class; do
         kubectl apply --filename - <<END
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -40,18 +40,18 @@ private Q_SLOTS:
     void listsEveryPlaceToFillIn()
     {
         QFETCH(const std::string, target);
-        auto files =
-            composePairFiles({.prometheusFlags = ", '--web.external-url=https://pilot:Kq7Zt2Lm9X@eye.example/'",
-                .prometheusConfig =
-                    "global: {external_labels: {tenant: '${tenant}'}}\nscrape_configs:\n- job_name: cranes\n"
-                    "  static_configs: [{targets: ['crane:80', 'crane.example:80', 'localhost:9100']}]\n"
-                    "remote_write: [{url: 'https://store.example/push?token=Kq7Zt2Lm9Xw4'}]\n"});
+        auto files = composePairFiles({.prometheusFlags =
+                                           ", '--web.external-url=https://pilot:Kq7Zt2Lm9X@eye.example/'",
+            .prometheusConfig = "rule_files: [tides.yml]\nglobal: {external_labels: {tenant: "
+                                "'${tenant}'}}\nscrape_configs:\n- job_name: cranes\n"
+                                "  static_configs: [{targets: ['crane:80', 'crane.example:80', 'localhost:9100']}]\n"
+                                "remote_write: [{url: 'https://store.example/push?token=Kq7Zt2Lm9Xw4'}]\n"});
         replaceAll(files["compose.yaml"], "services:\n", "services:\n  crane: {image: example/crane}\n");
         replaceAll(files["compose.yaml"], "v2.53.5", "v3.5.0");
         auto exported = exportFiles(files, target).value();
         const QString readme = readmeOf(exported);
         const QString section = readme.section("\n## Fill in\n", 1).section("\n## Install\n", 0, 0);
-        for (const char* part : {"`crane:80`", "`localhost:9100`", "`${tenant}`", "REPLACE-ME"})
+        for (const char* part : {"`crane:80`", "`localhost:9100`", "`${tenant}`", "`tides.yml`", "REPLACE-ME"})
             QVERIFY2(section.contains(part), qPrintable(part + readme));
         QVERIFY(!section.contains("`crane.example"));
         QCOMPARE(
@@ -115,6 +115,8 @@ private Q_SLOTS:
         };
         row("the test receiver", "compose", "", "", "^\\|$");
         row("no receiver", "debian", "", "", "web.hook is still to be filled in.\\|.*heartbeat is still");
+        row("the lab's webhook, given", "debian", "http://webhook:8080/", secretUrl, "still to be filled in.\\|$");
+        row("the host of a container", "compose", "http://host.docker.internal/", "", "where nothing answers.\\|$");
         row("no heartbeat", "helm", "http://pager.example/", "", "^\\|.*heartbeat is still");
         row("a container's loopback", "compose", "http://localhost:5001/", "",
             "localhost:5001, where nothing answers.\\|$");
