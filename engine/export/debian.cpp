@@ -165,7 +165,7 @@ void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook
     addFor(runbook.reload, check + " && systemctl reload " + packages,
         "First make the same change in /etc/prometheus on each machine. This checks the files, and reloads them.");
     addFor(runbook.removal, "systemctl disable --now " + packages,
-        "Stops the servers for good. The packages, the files and the data stay.");
+        "Stops the servers for good. The packages, the data and the changes in /etc stay.");
 }
 
 } // namespace

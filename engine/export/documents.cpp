@@ -121,10 +121,15 @@ std::string renderReadme(const ExportResult& exported)
     out += markdownSection("Install", "You need:",
         markdownList(runbook.prerequisites) + "\nRun the commands in this folder, in this order.\n\n" +
             formatSteps(exported, runbook.installation));
-    out += markdownSection("Verify", "The comment above each command says what you should see.",
+    out += markdownSection("Verify",
+        "Run one command at a time, and wait for what its comment says. Repeat a command that only shows something. "
+        "The times are from a simulation. Yours can be longer by a scrape, an evaluation and a `group_interval`, "
+        "which is 5 minutes by default.",
         formatSteps(exported, runbook.verification) + markdownParagraph(runbook.heartbeat));
     out += markdownSection("Reload", {}, formatSteps(exported, runbook.reload));
-    out += markdownSection("Remove", {}, formatSteps(exported, runbook.removal));
+    out += markdownSection("Remove",
+        runbook.heartbeat.empty() ? "" : "First pause the service that gets the heartbeat, or it warns you.",
+        formatSteps(exported, runbook.removal));
     out += markdownSection("Before others can reach it", {}, runbook.advice) + secretsSection(exported);
     return out +
         markdownSection("What was tried", {},

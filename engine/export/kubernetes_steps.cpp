@@ -62,7 +62,8 @@ void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const Kuberne
     const std::string kubectl = kubectlPrefix(plan);
     Runbook& runbook = out.runbook;
     runbook.prerequisites.insert(runbook.prerequisites.begin(),
-        "Kubernetes 1.27 or later, and kubectl 1.31 or later. Each replica needs its own node, so you need at least " +
+        "Kubernetes 1.27 or later, and kubectl 1.31 or later. Two replicas of a program never share a node, so you "
+        "need at least " +
             std::to_string(std::max(plan.prometheus.size(), plan.alertmanager.size())) + ".");
     runbook.prerequisites.push_back("No objects with the same names in the namespace `" + platform.nameSpace +
         "`. The first installation fails if there are any. Then you need a new folder from `halab export`, with "

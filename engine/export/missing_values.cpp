@@ -85,8 +85,8 @@ std::string describeRemovedSecret(const std::string& line, const std::string& ow
     return (line.size() <= quotedLengthMax ? markdownCode(line) : "A long line") +
         (owner.empty() ? "" : " of " + markdownCode(owner)) +
         (line.find(wholeUrl) != std::string::npos
-                ? " had a secret URL. Write the whole URL in place of " + markdownCode(wholeUrl)
-                : " had a secret. Write it in place of " + markdownCode(secretPlaceholder)) +
+                ? " needs its secret URL. Write the whole URL in place of " + markdownCode(wholeUrl)
+                : " needs its secret. Write it in place of " + markdownCode(secretPlaceholder)) +
         ".";
 }
 

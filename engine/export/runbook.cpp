@@ -90,8 +90,7 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
     if (!plan.prometheus.empty() && !plan.alertmanager.empty())
         runbook.heartbeat = "The alert " + escapeMarkdownLine(markdownCode(plan.heartbeatAlert)) +
             " always fires. It is the heartbeat: a service outside your network should get it regularly, and warn you "
-            "when "
-            "it stops. Check there that it arrives. Pause that service before you remove these servers.\n";
+            "when it stops. Check there that it arrives.\n";
     runbook.releases = describeReleases(plan.platform);
     runbook.prerequisites = allPrerequisites(target, plan, std::move(runbook.prerequisites));
     if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||

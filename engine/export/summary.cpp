@@ -157,9 +157,13 @@ std::string describeStep(const ExportResult& exported, const RunbookStep& step)
         return step.description;
     if (outcome->verdict == PromiseOutcome::Verdict::Failed)
         return step.description + " In the trial, this DID NOT HOLD. See REPORT.md.";
-    return outcome->elapsed == Duration{}
-        ? step.description
-        : step.description + " In a simulation, this step took " + formatHumanDuration(outcome->elapsed) + ".";
+    if (outcome->elapsed == Duration{})
+        return step.description;
+    const std::string elapsed = formatHumanDuration(outcome->elapsed);
+    if (outcome->verdict == PromiseOutcome::Verdict::NotTried)
+        return step.description + " In a simulation, Alertmanager sent it after " + elapsed +
+            ". Its delivery was not tried.";
+    return step.description + " In a simulation, this step took " + elapsed + ".";
 }
 
 } // namespace halab::deploy

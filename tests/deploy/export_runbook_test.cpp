@@ -81,7 +81,18 @@ private Q_SLOTS:
         const QString readme = readmeOf(exportFiles(files, "debian").value());
         for (const QString receiver : {"day", "night"})
             QVERIFY2(
-                readme.contains("of `" + receiver + "` had a secret URL. Write the whole URL"), qPrintable(readme));
+                readme.contains("of `" + receiver + "` needs its secret URL. Write the whole URL"), qPrintable(readme));
+    }
+
+    void runbookClaimsNoUntriedDelivery()
+    {
+        auto exported = exportLab("lose-one-prometheus", "debian", {}).value();
+        exported.trialPlan.promises = {ExportPromise::TestAlert};
+        exported.outcomes = deploy::runExportTrial(exported).outcomes;
+        deploy::writeExportDocuments(exported);
+        const QString readme = readmeOf(exported);
+        QVERIFY2(readme.contains(QRegularExpression("TryIt.* sent it after \\d.* Its delivery was not tried")),
+            qPrintable(readme));
     }
 
     void machineGetsOnlyItsOwnPrograms()
