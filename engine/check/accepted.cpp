@@ -1,12 +1,12 @@
 #include "check/accepted.h"
 
 #include "base/yaml.h"
+#include "check/finding_message.h"
 #include "check/rule.h"
 #include "deploy/paths.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
-#include <cctype>
 #include <optional>
 #include <utility>
 
@@ -31,24 +31,9 @@ bool matchesPathPattern(std::string_view pattern, std::string_view path)
     return false;
 }
 
-/// Returns true if `sentence` contains the complete name `node`: "alertmanager-1" does not match "alertmanager-10".
-bool mentionsName(std::string_view sentence, std::string_view node)
-{
-    const auto isNameCharacter = [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
-    };
-    for (auto at = sentence.find(node); at != std::string_view::npos; at = sentence.find(node, at + 1)) {
-        const auto end = at + node.size();
-        if ((at == 0 || !isNameCharacter(sentence[at - 1])) &&
-            (end == sentence.size() || !isNameCharacter(sentence[end])))
-            return true;
-    }
-    return false;
-}
-
 bool isFindingAboutServer(const CheckFinding& finding, const std::string& node, const Deployment& deployment)
 {
-    return mentionsName(finding.message, node) ||
+    return isAmongSubjects(node, finding.subjects) ||
         std::ranges::any_of(deployment.servers,
             [&](const DeployedServer& server) { return server.name == node && server.location == finding.location; });
 }

@@ -2,6 +2,7 @@
 // where it listens.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
@@ -67,10 +68,10 @@ void checkAlertsThroughLoadBalancer(const DeploymentView& view, RuleReporter& re
         };
         if (isLoadBalanced(destination) && !std::ranges::all_of(destination.resolved.servers, isReachedDirectly))
             report.add({&destination.prometheus, destination.resolved.servers.front()}, destination.target.location,
-                formatText(
+                formatMessage(
                     I18n::tr("%1 sends each alert to only one Alertmanager. The others miss it, so notifications "
                              "may be wrong or arrive twice."),
-                    {destination.target.value}));
+                    asSubject(destination.target.value)));
     });
 }
 
@@ -127,7 +128,8 @@ void checkNoAlertmanagerTargets(const DeploymentView& view, const DeployedServer
         std::ranges::none_of(server.prometheus->alertmanagers, hasAlertmanagerTargets))
         report
             .add({&server}, server.prometheus->location,
-                formatText(I18n::tr("%1 has alerting rules, but sends its alerts to no Alertmanager."), {server.name}))
+                formatMessage(I18n::tr("%1 has alerting rules, but sends its alerts to no Alertmanager."),
+                    asSubject(server.name)))
             .severity = Severity::Warning;
 }
 
@@ -149,10 +151,10 @@ void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& repo
             const SourceValue* last =
                 entry.targets.staticTargets.empty() ? nullptr : &entry.targets.staticTargets.back();
             CheckFinding& finding = report.add({&server, member}, last == nullptr ? entry.location : last->location,
-                formatText(
+                formatMessage(
                     I18n::tr(
                         "%1 sends no alerts to %2. If the other Alertmanagers fail, the alerts of %3 reach nobody."),
-                    {server.name, member->name, server.name}));
+                    asSubject(server.name), asSubject(member->name), asSubject(server.name)));
             const std::string name = last == nullptr ? std::string() : hostNameInStyleOf(last->value, *member);
             if (!name.empty())
                 finding.repair = view.files().addElement(
@@ -170,11 +172,11 @@ void checkGossipPortAsTarget(const DeploymentView& view, RuleReporter& report)
             if (member->kind != ServerKind::Alertmanager || destination.resolved.port != gossip || gossip == web)
                 continue;
             CheckFinding& finding = report.add({&destination.prometheus, member}, destination.target.location,
-                formatText(isGossipOff(*member)
+                formatMessage(isGossipOff(*member)
                         ? I18n::tr("%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The "
                                    "web port is %2.")
                         : I18n::tr("%1 is a gossip port, so alerts sent there are lost. The web port is %2."),
-                    {destination.target.value, std::to_string(web)}));
+                    asSubject(destination.target.value), std::to_string(web)));
             const auto host = destination.target.value.substr(0, destination.target.value.rfind(':'));
             const auto correctTarget = host + ":" + std::to_string(web);
             const auto& staticTargets = destination.entry.targets.staticTargets;
@@ -206,9 +208,9 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
                 (destination.resolved.frontend != nullptr && !destination.isDnsDiscovered))
                 continue;
             CheckFinding& finding = report.add({&destination.prometheus, member}, destination.target.location,
-                formatText(I18n::tr("%1 expects alerts below %2, but %3 sends them to %4. They are lost."),
-                    {member->name, (path.empty() ? "/" : path), destination.prometheus.name,
-                        (prefix.empty() ? "/" : prefix)}));
+                formatMessage(I18n::tr("%1 expects alerts below %2, but %3 sends them to %4. They are lost."),
+                    asSubject(member->name), (path.empty() ? "/" : path), asSubject(destination.prometheus.name),
+                    (prefix.empty() ? "/" : prefix)));
             const bool allUseSamePath =
                 std::ranges::all_of(destination.entry.targets.staticTargets, [&](const SourceValue& target) {
                     const auto others =
@@ -228,9 +230,9 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
 }
 
 /// Returns a message that explains why alerts sent to `destination` are lost: nothing listens there, or HTTPS is used
-/// without TLS. Checks only targets that lead directly to one Alertmanager. Returns an empty string if no problem is
+/// without TLS. Checks only targets that lead directly to one Alertmanager. Returns an empty message if no problem is
 /// known.
-std::string deliveryFailureReason(const DeploymentView& view, const AlertDestination& destination)
+FindingMessage deliveryFailureReason(const DeploymentView& view, const AlertDestination& destination)
 {
     if (destination.resolved.frontend != nullptr || destination.resolved.servers.size() != 1 ||
         view.deployment().isRunning)
@@ -241,18 +243,18 @@ std::string deliveryFailureReason(const DeploymentView& view, const AlertDestina
         destination.resolved.port == gossipPortOf(member))
         return {};
     if (view.isKnownNotToListen(member, parseHostAndPort(destination.target.value).host, destination.resolved.port))
-        return formatText(I18n::tr("%1 does not listen at %2, so alerts sent there are lost."),
-            {member.name, destination.target.value});
+        return formatMessage(I18n::tr("%1 does not listen at %2, so alerts sent there are lost."),
+            asSubject(member.name), asSubject(destination.target.value));
     if (isWeb && destination.entry.scheme == "https" && member.flag("web.config.file") == nullptr)
-        return formatText(I18n::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
-            {destination.prometheus.name, member.name});
+        return formatMessage(I18n::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
+            asSubject(destination.prometheus.name), asSubject(member.name));
     return {};
 }
 
 void checkAlertmanagerUnknown(const DeploymentView& view, RuleReporter& report)
 {
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
-        if (const auto reason = deliveryFailureReason(view, destination); !reason.empty())
+        if (const auto reason = deliveryFailureReason(view, destination); !reason.text.empty())
             report
                 .add({&destination.prometheus, destination.resolved.servers.front()}, destination.target.location,
                     reason)
@@ -262,14 +264,15 @@ void checkAlertmanagerUnknown(const DeploymentView& view, RuleReporter& report)
             return;
         if (isLoopback(parseHostAndPort(destination.target.value).host))
             report.add({&destination.prometheus}, destination.target.location,
-                formatText(I18n::tr("%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent "
-                                    "there are lost."),
-                    {destination.target.value, destination.prometheus.name}));
+                formatMessage(
+                    I18n::tr("%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent "
+                             "there are lost."),
+                    asSubject(destination.target.value), asSubject(destination.prometheus.name)));
         else
             report.add({&destination.prometheus}, destination.target.location,
-                formatText(
+                formatMessage(
                     I18n::tr("These files contain no server for %1. If it does not exist, alerts sent there are lost."),
-                    {destination.target.value}));
+                    asSubject(destination.target.value)));
     });
 }
 

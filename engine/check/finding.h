@@ -32,6 +32,8 @@ struct CheckFinding {
     /// A proposed edit. Try it with keepTriedRepairs() or a drill before offering it to the user.
     std::optional<edit::TextEdit> repair;
     std::vector<std::string> servers = {}; ///< servers that the finding is based on; empty means all
+    /// The names and addresses of the servers that `message` names. See isAmongSubjects().
+    std::vector<std::string> subjects = {};
     /// The category of server facts that the finding concerns, such as the alerting rules. Set only by lint rules that
     /// compare several categories.
     std::optional<ServerAspect> aspect = {};

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/external_gossip.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
@@ -107,9 +108,9 @@ void checkGossipPortUnpublished(const DeploymentView& view, RuleReporter& report
         const std::string port = std::to_string(gossipPortOf(server)), externalPort = advertisedGossipPort(server);
         report
             .add({&server}, server.flag("cluster.peer")->location,
-                formatText(I18n::tr("Peers on other machines cannot reach %1, because its gossip port %2 is not "
-                                    "published. Each side sends every notification."),
-                    {server.name, port}))
+                formatMessage(I18n::tr("Peers on other machines cannot reach %1, because its gossip port %2 is not "
+                                       "published. Each side sends every notification."),
+                    asSubject(server.name), port))
             .fix = formatText(I18n::tr("Publish the port for TCP and UDP: %1:%2 and %3:%4/udp."),
             {externalPort, port, externalPort, port});
     }
@@ -141,8 +142,9 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
         const DeployedServer* a = group.servers.front();
         const DeployedServer* b = *std::ranges::find_if_not(group.servers,
             [&](const DeployedServer* member) { return connectivity.partitions.front().contains(member); });
-        const std::string message = formatText(
-            I18n::tr("%1 and %2 are not connected, so each of them sends every notification."), {a->name, b->name});
+        const FindingMessage message =
+            formatMessage(I18n::tr("%1 and %2 are not connected, so each of them sends every notification."),
+                asSubject(a->name), asSubject(b->name));
         const std::string fix = formatText(
             I18n::tr(
                 "Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them."),
@@ -151,8 +153,8 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
             const std::string port = std::to_string(gossipPortOf(*closed));
             report
                 .add(group.servers, closed->gossipIngressPorts.front().location,
-                    formatText(I18n::tr("%1 This NetworkPolicy does not let them reach each other on port %2."),
-                        {message, port}))
+                    formatMessage(I18n::tr("%1 This NetworkPolicy does not let them reach each other on port %2."),
+                        message, port))
                 .fix = formatText(
                 I18n::tr("In the policy, allow port %1 for TCP and UDP between the Alertmanager pods."), {port});
             if (analyzeGossipConnectivity(view, group, true).partitions.size() < 2)
@@ -167,8 +169,8 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
         }
         const UnreachablePeer& unreachable = connectivity.unreachablePeers.front();
         CheckFinding& finding = report.add(group.servers, unreachable.peer->location,
-            formatText(
-                I18n::tr("%1 %3 finds no peer at %2."), {message, unreachable.peer->value, unreachable.member->name}));
+            formatMessage(I18n::tr("%1 %3 finds no peer at %2."), message, asSubject(unreachable.peer->value),
+                asSubject(unreachable.member->name)));
         finding.fix = fix;
         if (!unreachable.resolved.servers.empty() &&
             isGossipPortOpen(*unreachable.member, *unreachable.resolved.servers.front())) {
@@ -190,8 +192,8 @@ void checkPeerNotResolvable(const DeploymentView& view, RuleReporter& report)
         for (const UnreachablePeer& unreachable : connectivity.unreachablePeers)
             if (unreachable.resolved.resolvesToNothing())
                 report.add(unreachable.peer->location,
-                    formatText(I18n::tr("%2 cannot find its peer %1, because these files contain no such server."),
-                        {unreachable.peer->value, unreachable.member->name}));
+                    formatMessage(I18n::tr("%2 cannot find its peer %1, because these files contain no such server."),
+                        asSubject(unreachable.peer->value), asSubject(unreachable.member->name)));
     }
 }
 
@@ -223,9 +225,9 @@ void checkGossipHalfOpen(const DeploymentView& view, RuleReporter& report)
             continue;
         report
             .add({&server}, ports.front().location,
-                formatText(I18n::tr("The gossip port of %1 is open for %2 only. The cluster may look healthy, but "
-                                    "notifications arrive twice."),
-                    {server.name, (tcp ? "TCP" : "UDP")}))
+                formatMessage(I18n::tr("The gossip port of %1 is open for %2 only. The cluster may look healthy, but "
+                                       "notifications arrive twice."),
+                    asSubject(server.name), (tcp ? "TCP" : "UDP")))
             .fix = formatText(I18n::tr("Open port %1 for both TCP and UDP. With --cluster.tls-config, TCP is enough."),
             {std::to_string(gossipPortOf(server))});
     }
@@ -242,8 +244,8 @@ void checkClusterSwitchedOff(const DeploymentView& view, RuleReporter& report)
             const SourceLocation& location = member->flag("cluster.listen-address")->location;
             report
                 .add({member}, location,
-                    formatText(
-                        I18n::tr("Gossip is switched off on %1, so notifications arrive twice."), {member->name}))
+                    formatMessage(I18n::tr("Gossip is switched off on %1, so notifications arrive twice."),
+                        asSubject(member->name)))
                 .repair =
                 view.files().replace(location, "--cluster.listen-address=", "--cluster.listen-address=0.0.0.0:9094");
         }

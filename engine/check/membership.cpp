@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/external_gossip.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
@@ -55,10 +56,10 @@ void checkAdvertiseAddressMissing(const DeploymentView& view, RuleReporter& repo
                            "Kubernetes, use $(POD_IP).");
             report
                 .add({member}, member->location,
-                    formatText(
+                    formatMessage(
                         I18n::tr(
                             "%1 does not advertise an address that its peers can use, so they lose contact with it."),
-                        {member->name}))
+                        asSubject(member->name)))
                 .fix = formatText(fix, {advertisedGossipPort(*member)});
         }
 }
@@ -74,8 +75,8 @@ void checkAdvertiseAddressIsHostName(const DeploymentView& view, RuleReporter& r
         if (host.empty() || isIpLiteral(host))
             continue;
         CheckFinding& finding = report.add({&server}, advertised->location,
-            formatText(I18n::tr("%1 is a host name, but Alertmanager needs an IP address here. It will not start."),
-                {advertised->value}));
+            formatMessage(I18n::tr("%1 is a host name, but Alertmanager needs an IP address here. It will not start."),
+                asSubject(advertised->value)));
         const auto address =
             std::ranges::find_if(server.names, [](const std::string& name) { return isIpLiteral(name); });
         if (address != server.names.end())
@@ -177,14 +178,14 @@ void checkAdvertisedAddressUnreachable(const DeploymentView& view, RuleReporter&
                 std::ranges::all_of(group.servers, hasDistinctLoopback)) {
                 report
                     .add({member}, advertised->location,
-                        formatText(I18n::tr("%1 advertises %2, which only peers on the same computer can reach."),
-                            {member->name, advertised->value}))
+                        formatMessage(I18n::tr("%1 advertises %2, which only peers on the same computer can reach."),
+                            asSubject(member->name), asSubject(advertised->value)))
                     .severity = Severity::Hint;
                 continue;
             }
             CheckFinding& finding = report.add({member}, advertised->location,
-                formatText(I18n::tr("%1 advertises %2 to its peers, but they cannot reach it there. %3"),
-                    {member->name, advertised->value, reason}));
+                formatMessage(I18n::tr("%1 advertises %2 to its peers, but they cannot reach it there. %3"),
+                    asSubject(member->name), asSubject(advertised->value), reason));
             const auto colon = advertised->value.rfind(':');
             if (problem == AdvertiseAddressProblem::WebPort || problem == AdvertiseAddressProblem::NonGossipPort)
                 finding.repair =
@@ -246,9 +247,10 @@ void checkClusterLabelsDiffer(const DeploymentView& view, RuleReporter& report)
         if (!areKnown || reportedFlag == nullptr || valueOf(firstFlag) == valueOf(otherFlag))
             return false;
         CheckFinding& finding = report.add({&first, &other}, reportedFlag->location,
-            formatText(I18n::tr("%1 and %2 have different cluster labels, so they ignore each other and notifications "
-                                "arrive twice."),
-                {first.name, other.name}));
+            formatMessage(
+                I18n::tr("%1 and %2 have different cluster labels, so they ignore each other and notifications "
+                         "arrive twice."),
+                asSubject(first.name), asSubject(other.name)));
         if (otherFlag != nullptr && firstFlag != nullptr)
             finding.repair = view.files().replace(
                 otherFlag->location, "--cluster.label=" + otherFlag->value, "--cluster.label=" + firstFlag->value);
@@ -266,10 +268,10 @@ void checkPeerNamesEqual(const DeploymentView& view, RuleReporter& report)
             runsVersionBefore(first, peerNameMinVersion) || runsVersionBefore(other, peerNameMinVersion))
             return false;
         report.add({&first, &other}, otherFlag->location,
-            formatText(
+            formatMessage(
                 I18n::tr(
                     "%1 and %2 have the same peer name %3, so they do not connect and notifications arrive twice."),
-                {first.name, other.name, firstFlag->value}));
+                asSubject(first.name), asSubject(other.name), asSubject(firstFlag->value)));
         return true;
     });
 }

@@ -5,6 +5,7 @@
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
@@ -102,10 +103,10 @@ bool reportRouteTimingDifference(const DeployedServer& first, const DeployedServ
         return false;
     report
         .add(time->location,
-            formatText(
+            formatMessage(
                 I18n::tr("%1 is %2 on %3 but %4 on %5. The time of a notification depends on which of them sends it."),
-                {std::string(time->key), formatDuration(time->valueA), first.name, formatDuration(time->valueB),
-                    other.name}))
+                std::string(time->key), formatDuration(time->valueA), asSubject(first.name),
+                formatDuration(time->valueB), asSubject(other.name)))
         .severity = Severity::Warning;
     return true;
 }
@@ -127,9 +128,9 @@ void checkAlertmanagerConfigsDiffer(const DeploymentView& view, RuleReporter& re
             if (location == nullptr || !isKnown)
                 continue;
             report.add({*first, *other}, *location,
-                formatText(
+                formatMessage(
                     I18n::tr("%1 and %2 have different routes or receivers, so both send the same notifications."),
-                    {(*first)->name, (*other)->name}));
+                    asSubject((*first)->name), asSubject((*other)->name)));
             break;
         }
     }

@@ -4,6 +4,7 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "check/expressions.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
@@ -114,9 +115,17 @@ PrometheusWorkload workloadOf(const DeploymentView& view, const ReplicaGroup& gr
     return out;
 }
 
+FindingMessage listAsSubjects(const std::vector<const DeployedServer*>& servers)
+{
+    FindingMessage out(formatServerNames(servers));
+    for (const DeployedServer* server : servers)
+        out.subjects.push_back(server->name);
+    return out;
+}
+
 struct ReplicaDifference {
     SourceLocation location;
-    std::string message;
+    FindingMessage message;
     ServerAspect aspect = ServerAspect::Rules;
 };
 
@@ -126,8 +135,8 @@ std::optional<ReplicaDifference> findAlertDifference(const PrometheusWorkload& a
     const DeployedServer& other = b.server;
     const auto missingAlertMessage = [](const std::string& name, const DeployedServer& has,
                                          const DeployedServer& lacks) {
-        return formatText(I18n::tr("The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire."),
-            {name, has.name, has.name, lacks.name});
+        return formatMessage(I18n::tr("The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire."),
+            name, asSubject(has.name), asSubject(has.name), asSubject(lacks.name));
     };
     for (const auto& [name, definition] : a.alerts) {
         const auto counterpart = b.alerts.find(name);
@@ -136,8 +145,8 @@ std::optional<ReplicaDifference> findAlertDifference(const PrometheusWorkload& a
         if (!areEqualIgnoringServerNames(definition.first, first, counterpart->second.first, other))
             return ReplicaDifference{.location = counterpart->second.second,
                 .message =
-                    formatText(I18n::tr("The alert %1 is different on %2 and %3. It may fire on only one of them."),
-                        {name, first.name, other.name})};
+                    formatMessage(I18n::tr("The alert %1 is different on %2 and %3. It may fire on only one of them."),
+                        name, asSubject(first.name), asSubject(other.name))};
     }
     for (const auto& [name, definition] : b.alerts)
         if (!a.alerts.contains(name))
@@ -175,29 +184,30 @@ std::optional<ReplicaDifference> findScrapeOrRecordingDifference(
 {
     const PrometheusSetup& setupA = *a.server.prometheus;
     const PrometheusSetup& setupB = *b.server.prometheus;
-    const std::string serverNames = formatText(I18n::tr("%1 and %2"), {a.server.name, b.server.name});
+    const FindingMessage serverNames =
+        formatMessage(I18n::tr("%1 and %2"), asSubject(a.server.name), asSubject(b.server.name));
     const auto differ = [](Duration x, Duration y) {
         return x != y && x != Duration{} && y != Duration{};
     }; // 0 means unknown
     if (differ(setupA.scrapeInterval, setupB.scrapeInterval) ||
         differ(setupA.evaluationInterval, setupB.evaluationInterval))
         return ReplicaDifference{.location = setupB.location,
-            .message = formatText(
+            .message = formatMessage(
                 I18n::tr("%1 have different scrape or evaluation intervals. Alerts may fire at different times."),
-                {serverNames}),
+                serverNames),
             .aspect = ServerAspect::Jobs};
     if (areAllRulesLoaded(setupA) && areAllRulesLoaded(setupB) &&
         !areEqualIgnoringServerNames(a, b, a.recordingRules, b.recordingRules))
         return ReplicaDifference{.location = setupB.location,
-            .message = formatText(
+            .message = formatMessage(
                 I18n::tr("%1 have different recording rules. Alerts that use them may fire on only one server."),
-                {serverNames})};
+                serverNames)};
     const ScrapeJob* job = setupA.areJobsKnown && setupB.areJobsKnown ? findDifferingJob(a, b) : nullptr;
     if (job == nullptr)
         return std::nullopt;
     return ReplicaDifference{.location = job->location,
-        .message = formatText(I18n::tr("%1 differ in the scrape job %2. Some alerts may fire on only one server."),
-            {serverNames, job->name.value}),
+        .message = formatMessage(I18n::tr("%1 differ in the scrape job %2. Some alerts may fire on only one server."),
+            serverNames, job->name.value),
         .aspect = ServerAspect::Jobs};
 }
 
@@ -241,9 +251,9 @@ std::optional<ReplicaDifference> findRelabellingDifference(const DeployedServer&
             continue;
         const DeployedServer &drops = droppedByA == Tristate::Yes ? a : b, &sends = droppedByA == Tristate::Yes ? b : a;
         return ReplicaDifference{.location = drops.prometheus->location,
-            .message = formatText(
+            .message = formatMessage(
                 I18n::tr("%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it."),
-                {drops.name, alert.name.value, sends.name}),
+                asSubject(drops.name), alert.name.value, asSubject(sends.name)),
             .aspect = ServerAspect::Configuration};
     }
     return std::nullopt;
@@ -363,8 +373,8 @@ void checkServerNotMonitored(const DeploymentView& view, RuleReporter& report)
             [&](const DeployedServer& candidate) { return candidate.prometheus && &candidate != unscraped.front(); });
         report.add(view.deployment().isLab && scraper != servers.end() ? scraper->prometheus->location
                                                                        : unscraped.front()->location,
-            formatText(I18n::tr("No other server scrapes %1, so nobody would notice a failure there."),
-                {formatServerNames(unscraped)}));
+            formatMessage(I18n::tr("No other server scrapes %1, so nobody would notice a failure there."),
+                listAsSubjects(unscraped)));
     }
 }
 
@@ -515,9 +525,9 @@ void checkDownWithoutAlert(const DeploymentView& view, RuleReporter& report)
         if (reportedSetup != nullptr)
             report.add(
                 reportedSetup->ruleFiles.empty() ? reportedSetup->location : reportedSetup->ruleFiles.front().location,
-                formatText(unnoticed.size() == 1 ? I18n::tr("If %1 stops, no alert fires.")
-                                                 : I18n::tr("If one of %1 stops, no alert fires."),
-                    {formatServerNames(unnoticed)}));
+                formatMessage(unnoticed.size() == 1 ? I18n::tr("If %1 stops, no alert fires.")
+                                                    : I18n::tr("If one of %1 stops, no alert fires."),
+                    listAsSubjects(unnoticed)));
     }
 }
 

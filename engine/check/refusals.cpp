@@ -2,6 +2,7 @@
 // alerts are lost.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/releases.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
@@ -19,8 +20,9 @@ void checkFlagRejected(const DeploymentView& view, RuleReporter& report)
         for (const ServerFlag& flag : server.flags)
             if (const auto reason = flagRejectionReason(server, flag); !reason.empty())
                 report.add({&server}, flag.value.location,
-                    formatText(I18n::tr("%1 does not start, because %2 refuses the flag %3. %4"),
-                        {server.name, releaseName(server), (flag.hasOneDash ? "-" : "--") + flag.name, reason}));
+                    formatMessage(I18n::tr("%1 does not start, because %2 refuses the flag %3. %4"),
+                        asSubject(server.name), releaseName(server), (flag.hasOneDash ? "-" : "--") + flag.name,
+                        reason));
 }
 
 void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
@@ -28,7 +30,7 @@ void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
     using Uncertainty = FileRejection::Uncertainty;
     const DeployedServer& server = *rejection.server;
     const std::string release = releaseName(server), program = kindName(server.kind, 1);
-    const auto add = [&](const std::string& message) -> CheckFinding& {
+    const auto add = [&](const FindingMessage& message) -> CheckFinding& {
         return report.add({&server}, rejection.location, message);
     };
     if (rejection.uncertainty == Uncertainty::Placeholder) {
@@ -48,11 +50,12 @@ void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
                 {release, rejection.message}))
             .severity = Severity::Warning;
     } else if (rejection.isInRuleResource) {
-        add(formatText(I18n::tr("%1 gets none of the rules of this resource, because %2 refuses them: %3"),
-            {server.name, release, rejection.message}));
+        add(formatMessage(I18n::tr("%1 gets none of the rules of this resource, because %2 refuses them: %3"),
+            asSubject(server.name), release, rejection.message));
     } else {
-        CheckFinding& finding = add(formatText(I18n::tr("%1 does not start, because %2 refuses its configuration: %3"),
-            {server.name, release, rejection.message}));
+        CheckFinding& finding =
+            add(formatMessage(I18n::tr("%1 does not start, because %2 refuses its configuration: %3"),
+                asSubject(server.name), release, rejection.message));
         if (server.isOperatorManaged && rejection.message.starts_with("undefined receiver \"null\""))
             finding.fix = I18n::tr("Add a receiver with name: \"null\". Helm replaces the chart's list of receivers, "
                                    "but keeps its route for Watchdog.");
@@ -65,9 +68,9 @@ void checkConfigKeyRejected(const DeploymentView& view, RuleReporter& report)
         if (const ServerFile* file = server.kind == ServerKind::Other ? nullptr : configurationFile(server))
             for (const UnsupportedKey& unsupported : findUnsupportedIntegrations(server, file->document))
                 report.add({&server}, unsupported.key.location,
-                    formatText(I18n::tr("%1 does not start, because %2 refuses the key %3. %4"),
-                        {server.name, releaseName(server), unsupported.key.value,
-                            formatText(I18n::tr("It was added in %1."), {unsupported.addedInRelease})}));
+                    formatMessage(I18n::tr("%1 does not start, because %2 refuses the key %3. %4"),
+                        asSubject(server.name), releaseName(server), unsupported.key.value,
+                        formatText(I18n::tr("It was added in %1."), {unsupported.addedInRelease})));
     for (const FileRejection& rejection : view.fileRejections())
         if (rejection.isKeyError)
             reportFileRejection(rejection, report);
@@ -104,8 +107,8 @@ void checkAlertApiVersion(const DeploymentView& view, RuleReporter& report)
                 continue;
             if (apiVersion.value == "v1" && isPrometheus3) {
                 report.add({&server}, apiVersion.location,
-                    formatText(I18n::tr("%1 does not start, because %2 no longer supports api_version: v1."),
-                        {server.name, releaseName(server)}));
+                    formatMessage(I18n::tr("%1 does not start, because %2 no longer supports api_version: v1."),
+                        asSubject(server.name), releaseName(server)));
                 continue;
             }
             for (const SourceValue& target : entry.targets.staticTargets)
@@ -113,9 +116,9 @@ void checkAlertApiVersion(const DeploymentView& view, RuleReporter& report)
                     view.resolveAddress(server, target, ServerKind::Alertmanager).servers)
                     if (member->kind == ServerKind::Alertmanager && lacksApiVersion(*member, apiVersion.value))
                         report.add({&server, member}, apiVersion.value.empty() ? target.location : apiVersion.location,
-                            formatText(I18n::tr("%1 refuses every alert of %2, because %3 has no API %4."),
-                                {member->name, server.name, releaseName(*member),
-                                    (apiVersion.value.empty() ? "v2" : apiVersion.value)}));
+                            formatMessage(I18n::tr("%1 refuses every alert of %2, because %3 has no API %4."),
+                                asSubject(member->name), asSubject(server.name), releaseName(*member),
+                                (apiVersion.value.empty() ? "v2" : apiVersion.value)));
         }
     }
 }

@@ -2,6 +2,7 @@
 // must not carry it.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
@@ -89,10 +90,10 @@ void checkReplicaLabelInAlerts(const DeploymentView& view, RuleReporter& report)
             const auto externalLabel = setup.externalLabels.find(label);
             CheckFinding& finding = report.add({&first, other},
                 externalLabel == setup.externalLabels.end() ? setup.location : externalLabel->second.location,
-                formatText(
+                formatMessage(
                     I18n::tr("The alerts of %1 and %2 differ in the label %3, so Alertmanager keeps both. Whether "
                              "they share a notification depends on group_by."),
-                    {first.name, other->name, label}));
+                    asSubject(first.name), asSubject(other->name), label));
             finding.fix =
                 formatText(I18n::tr("Remove the label from alerts. Below alerting, add alert_relabel_configs: "
                                     "[{regex: %1, action: labeldrop}]."),
@@ -183,7 +184,8 @@ void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
                 : I18n::tr("Their samples will collide if you ever store them together.");
             report
                 .add(labels.empty() ? a.prometheus->location : labels.rbegin()->second.location,
-                    formatText(I18n::tr("%1 and %2 have the same external labels. %3"), {a.name, b.name, consequence}))
+                    formatMessage(I18n::tr("%1 and %2 have the same external labels. %3"), asSubject(a.name),
+                        asSubject(b.name), consequence))
                 .severity = areStoredTogether ? Severity::Warning : Severity::Hint;
             break;
         }
@@ -213,8 +215,8 @@ void checkReplicaVariableUnset(const DeploymentView& view, RuleReporter& report)
                 return;
             report
                 .add({&server}, value.location,
-                    formatText(I18n::tr("The variable %1 is not set for %2, so its label %3 is empty."),
-                        {name, server.name, label}))
+                    formatMessage(I18n::tr("The variable %1 is not set for %2, so its label %3 is empty."), name,
+                        asSubject(server.name), label))
                 .fix =
                 formatText(I18n::tr("Set %1 to a different value on each server: in `environment` of the compose file, "
                                     "in `env` of the pod, or in /etc/default/prometheus."),
@@ -228,10 +230,10 @@ void checkReplicaVariableNotExpanded(const DeploymentView& view, RuleReporter& r
         view, [&](const DeployedServer& server, const std::string&, const SourceValue& value, const std::string& name) {
             if (expandsExternalLabels(server) == Tristate::No)
                 report.add({&server}, value.location,
-                    formatText(
+                    formatMessage(
                         I18n::tr("%1 runs a version that does not expand the variable %2. Every server gets the text "
                                  "%3 as its label."),
-                        {server.name, name, value.value}));
+                        asSubject(server.name), name, value.value));
         });
 }
 

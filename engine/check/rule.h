@@ -6,6 +6,7 @@
 
 #include "check/deployment_view.h"
 #include "check/finding.h"
+#include "check/finding_message.h"
 
 #include <span>
 #include <string>
@@ -26,11 +27,11 @@ public:
     }
 
     /// Adds a finding with the rule's severity and fix, and returns it so that the caller can override them.
-    CheckFinding& add(const SourceLocation& location, std::string message);
+    CheckFinding& add(const SourceLocation& location, FindingMessage message);
     /// Adds a finding that depends only on `servers`. Missing information about other servers does not mark this
     /// finding as uncertain (see rule_requirements.h).
     CheckFinding& add(
-        const std::vector<const DeployedServer*>& servers, const SourceLocation& location, std::string message);
+        const std::vector<const DeployedServer*>& servers, const SourceLocation& location, FindingMessage message);
 
 private:
     const LintRule& m_rule;

@@ -14,14 +14,15 @@ std::string_view severityName(Severity severity)
     return severity == Severity::Error ? "error" : severity == Severity::Warning ? "warning" : "hint";
 }
 
-CheckFinding& RuleReporter::add(const SourceLocation& location, std::string message)
+CheckFinding& RuleReporter::add(const SourceLocation& location, FindingMessage message)
 {
     CheckFinding finding{.rule = std::string(m_rule.id),
         .severity = m_rule.severity,
         .location = location,
-        .message = std::move(message),
+        .message = std::move(message.text),
         .fix = m_rule.fix.empty() ? std::string() : I18n::tr(m_rule.fix.data()),
-        .repair = {}};
+        .repair = {},
+        .subjects = std::move(message.subjects)};
     const bool isDuplicate = std::ranges::any_of(m_findings, [&](const CheckFinding& existing) {
         return existing.location.line == location.line && existing.location == location &&
             existing.rule == finding.rule;
@@ -35,7 +36,7 @@ CheckFinding& RuleReporter::add(const SourceLocation& location, std::string mess
 }
 
 CheckFinding& RuleReporter::add(
-    const std::vector<const DeployedServer*>& servers, const SourceLocation& location, std::string message)
+    const std::vector<const DeployedServer*>& servers, const SourceLocation& location, FindingMessage message)
 {
     CheckFinding& finding = add(location, std::move(message));
     for (const DeployedServer* server : servers)

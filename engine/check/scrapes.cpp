@@ -1,6 +1,7 @@
 // The lint rule for Prometheus servers and Alertmanagers that are scraped at the wrong path.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
@@ -44,9 +45,9 @@ void checkScrapePathWrong(const DeploymentView& view, RuleReporter& report)
                     continue;
                 report
                     .add({&server, &scraped}, target.location,
-                        formatText(
+                        formatMessage(
                             I18n::tr("%1 scrapes %2 at %3, but its metrics are at %4. The target is always down."),
-                            {server.name, scraped.name, job.metricsPath, path}))
+                            asSubject(server.name), asSubject(scraped.name), job.metricsPath, path))
                     .fix = formatText(I18n::tr("Give the job metrics_path: %1."), {path});
             }
         }

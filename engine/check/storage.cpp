@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
@@ -24,10 +25,10 @@ void checkSharedDataFolder(const DeploymentView& view, RuleReporter& report)
         const auto [owner, isNew] = owners.emplace(std::pair{server.kind, server.storage.identity}, &server);
         if (!isNew)
             report.add({owner->second, &server}, server.storage.location,
-                formatText(
+                formatMessage(
                     I18n::tr(
                         "%1 and %2 use the same data folder. They damage each other's data, or one does not start."),
-                    {owner->second->name, server.name}));
+                    asSubject(owner->second->name), asSubject(server.name)));
     }
 }
 
@@ -44,7 +45,8 @@ void checkStorageNotPersistent(const DeploymentView& view, RuleReporter& report)
         const std::string messageTemplate = server.storage.isAnonymousVolume
             ? I18n::tr("%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.")
             : I18n::tr("%1 keeps %2 in its container. They are lost when the container is replaced.");
-        report.add({&server}, server.storage.location, formatText(messageTemplate, {server.name, lostData}));
+        report.add(
+            {&server}, server.storage.location, formatMessage(messageTemplate, asSubject(server.name), lostData));
     }
 }
 
@@ -72,9 +74,9 @@ void checkFileMountedAlone(const DeploymentView& view, RuleReporter& report)
             [](const ServerFile& candidate) { return candidate.isMountedAlone && hasConfigExtension(candidate); });
         if (file != server.files.end())
             report.add(file->mountLocation,
-                formatText(
+                formatMessage(
                     I18n::tr("%1 may keep reading the old %2 after an edit, because the file is mounted on its own."),
-                    {server.name, std::string(fileNameOf(file->path))}));
+                    asSubject(server.name), std::string(fileNameOf(file->path))));
     }
 }
 
@@ -83,8 +85,8 @@ void checkNetworkFileSystem(const DeploymentView& view, RuleReporter& report)
     for (const DeployedServer& server : view.deployment().servers)
         if (server.kind == ServerKind::Prometheus && server.storage.isNetworkFileSystem == Tristate::Yes)
             report.add(server.storage.location,
-                formatText(
-                    I18n::tr("%1 stores its samples on a network file system, which can damage them."), {server.name}));
+                formatMessage(I18n::tr("%1 stores its samples on a network file system, which can damage them."),
+                    asSubject(server.name)));
 }
 
 void checkKilledWhileReplaying(const DeploymentView& view, RuleReporter& report)

@@ -2,6 +2,7 @@
 // admin endpoints.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 
@@ -64,10 +65,11 @@ void checkLifecycleApiExposed(const DeploymentView& view, RuleReporter& report)
             const SourceValue* flagValue = server.flag(name);
             if (flagValue == nullptr || flagValue->value == "false" || address.empty())
                 continue;
-            const std::string action = name == "web.enable-lifecycle"
-                ? formatText(I18n::tr("stop %1"), {server.name})
-                : formatText(I18n::tr("delete the samples of %1"), {server.name});
-            report.add(flagValue->location, formatText(I18n::tr("Anyone who can reach %1 can %2."), {address, action}));
+            const FindingMessage action = name == "web.enable-lifecycle"
+                ? formatMessage(I18n::tr("stop %1"), asSubject(server.name))
+                : formatMessage(I18n::tr("delete the samples of %1"), asSubject(server.name));
+            report.add(
+                flagValue->location, formatMessage(I18n::tr("Anyone who can reach %1 can %2."), address, action));
             break;
         }
     }

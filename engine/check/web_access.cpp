@@ -1,6 +1,7 @@
 #include "check/web_access.h"
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
@@ -67,7 +68,8 @@ void checkAlertsNotAccepted(const DeploymentView& view, RuleReporter& report)
 AlertAccess checkAlertAccess(const DeployedServer& from, const AlertmanagerTargets& entry, const DeployedServer& to)
 {
     const auto refuse = [&](const std::string& problem, const std::string& fix, const SourceLocation& location) {
-        return AlertAccess{Tristate::No, formatText(problem, {from.name, to.name}), fix, location};
+        return AlertAccess{
+            Tristate::No, formatMessage(problem, asSubject(from.name), asSubject(to.name)), fix, location};
     };
     if (const auto policy = to.blockedSenders.find(from.name); policy != to.blockedSenders.end())
         return refuse(I18n::tr("A NetworkPolicy blocks the alerts from %1 to %2."),

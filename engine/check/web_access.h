@@ -3,6 +3,7 @@
 // Determines whether an Alertmanager accepts the connections of a Prometheus. Used by a lint rule, and to keep a
 // refused connection refused in the simulated copy.
 
+#include "check/finding_message.h"
 #include "deploy/deployment.h"
 
 #include <string>
@@ -11,7 +12,8 @@ namespace halab::deploy::lint {
 
 struct AlertAccess {
     Tristate isAccepted = Tristate::Yes; ///< Unknown if it depends on a password or certificate that was not checked.
-    std::string problem = {}, fix = {}; ///< Set if the alerts are refused.
+    FindingMessage problem = {}; ///< Set if the alerts are refused, like `fix`.
+    std::string fix = {};
     SourceLocation location = {};
 };
 

@@ -54,7 +54,7 @@ bool namesExternalAlertmanager(const lint::CheckFinding& finding, const Deployme
             for (const SourceValue& target : entry.targets.staticTargets)
                 if (const auto host = lint::parseHostAndPort(target.value).host; containsValue(host, '.') &&
                     !lint::isLoopback(host) && host.find(".svc") == std::string::npos &&
-                    finding.message.find(target.value) != std::string::npos)
+                    containsValue(finding.subjects, target.value))
                     return true;
     }
     return false;

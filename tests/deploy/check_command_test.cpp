@@ -148,6 +148,37 @@ private Q_SLOTS:
         QVERIFY2((result.out + result.err).contains(expectedText.toUtf8()), (result.out + result.err).constData());
     }
 
+    void acceptanceForOneServerHidesNoOther_data()
+    {
+        QTest::addColumn<QString>("accepted");
+        QTest::addColumn<QStringList>("reported");
+        QTest::newRow("a name that a file has, too") << "prometheus" << QStringList{"spare", "spare-2"};
+        QTest::newRow("the start of another name") << "spare" << QStringList{"prometheus", "spare-2"};
+        QTest::newRow("a word of the message") << "file" << QStringList{"prometheus", "spare", "spare-2"};
+    }
+    void acceptanceForOneServerHidesNoOther()
+    {
+        QFETCH(const QString, accepted);
+        const QStringList servers{"prometheus", "spare", "spare-2"};
+        std::string compose = "services:\n";
+        for (const QString& server : servers)
+            compose += "  " + server.toStdString() +
+                ":\n    image: prom/prometheus:v3.5.0\n    volumes: "
+                "['./prometheus.yml:/etc/prometheus/prometheus.yml']\n";
+        const QTemporaryDir folder;
+        writeTexts(
+            {{"compose.yaml", compose}, {"prometheus.yml", "scrape_configs: []\n"},
+                {".halab.yaml",
+                    "accept: [{rule: file-mounted-alone, reason: a test, node: " + accepted.toStdString() + "}]\n"}},
+            folder.path());
+        const QString output = QString::fromUtf8(run(ourProgram(), {"check", "--format=json", folder.path()}).out);
+        QStringList reported;
+        for (const QString& server : servers)
+            if (output.contains('"' + server + " may keep reading"))
+                reported << server;
+        QTEST(reported, "reported");
+    }
+
     /// A check of only part of a deployment must not report that a finding accepted in .halab.yaml "no longer occurs".
     /// The finding may still occur in the unchecked part.
     void partialCheckDoesNotReportStaleAcceptances()

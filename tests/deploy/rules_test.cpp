@@ -34,6 +34,19 @@ private Q_SLOTS:
         QCOMPARE(reportedRules.join(' '), QString::fromUtf8(ruleCase.expectedRule));
     }
 
+    /// A rule that passes a name to its message without asSubject() cannot be accepted for that server.
+    void subjectsAreTheNamedServers_data() { reportsExpectedRule_data(); }
+    void subjectsAreTheNamedServers()
+    {
+        QFETCH(const int, number);
+        const auto& ruleCase = pair::ruleCases()[static_cast<std::size_t>(number)];
+        for (const auto& finding : pair::lintWithChanges(ruleCase.textChanges, ruleCase.modelChange))
+            for (const char* server : {"am-1", "am-2", "prom-1", "prom-2"})
+                QVERIFY2(deploy::lint::isAmongSubjects(server, finding.subjects) ==
+                        (finding.message.find(server) != std::string::npos),
+                    (server + (" in " + finding.message)).c_str());
+    }
+
     void everyRuleIsCompleteAndHasTestCase()
     {
         std::set<std::string_view> testedRules;

@@ -189,7 +189,8 @@ void LabDrill::openFindingRecording(
     if (!cause || !topology->snapshot())
         return;
     page->showCause(sanitizeText(cause->explanation));
-    const auto highlights = highlightsForFinding(cause->keyword, cause->explanation, *topology->snapshot());
+    // A cause does not record its subjects, so the nodes are looked up in its text.
+    const auto highlights = highlightsForFinding(cause->keyword, {cause->explanation}, *topology->snapshot());
     topology->setMarks(highlights.nodes);
     topology->setMissingLinks(highlights.missingLinks);
 }

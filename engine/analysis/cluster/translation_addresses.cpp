@@ -185,7 +185,7 @@ void DeploymentTranslator::blockRefusedAlerts(
         if (access.isAccepted != Tristate::No)
             continue;
         m_faultNotes.push_back(formatText(
-            I18n::tr("%1: %2 Here their link is cut."), {formatFileAndLine(access.location), access.problem}));
+            I18n::tr("%1: %2 Here their link is cut."), {formatFileAndLine(access.location), access.problem.text}));
         for (NodeSpec* from : nodesOf(server))
             for (const NodeSpec* to : nodesOf(*alertmanager))
                 from->blocked[to->name] = lab::Blocked::All;

@@ -1,6 +1,7 @@
 // Live rules about alert delivery: from every Prometheus to every Alertmanager, and from there to the receivers.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "model/heartbeat.h"
 #include "running/connection_health.h"
@@ -10,6 +11,8 @@
 
 namespace halab::running {
 
+using deploy::lint::asSubject;
+using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
@@ -83,10 +86,11 @@ void checkRecentNotifyFailures(const LiveCluster& cluster, RuleReporter& report)
             if (failures.count > threshold && !hasCounterFinding(cluster, failures.integration)) {
                 report
                     .add(member.pageLocation(),
-                        formatText(
+                        formatMessage(
                             I18n::tr("About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 "
                                      "has recorded."),
-                            {formatCount(failures.count), failures.instance, failures.integration, member.name()}))
+                            formatCount(failures.count), asSubject(failures.instance), failures.integration,
+                            asSubject(member.name())))
                     .severity = Severity::Warning;
                 return;
             }
@@ -100,9 +104,9 @@ void checkFailedNotifications(const LiveCluster& cluster, RuleReporter& report)
         for (const auto& [integration, count] : member.facts.alertmanager->notifications)
             if (losesNotifications(count)) {
                 report.add(member.pageLocation(),
-                    formatText(I18n::tr("%1 could not deliver %2 notifications by %3 since it started."),
-                        {member.name(), formatFailureRatio({.total = count.started, .failed = count.failed}),
-                            integration}));
+                    formatMessage(I18n::tr("%1 could not deliver %2 notifications by %3 since it started."),
+                        asSubject(member.name()), formatFailureRatio({.total = count.started, .failed = count.failed}),
+                        integration));
                 break;
             }
 }
@@ -123,7 +127,7 @@ void checkFailingReceivers(const LiveCluster& cluster, RuleReporter& report)
                                "started.");
                 report
                     .add(member.pageLocation(),
-                        formatText(text, {member.name(), integration, formatFailureRatio(*count.attempts)}))
+                        formatMessage(text, asSubject(member.name()), integration, formatFailureRatio(*count.attempts)))
                     .severity = isCertain ? Severity::Error : Severity::Warning;
             }
     checkRecentNotifyFailures(cluster, report);
@@ -135,8 +139,8 @@ void checkUnreachableAlertmanagers(const LiveCluster& cluster, RuleReporter& rep
         for (const auto& [address, count] : member.facts.prometheus->requests)
             if (failsToSendAlertsTo(*member.facts.prometheus, address)) {
                 report.add(member.pageLocation("/status"),
-                    formatText(I18n::tr("%1 could not send its alerts to %2: %3 attempts failed since it started."),
-                        {member.name(), address, formatFailureRatio(count)}));
+                    formatMessage(I18n::tr("%1 could not send its alerts to %2: %3 attempts failed since it started."),
+                        asSubject(member.name()), asSubject(address), formatFailureRatio(count)));
                 break;
             }
 }
@@ -147,22 +151,22 @@ void checkDroppedAlerts(const LiveCluster& cluster, RuleReporter& report)
         const auto& facts = *member.facts.prometheus;
         if (discoversNoAlertmanager(member))
             report.add(member.pageLocation(),
-                formatText(I18n::tr("The service discovery of %1 finds no Alertmanager, so it drops every alert."),
-                    {member.name()}));
+                formatMessage(I18n::tr("The service discovery of %1 finds no Alertmanager, so it drops every alert."),
+                    asSubject(member.name())));
         else if (exceedsStartupDrops(facts, facts.dropped)) // Startup drops are estimated from the alerts of its rules.
             report
                 .add(member.pageLocation(),
-                    formatText(
+                    formatMessage(
                         I18n::tr("%1 dropped alerts %2 times since it started, because no Alertmanager took them."),
-                        {member.name(), formatCount(facts.dropped)}))
+                        asSubject(member.name()), formatCount(facts.dropped)))
                 .severity = facts.areRulesKnown ? Severity::Error : Severity::Warning;
         else if (exceedsStartupDrops(facts, minDroppedPerAlertmanager(facts)))
             report
                 .add(member.pageLocation(),
-                    formatText(
+                    formatMessage(
                         I18n::tr("%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The "
                                  "counters do not say whether these were the same alerts."),
-                        {member.name(), formatCount(minDroppedPerAlertmanager(facts))}))
+                        asSubject(member.name()), formatCount(minDroppedPerAlertmanager(facts))))
                 .severity = Severity::Warning;
     }
 }
@@ -185,11 +189,11 @@ void checkSendsToAllAlertmanagers(const LiveCluster& cluster, RuleReporter& repo
             missing + static_cast<std::ptrdiff_t>(activeUrls.size()) == static_cast<std::ptrdiff_t>(members);
         report.add(member.pageLocation("/status"),
             isUnambiguous
-                ? formatText(I18n::tr("%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify "
-                                      "anyone."),
-                      {member.name(), first->name(), first->name()})
-                : formatText(I18n::tr("%1 sends its alerts to %2 of %3 Alertmanagers."),
-                      {member.name(), std::to_string(activeUrls.size()), std::to_string(members)}));
+                ? formatMessage(I18n::tr("%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify "
+                                         "anyone."),
+                      asSubject(member.name()), asSubject(first->name()), asSubject(first->name()))
+                : formatMessage(I18n::tr("%1 sends its alerts to %2 of %3 Alertmanagers."), asSubject(member.name()),
+                      std::to_string(activeUrls.size()), std::to_string(members)));
     }
 }
 
@@ -211,8 +215,9 @@ void checkLostHeartbeat(const LiveCluster& cluster, RuleReporter& report)
             const auto missingOn = std::ranges::find_if_not(cluster.alertmanagers, mayHaveHeartbeat);
             if (missingOn != cluster.alertmanagers.end())
                 report.add(missingOn->pageLocation("/#/alerts"),
-                    formatText(I18n::tr("The heartbeat alert %1 fires on %2, but it does not arrive at %3."),
-                        {alert.labels.get("alertname"), member.name(), missingOn->name()}));
+                    formatMessage(I18n::tr("The heartbeat alert %1 fires on %2, but it does not arrive at %3."),
+                        std::string(alert.labels.get("alertname")), asSubject(member.name()),
+                        asSubject(missingOn->name())));
         }
 }
 

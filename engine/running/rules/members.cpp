@@ -1,6 +1,7 @@
 // Live rules about gossip connectivity, and the state that all Alertmanagers of a cluster should share.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "check/rule_declarations.h"
 #include "running/connection_health.h"
 #include "running/discovery.h"
@@ -10,6 +11,8 @@
 
 namespace halab::running {
 
+using deploy::lint::asSubject;
+using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
@@ -60,9 +63,10 @@ void checkIsolatedMember(const LiveCluster& cluster, RuleReporter& report)
     if (facts.clusterStatus != "ready" || facts.peers.size() > 1 || !hasFailedPeers(only))
         return;
     auto& finding = report.add(only.pageLocation("/#/status"),
-        formatText(I18n::tr("%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager "
-                            "runs there, each of them sends every notification."),
-            {only.name()}));
+        formatMessage(
+            I18n::tr("%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager "
+                     "runs there, each of them sends every notification."),
+            asSubject(only.name())));
     finding.severity = Severity::Warning;
     adjustFixForFailedPeers(only, finding);
 }
@@ -77,12 +81,14 @@ void checkDisconnectedMembers(const LiveCluster& cluster, RuleReporter& report)
             return; // The replicas of other programs do not use Alertmanager's gossip.
         if (status == "disabled")
             report.add(a.pageLocation("/#/status"),
-                formatText(I18n::tr("Gossip is switched off on %1, so notifications arrive twice."), {a.name()}));
+                formatMessage(
+                    I18n::tr("Gossip is switched off on %1, so notifications arrive twice."), asSubject(a.name())));
         else if (status != "settling" && !listsAsPeer(a, b))
             adjustFixForFailedPeers(a,
                 report.add(a.pageLocation("/#/status"),
-                    formatText(I18n::tr("%1 does not see %2 in its cluster, so each of them sends every notification."),
-                        {a.name(), b.name()})));
+                    formatMessage(
+                        I18n::tr("%1 does not see %2 in its cluster, so each of them sends every notification."),
+                        asSubject(a.name()), asSubject(b.name()))));
     });
     checkIsolatedMember(cluster, report);
 }
@@ -94,10 +100,11 @@ void checkGossipWithoutUdp(const LiveCluster& cluster, RuleReporter& report)
             continue;
         const GossipFacts& gossip = *member.facts.alertmanager->gossip;
         auto& finding = report.add(member.pageLocation("/#/status"),
-            formatText(I18n::tr("%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 "
-                                "updates and received %4. Without UDP, notifications arrive twice."),
-                {member.name(), formatCount(std::chrono::duration<double>(gossip.udpUnansweredFor).count()),
-                    formatCount(gossip.updatesSent), formatCount(gossip.updatesReceived)}));
+            formatMessage(
+                I18n::tr("%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 "
+                         "updates and received %4. Without UDP, notifications arrive twice."),
+                asSubject(member.name()), formatCount(std::chrono::duration<double>(gossip.udpUnansweredFor).count()),
+                formatCount(gossip.updatesSent), formatCount(gossip.updatesReceived)));
         if (gossip.pings > 0) // UDP has worked before, so this may be a brief network problem.
             finding.severity = Severity::Warning;
     }
@@ -115,8 +122,8 @@ void checkSilenceMismatch(const LiveCluster& cluster, RuleReporter& report)
             if (silence.state != "active" || isNew || (other != silencesB->end() && other->second.state == "active"))
                 continue;
             report.add(b.pageLocation("/#/silences"),
-                formatText(I18n::tr("The silence %1 is active on %2 but not on %3, so its alerts may still notify."),
-                    {silence.matchers, a.name(), b.name()}));
+                formatMessage(I18n::tr("The silence %1 is active on %2 but not on %3, so its alerts may still notify."),
+                    silence.matchers, asSubject(a.name()), asSubject(b.name())));
             return;
         }
     });
@@ -131,11 +138,11 @@ void checkNotificationLogMismatch(const LiveCluster& cluster, RuleReporter& repo
         if (bytesB == 0 || bytesA < minBytes || bytesA < bytesB * minSizeRatio)
             return;
         report.add(b.pageLocation(),
-            formatText(
+            formatMessage(
                 I18n::tr("The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the "
                          "other one sent."),
-                {b.name(), std::to_string(static_cast<long long>(bytesB)), a.name(),
-                    std::to_string(static_cast<long long>(bytesA))}));
+                asSubject(b.name()), std::to_string(static_cast<long long>(bytesB)), asSubject(a.name()),
+                std::to_string(static_cast<long long>(bytesA))));
     });
 }
 
@@ -150,8 +157,8 @@ void checkAlertMismatch(const LiveCluster& cluster, RuleReporter& report)
             if (alertsB->contains(fingerprint) || serverTimeAtPoll(a) - alert.startsAt < gracePeriod)
                 continue;
             report.add(b.pageLocation("/#/alerts"),
-                formatText(I18n::tr("%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it."),
-                    {a.name(), alert.labels.toString(), b.name()}));
+                formatMessage(I18n::tr("%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it."),
+                    asSubject(a.name()), alert.labels.toString(), asSubject(b.name())));
             return;
         }
     });

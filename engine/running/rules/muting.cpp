@@ -5,6 +5,7 @@
 #include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/rfc3339.h"
+#include "check/finding_message.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "model/heartbeat.h"
@@ -17,6 +18,8 @@
 
 namespace halab::running {
 
+using deploy::lint::asSubject;
+using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
@@ -206,7 +209,8 @@ void checkBroadInhibitions(
                 continue;
             report
                 .add(member.pageLocation("/#/alerts"),
-                    formatText(I18n::tr("The alert %1 fires, and inhibits %2 on %3."), {name, muted, member.name()}))
+                    formatMessage(
+                        I18n::tr("The alert %1 fires, and inhibits %2 on %3."), name, muted, asSubject(member.name())))
                 .severity = model::isHeartbeatName(name) ? Severity::Error : Severity::Warning;
         }
 }

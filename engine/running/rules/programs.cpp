@@ -2,10 +2,13 @@
 
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "running/rules/live_rule.h"
 
 namespace halab::running {
 
+using deploy::lint::asSubject;
+using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
@@ -29,8 +32,9 @@ void checkReleaseMismatch(const LiveCluster& cluster, RuleReporter& report)
             if (upstreamVersion(member) == upstreamVersion(first))
                 continue;
             report.add(member.pageLocation("/status"),
-                formatText(I18n::tr("%1 runs release %2, but %3 runs %4. They may decide differently."),
-                    {first.name(), upstreamVersion(first), member.name(), upstreamVersion(member)}));
+                formatMessage(I18n::tr("%1 runs release %2, but %3 runs %4. They may decide differently."),
+                    asSubject(first.name()), upstreamVersion(first), asSubject(member.name()),
+                    upstreamVersion(member)));
             break;
         }
 }
@@ -49,8 +53,9 @@ void checkClockSkew(const LiveCluster& cluster, RuleReporter& report)
             if (ahead < skewThreshold)
                 continue;
             report.add(a->pageLocation(),
-                formatText(I18n::tr("The clock of %1 is at least %2 ahead of the clock of %3."),
-                    {a->name(), formatDuration(std::chrono::floor<std::chrono::seconds>(ahead)), b->name()}));
+                formatMessage(I18n::tr("The clock of %1 is at least %2 ahead of the clock of %3."),
+                    asSubject(a->name()), formatDuration(std::chrono::floor<std::chrono::seconds>(ahead)),
+                    asSubject(b->name())));
             return; // Other differences have the same cause, or are found once this one is fixed.
         }
 }

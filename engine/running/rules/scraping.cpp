@@ -3,6 +3,7 @@
 
 #include "base/i18n.h"
 #include "base/url.h"
+#include "check/finding_message.h"
 #include "running/rules/live_rule.h"
 
 #include <algorithm>
@@ -11,6 +12,9 @@
 
 namespace halab::running {
 
+using deploy::lint::asSubject;
+using deploy::lint::FindingMessage;
+using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
@@ -19,7 +23,7 @@ namespace {
 
 struct TargetDifference {
     Severity severity = Severity::Warning;
-    std::string message;
+    FindingMessage message;
 };
 
 /// Returns whether the target has a loopback address, which means a different machine on each server.
@@ -51,9 +55,10 @@ std::optional<TargetDifference> compareJobTargets(const std::string& job, const 
     const bool isDiscovered = usesServiceDiscovery(a, job) && usesServiceDiscovery(b, job);
     if (!jobsB.contains(job) && isDiscovered)
         return TargetDifference{.severity = Severity::Error,
-            .message = formatText(I18n::tr("%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody "
-                                           "scrapes them."),
-                {a.name(), b.name(), job, std::to_string(targetsA.size())})};
+            .message =
+                formatMessage(I18n::tr("%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody "
+                                       "scrapes them."),
+                    asSubject(a.name()), asSubject(b.name()), job, std::to_string(targetsA.size()))};
     if (!jobsB.contains(job))
         return std::nullopt;
     std::map<std::string_view, const TargetFact*> targetsBByUrl;
@@ -63,13 +68,13 @@ std::optional<TargetDifference> compareJobTargets(const std::string& job, const 
         const auto other = targetsBByUrl.find(target.url);
         if (other == targetsBByUrl.end() && isDiscovered && !isLoopbackTarget(target))
             return TargetDifference{
-                .message = formatText(I18n::tr("%1 finds the target %4 of the job %3, but %2 does not."),
-                    {a.name(), b.name(), job, target.instance})};
+                .message = formatMessage(I18n::tr("%1 finds the target %4 of the job %3, but %2 does not."),
+                    asSubject(a.name()), asSubject(b.name()), job, asSubject(target.instance))};
         if (other != targetsBByUrl.end() && target.health == "up" && other->second->health == "down" &&
             !isLoopbackTarget(target))
             return TargetDifference{
-                .message = formatText(I18n::tr("%1 scrapes the target %4 of the job %3, but %2 cannot: %5"),
-                    {a.name(), b.name(), job, target.instance, other->second->error})};
+                .message = formatMessage(I18n::tr("%1 scrapes the target %4 of the job %3, but %2 cannot: %5"),
+                    asSubject(a.name()), asSubject(b.name()), job, asSubject(target.instance), other->second->error)};
     }
     return std::nullopt;
 }

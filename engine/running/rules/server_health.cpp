@@ -1,10 +1,13 @@
 // Live rules about the availability and the reported health of individual servers.
 
 #include "base/i18n.h"
+#include "check/finding_message.h"
 #include "running/rules/live_rule.h"
 
 namespace halab::running {
 
+using deploy::lint::asSubject;
+using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
@@ -14,10 +17,10 @@ void checkUnavailableServers(const LiveCluster& cluster, RuleReporter& report)
     for (const ObservedServer& server : cluster.observation.servers)
         if (!server.error.empty())
             report.add({.file = server.address.text()},
-                formatText(server.unavailableReason == UnavailableReason::Down
+                formatMessage(server.unavailableReason == UnavailableReason::Down
                         ? I18n::tr("%1 could not be asked: %2. If it is down, you have one server less.")
                         : I18n::tr("%1 could not be asked: %2."),
-                    {server.name, server.error}));
+                    asSubject(server.name), server.error));
 }
 
 void checkDuplicateServers(const LiveCluster& cluster, RuleReporter& report)
@@ -25,8 +28,8 @@ void checkDuplicateServers(const LiveCluster& cluster, RuleReporter& report)
     for (const ObservedServer& server : cluster.observation.servers)
         for (const ServerAddress& other : server.aliasAddresses)
             report.add({.file = other.text()},
-                formatText(I18n::tr("%1 and %2 lead to the same server, so it counts once."),
-                    {server.address.text(), other.text()}));
+                formatMessage(I18n::tr("%1 and %2 lead to the same server, so it counts once."),
+                    asSubject(server.address.text()), asSubject(other.text())));
 }
 
 void checkFailedSaves(const LiveCluster& cluster, RuleReporter& report)
@@ -36,9 +39,10 @@ void checkFailedSaves(const LiveCluster& cluster, RuleReporter& report)
         if (!saves || saves->failed == 0)
             continue;
         auto& finding = report.add(member.pageLocation(),
-            formatText(I18n::tr("%1 could not save its silences or its notification log: %2 attempts failed since it "
-                                "started."),
-                {member.name(), formatFailureRatio(*saves)}));
+            formatMessage(
+                I18n::tr("%1 could not save its silences or its notification log: %2 attempts failed since it "
+                         "started."),
+                asSubject(member.name()), formatFailureRatio(*saves)));
         if (saves->failed < saves->total) // The problem may have ended.
             finding.severity = Severity::Warning;
     }
@@ -50,8 +54,9 @@ void checkFailedReloads(const LiveCluster& cluster, RuleReporter& report)
         for (const LiveServer& member : *members)
             if (member.facts.lastReloadSucceeded == false)
                 report.add(member.pageLocation(),
-                    formatText(I18n::tr("The last reload of %1 failed, so it still runs with its old configuration."),
-                        {member.name()}));
+                    formatMessage(
+                        I18n::tr("The last reload of %1 failed, so it still runs with its old configuration."),
+                        asSubject(member.name())));
 }
 
 void checkFailingRules(const LiveCluster& cluster, RuleReporter& report)
@@ -59,7 +64,7 @@ void checkFailingRules(const LiveCluster& cluster, RuleReporter& report)
     for (const LiveServer& member : cluster.prometheus)
         for (const auto& [rule, error] : member.facts.prometheus->failingRules) {
             report.add(member.pageLocation("/rules"),
-                formatText(I18n::tr("%1 cannot evaluate the rule %2: %3"), {member.name(), rule, error}));
+                formatMessage(I18n::tr("%1 cannot evaluate the rule %2: %3"), asSubject(member.name()), rule, error));
             break; // the others often have the same cause, and the page lists them
         }
 }

@@ -380,7 +380,7 @@ void ClusterPanel::highlightFinding(const FindingCard* card)
     }
     if (card == nullptr || !m_snapshot || card->isRepaired())
         return Q_EMIT marksRequested({}, {});
-    const auto highlights = highlightsForFinding(card->finding().rule, card->finding().message, *m_snapshot);
+    const auto highlights = highlightsForFinding(card->finding().rule, card->finding().subjects, *m_snapshot);
     Q_EMIT marksRequested(highlights.nodes, highlights.missingLinks);
 }
 

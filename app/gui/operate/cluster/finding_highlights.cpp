@@ -1,27 +1,23 @@
 #include "gui/operate/cluster/finding_highlights.h"
 
 #include "base/i18n.h"
-
-#include <QRegularExpression>
+#include "check/finding_message.h"
 
 #include <algorithm>
 
 namespace halab::app {
 
-FindingHighlights highlightsForFinding(const std::string& rule, const std::string& text, const lab::Snapshot& snapshot)
+FindingHighlights highlightsForFinding(
+    const std::string& rule, const std::vector<std::string>& subjects, const lab::Snapshot& snapshot)
 {
     constexpr double highlightStrength = 0.7;
     FindingHighlights out;
     std::vector<const lab::NodeView*> mentionedNodes;
-    const auto message = QString::fromStdString(text);
     for (const auto& node : snapshot.nodes) {
-        const auto name = QString::fromStdString(node.name);
-        const QRegularExpression word(
-            QStringLiteral("(?<![\\w-])") + QRegularExpression::escape(name) + QStringLiteral("(?![\\w-])"));
-        if (!message.contains(word))
+        if (!deploy::lint::isAmongSubjects(node.name, subjects))
             continue;
         mentionedNodes.push_back(&node);
-        out.nodes[name] = {.text = {}, .strength = highlightStrength};
+        out.nodes[QString::fromStdString(node.name)] = {.text = {}, .strength = highlightStrength};
     }
     const bool isAboutAlerts = rule == "alertmanager-not-told", isAboutGossip = rule == "cluster-not-connected";
     if (!isAboutAlerts && !isAboutGossip)

@@ -11,10 +11,11 @@
 namespace halab::app {
 
 struct FindingHighlights {
-    NodeMarks nodes; ///< the nodes that the finding's message names
+    NodeMarks nodes; ///< the nodes among the finding's subjects
     std::vector<lab::LinkView> missingLinks; ///< alert or gossip links that should exist but don't
 };
 
-FindingHighlights highlightsForFinding(const std::string& rule, const std::string& text, const lab::Snapshot& snapshot);
+FindingHighlights highlightsForFinding(
+    const std::string& rule, const std::vector<std::string>& subjects, const lab::Snapshot& snapshot);
 
 } // namespace halab::app
