@@ -1,5 +1,6 @@
 #include "cli/drill_output.h"
 
+#include "base/clock_text.h"
 #include "base/display_escape.h"
 #include "base/edit/annotated_line.h"
 #include "base/json.h"
@@ -40,12 +41,6 @@ std::vector<std::vector<std::size_t>> groupOpenFindings(const DrillOutput& outpu
 }
 
 std::int64_t roundedSeconds(Duration duration) { return std::chrono::round<std::chrono::seconds>(duration).count(); }
-
-std::string formatMinutesSeconds(Duration at)
-{
-    const auto twoDigits = [](std::int64_t number) { return (number < 10 ? "0" : "") + std::to_string(number); };
-    return twoDigits(roundedSeconds(at) / 60) + ":" + twoDigits(roundedSeconds(at) % 60);
-}
 
 std::string wrapSanitizedParagraph(const std::string& prefix, std::string_view text)
 {
@@ -108,7 +103,7 @@ std::string formatCause(const deploy::RootCause& cause)
 /// 03:51)".
 std::string formatReplayCommand(const DrillOutput& output, std::size_t finding)
 {
-    const auto from = formatMinutesSeconds(output.result.report.findings[finding].storyStart);
+    const auto from = formatRoundedClock(output.result.report.findings[finding].storyStart);
     return "halab " + escapeLineForDisplay(output.recordingPaths.at(finding)) + " (the story begins at " + from + ")";
 }
 
@@ -125,7 +120,7 @@ std::string formatFindingGroup(const DrillOutput& output, const std::vector<std:
     const DrillFinding& first = findings[group.front()];
     std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
     for (const auto& line : first.story)
-        out += wrapSanitizedParagraph("  " + formatMinutesSeconds(line.at) + "  ", line.text);
+        out += wrapSanitizedParagraph("  " + formatRoundedClock(line.at) + "  ", line.text);
     if (const auto* cause = output.result.causeOf(group.front()))
         out += formatCause(*cause);
     out += formatRecordingLine(output, group.front());

@@ -1,5 +1,6 @@
 #include "cli/progress.h"
 
+#include "base/clock_text.h"
 #include "base/display_escape.h"
 #include "base/human_duration.h"
 #include "base/text.h"
@@ -14,7 +15,6 @@
 #include "redact/messages.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <sstream>
 #include <utility>
 
@@ -172,11 +172,7 @@ void Progress::goOn(lab::Session& session)
 
 std::string Progress::clock() const
 {
-    char out[32];
-    const double s = seconds(m_session->world().now() - m_session->startedAt());
-    const int minutes = static_cast<int>(s) / 60;
-    std::snprintf(out, sizeof out, "%02d:%04.1f", minutes, s - 60 * minutes);
-    return out;
+    return formatRoundedClock(m_session->world().now() - m_session->startedAt(), {.decimals = 1});
 }
 
 void Progress::say(const Event& event)

@@ -1,5 +1,6 @@
 // halab replay FILE: prints what happened in a recorded run, or compares two runs of a lab.
 
+#include "base/clock_text.h"
 #include "base/flags.h"
 #include "base/human_duration.h"
 #include "cli/commands.h"
@@ -9,8 +10,6 @@
 #include "common/terminal.h"
 #include "lab/checks/judge.h"
 #include "lab/recording/comparison.h"
-
-#include <cstdio>
 
 namespace halab::app {
 
@@ -28,14 +27,7 @@ int reportReplayError(const std::string& message)
 }
 
 /// Formats the time from `start` to `at` as "MM:SS.s".
-std::string formatReplayTime(Time at, Time start)
-{
-    char out[32];
-    const double s = seconds(at - start);
-    const int minutes = static_cast<int>(s) / 60;
-    std::snprintf(out, sizeof out, "%02d:%04.1f", minutes, s - 60 * minutes);
-    return out;
-}
+std::string formatReplayTime(Time at, Time start) { return formatRoundedClock(at - start, {.decimals = 1}); }
 
 const char* verdictSymbol(lab::ExerciseVerdict verdict)
 {

@@ -1,5 +1,6 @@
 #include "common/lab_time.h"
 
+#include "base/clock_text.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
 
@@ -11,10 +12,7 @@ QString labTime(Time at, Time start)
 {
     if (isZero(at) || isZero(start))
         return QStringLiteral("–");
-    const double total = std::max(0.0, std::floor(seconds(at - start) * 10) / 10);
-    const int minutes = int(total / 60);
-    const auto hours = minutes < 60 ? QString() : QStringLiteral("%1:").arg(minutes / 60);
-    return hours + QStringLiteral("%1:%2").arg(minutes % 60, 2, 10, QLatin1Char('0')).arg(total - minutes * 60, 4, 'f', 1, QLatin1Char('0'));
+    return QString::fromStdString(formatClock(at - start, {.decimals = 1, .showsHours = true}));
 }
 
 double secondsSince(Time now, Time since)

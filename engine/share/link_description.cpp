@@ -1,5 +1,6 @@
 #include "share/link_description.h"
 
+#include "base/clock_text.h"
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/json.h"
@@ -13,12 +14,7 @@ namespace halab::links {
 namespace {
 
 /// Formats a lab time as the GUI's clock does: "01:48.0".
-std::string formatLabClock(Duration at)
-{
-    const auto tenths = at / std::chrono::milliseconds{100};
-    const auto twoDigits = [](auto number) { return (number < 10 ? "0" : "") + std::to_string(number); };
-    return twoDigits(tenths / 600) + ":" + twoDigits(tenths / 10 % 60) + "." + std::to_string(tenths % 10);
-}
+std::string formatLabClock(Duration at) { return formatClock(at, {.decimals = 1}); }
 
 /// Formats a JSON value of a journal compactly. A multi-line string is indented on the following lines.
 std::string formatJournalValue(const json::Value& value)

@@ -2,6 +2,7 @@
 
 #include "alertmanager/defaults.h"
 #include "alertmanager/silence/silences.h"
+#include "base/clock_text.h"
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/rfc3339.h"
@@ -15,22 +16,12 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <iterator>
 #include <set>
 
 namespace halab::lab {
 
 namespace {
-
-/// Formats the time since the start of the lab, e.g. "01:48".
-std::string formatElapsed(Duration d)
-{
-    char out[32];
-    const auto totalSeconds = static_cast<long long>(seconds(d));
-    std::snprintf(out, sizeof out, "%02lld:%02lld", totalSeconds / 60, totalSeconds % 60);
-    return out;
-}
 
 std::string formatShortSeconds(double s) { return I18n::formatNumber(s, s < 10 && s != std::floor(s) ? 1 : 0); }
 
@@ -62,7 +53,7 @@ std::string nodeFaultText(NodeState state, const std::string& actor, Duration wh
         : state == NodeState::Paused
         ? (byStudent ? I18n::tr("paused by you, %1") : I18n::tr("paused by the lab, %1"))
         : (byStudent ? I18n::tr("stopped by you, %1") : I18n::tr("stopped by the lab, %1"));
-    return formatText(text, {formatElapsed(when)});
+    return formatText(text, {formatClock(when)});
 }
 
 /// Counts the entries of an Alertmanager API list whose status.state is `state`.
@@ -121,7 +112,7 @@ std::string linkFaultText(const LinkView& link, const EventLog& events, Time sta
     const bool byStudent = change->fieldText("by") == "student";
     const auto text = link.cut ? (byStudent ? I18n::tr("cut by you, %1") : I18n::tr("cut by the lab, %1"))
                                : (byStudent ? I18n::tr("degraded by you, %1") : I18n::tr("degraded by the lab, %1"));
-    return formatText(text, {formatElapsed(change->at - start)});
+    return formatText(text, {formatClock(change->at - start)});
 }
 
 /// Identifies an alert across groups. One alert can be in several groups, through different routes or replica labels.

@@ -1,5 +1,6 @@
 #include "gui/inspector/query/query_range.h"
 
+#include "base/clock_text.h"
 #include "base/durations.h"
 #include "base/rfc3339.h"
 #include "base/i18n.h"
@@ -103,16 +104,10 @@ QString neighbourRange(const QString& range, int direction)
 
 QString momentText(double at, Time labStart, bool tenths)
 {
-    double since = at - query_range_detail::sinceEpoch(labStart);
+    const double since = at - query_range_detail::sinceEpoch(labStart);
     const QString sign = since < -0.05 ? QStringLiteral("−") : QString();
-    since = std::round(std::abs(since) * (tenths ? 10 : 1)) / (tenths ? 10 : 1);
-    const auto whole = qint64(since);
-    const auto two = [](qint64 number) { return QStringLiteral("%1").arg(number, 2, 10, QLatin1Char('0')); };
-    QString out = whole >= 3600 ? QStringLiteral("%1:%2:%3").arg(whole / 3600).arg(two(whole / 60 % 60), two(whole % 60))
-                                : QStringLiteral("%1:%2").arg(two(whole / 60), two(whole % 60));
-    if (tenths)
-        out += QStringLiteral(".%1").arg(int(std::round((since - double(whole)) * 10)) % 10);
-    return sign + out;
+    const std::chrono::duration<double> distance(std::abs(since));
+    return sign + QString::fromStdString(formatRoundedClock(distance, {.decimals = tenths ? 1 : 0, .showsHours = true}));
 }
 
 } // namespace halab::app

@@ -1,5 +1,6 @@
 #include "gui/teach/present/notes_view.h"
 
+#include "base/clock_text.h"
 #include "common/lab_time.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -35,9 +36,7 @@ namespace {
 
 QString formatMinutesAndSeconds(double seconds)
 {
-    constexpr int minute = 60;
-    const int totalSeconds = int(seconds);
-    return QStringLiteral("%1:%2").arg(totalSeconds / minute).arg(totalSeconds % minute, 2, 10, QLatin1Char('0'));
+    return QString::fromStdString(formatClock(std::chrono::duration<double>(seconds)));
 }
 
 /// Returns one line per choice, such as "A  Prometheus sent it: 3".

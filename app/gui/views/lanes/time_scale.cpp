@@ -1,5 +1,6 @@
 #include "gui/views/lanes/time_scale.h"
 
+#include "base/clock_text.h"
 #include "common/lab_time.h"
 #include "explain/formatting.h"
 
@@ -31,11 +32,9 @@ double rulerStepAtMost(double limit)
 
 QString rulerText(double elapsedSeconds, double step)
 {
-    const int minutes = int(elapsedSeconds / 60);
-    const int digits = step >= 1 ? 0 : step >= 0.1 ? 1 : step >= 0.01 ? 2 : 3;
-    return QStringLiteral("%1:%2")
-        .arg(minutes, 2, 10, QLatin1Char('0'))
-        .arg(elapsedSeconds - minutes * 60, digits > 0 ? digits + 3 : 2, 'f', digits, QLatin1Char('0'));
+    const int decimals = step >= 1 ? 0 : step >= 0.1 ? 1 : step >= 0.01 ? 2 : 3;
+    return QString::fromStdString(
+        formatRoundedClock(std::chrono::duration<double>(elapsedSeconds), {.decimals = decimals}));
 }
 
 } // namespace
