@@ -47,11 +47,12 @@ std::optional<ClassifiedNotification> NotificationClassifier::onEvent(const Even
     if (eventKind == kind::groupFlush || eventKind == kind::nflogLogged || eventKind == kind::nflogMerged)
         onGroupEvent(event);
     else if (eventKind == kind::alertPending || eventKind == kind::alertFiring || eventKind == kind::alertResolved ||
-        eventKind == kind::alertDropped || eventKind == kind::targetDown || eventKind == kind::targetUp)
+        eventKind == kind::alertDropped)
         onAlertEvent(event);
+    else if (eventKind == kind::targetDown || eventKind == kind::targetUp)
+        onTargetEvent(event);
     else if (eventKind == kind::nodeStopped || eventKind == kind::nodeKilled)
-        for (auto& [fingerprint, alert] : m_alerts)
-            alert.activeOn.erase(event.node);
+        onServerStopped(event.node);
     return std::nullopt;
 }
 
@@ -174,26 +175,42 @@ NotificationClassifier::Group NotificationClassifier::groupOf(const std::string&
     return found == m_groups.end() ? Group{} : found->second;
 }
 
+void NotificationClassifier::onTargetEvent(const Event& event)
+{
+    const auto instance = event.fieldText("instance");
+    if (m_failingScrapers.size() >= targetsMax && !m_failingScrapers.contains(instance))
+        m_failingScrapers.clear();
+    if (event.kind == kind::targetDown)
+        m_failingScrapers[instance].insert(event.node);
+    else
+        m_failingScrapers[instance].erase(event.node);
+}
+
+void NotificationClassifier::onServerStopped(const std::string& server)
+{
+    for (auto& [fingerprint, alert] : m_alerts)
+        alert.activeOn.erase(server);
+    for (auto& [instance, servers] : m_failingScrapers)
+        servers.erase(server);
+}
+
 void NotificationClassifier::onAlertEvent(const Event& event)
 {
-    // A target's health is tracked as a nameless alert that is active on the servers that cannot scrape it.
-    const auto targetKey = "target " + event.fieldText("instance");
-    const auto fingerprint =
-        event.kind == kind::targetDown || event.kind == kind::targetUp ? targetKey : event.fieldText("fingerprint");
+    const auto fingerprint = event.fieldText("fingerprint");
     if (m_alerts.size() >= alertsMax && !m_alerts.contains(fingerprint))
         m_alerts.clear();
     auto& alert = m_alerts[fingerprint];
     alert.name = event.fieldText("alertname");
     alert.instance = event.fieldText("instance");
-    if (event.kind == kind::alertPending || event.kind == kind::alertFiring || event.kind == kind::targetDown)
+    if (event.kind == kind::alertPending || event.kind == kind::alertFiring)
         alert.activeOn.insert(event.node);
     else
         alert.activeOn.erase(event.node);
     // A server that has lost the target resolves its alerts because their series are stale. A peer that still scrapes
     // the target knows better.
-    const auto target = m_alerts.find(targetKey);
+    const auto target = m_failingScrapers.find(alert.instance);
     const auto hasLostTarget = [&](const std::string& server) {
-        return target != m_alerts.end() && target->second.activeOn.contains(server);
+        return target != m_failingScrapers.end() && target->second.contains(server);
     };
     const bool isOverruled = hasLostTarget(event.node) && !std::ranges::all_of(alert.activeOn, hasLostTarget);
     if (event.kind == kind::alertFiring || (event.kind == kind::alertResolved && !isOverruled))

@@ -32,7 +32,7 @@ public:
     /// Maximum number of received notifications remembered for each receiver.
     static constexpr std::size_t retainedArrivalsMax = 200;
     /// The maximum numbers of receivers, alerts and alert groups that the classifier tracks.
-    static constexpr std::size_t receiversMax = 64, alertsMax = 500, groupsMax = 2000;
+    static constexpr std::size_t receiversMax = 64, alertsMax = 500, targetsMax = 500, groupsMax = 2000;
 
     /// Processes a trace event. Returns the notification that the event adds or reclassifies, or std::nullopt. Before
     /// Alertmanager 0.32, the payload lacks the sender's reason for notifying. That reason arrives in a later
@@ -73,6 +73,8 @@ private:
     std::optional<ClassifiedNotification> onNotificationSent(const Event& event);
     void onGroupEvent(const Event& event);
     void onAlertEvent(const Event& event);
+    void onTargetEvent(const Event& event);
+    void onServerStopped(const std::string& server);
     Group groupOf(const std::string& sender, std::size_t group) const;
     /// Returns true if the alerts of a "resolved" notification are in fact still active on a Prometheus.
     bool isStillActive(const Event& notification) const;
@@ -81,6 +83,8 @@ private:
     /// The notifications that each receiver got, by receiver name. Kept for comparison with later notifications.
     std::map<std::string, Entries> m_entries;
     std::map<std::string, Alert> m_alerts; ///< The tracked state of each alert, keyed by fingerprint.
+    /// The Prometheus servers that cannot scrape a target, keyed by its instance label.
+    std::map<std::string, std::set<std::string>> m_failingScrapers;
     /// The state of each alert group on each Alertmanager, keyed by the Alertmanager's name and a hash that identifies
     /// the group.
     std::map<std::pair<std::string, std::size_t>, Group> m_groups;
