@@ -33,10 +33,10 @@ std::string describePeerWait(const PeerWaitEstimate& wait, const SenderOrder& or
         return I18n::tr("did not wait");
     const bool isShort = order.secondPosition &&
         wait.duration + timingTolerance < alertmanager::defaultPeerTimeout * *order.secondPosition;
-    const bool isUpperBound = wait.qualifier == I18n::tr("less than ", "a time");
+    const bool isUpperBound = wait.precision == PeerWaitEstimate::Precision::UpperBound;
     return formatText(isCause && isShort && !isUpperBound ? I18n::tr("waited only %1%2 for its turn")
                                                           : I18n::tr("waited %1%2 for its turn"),
-        {wait.qualifier, formatHumanDuration(wait.duration)});
+        {wait.qualifierText(), formatHumanDuration(wait.duration)});
 }
 
 std::string describeFailedAttempts(const std::string& receiver, const SenderOrder& order)

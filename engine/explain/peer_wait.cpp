@@ -99,31 +99,39 @@ std::optional<Time> entryArrivalTime(
     return std::nullopt;
 }
 
+std::string PeerWaitEstimate::qualifierText() const
+{
+    if (precision == Precision::Exact)
+        return {};
+    return precision == Precision::Approximate ? I18n::tr("about ", "a time") : I18n::tr("less than ", "a time");
+}
+
 PeerWaitEstimate estimatePeerWait(const SenderOrder& order, Time arrived)
 {
+    using Precision = PeerWaitEstimate::Precision;
     const auto& second = order.second;
     if (second.logCheckedAt)
         return {.duration = second.peerWait.value_or(Duration{}),
             .logCheckedAt = *second.logCheckedAt,
-            .qualifier = {},
+            .precision = Precision::Exact,
             .evidence = I18n::tr("recorded as an event")};
-    const auto inferred = [&](Duration duration, std::string qualifier, std::string evidence) {
+    const auto inferred = [&](Duration duration, Precision precision, std::string evidence) {
         return PeerWaitEstimate{.duration = duration,
             .logCheckedAt = *second.flushedAt + duration,
-            .qualifier = std::move(qualifier),
+            .precision = precision,
             .evidence = std::move(evidence)};
     };
     const auto total = second.at - *second.flushedAt;
     if (second.responseTime)
-        return inferred(std::max(total - *second.responseTime, Duration{}), {},
+        return inferred(std::max(total - *second.responseTime, Duration{}), Precision::Exact,
             formatText(I18n::tr("from its flush to its notification, minus %1 for the receiver's answer"),
                 {formatHumanDuration(*second.responseTime)}));
     if (const auto& responseTime = order.firstResponseTime; responseTime && *responseTime <= total)
-        return inferred(total - *responseTime, I18n::tr("about ", "a time"),
+        return inferred(total - *responseTime, Precision::Approximate,
             formatText(
                 I18n::tr("%1 from its flush to its notification, minus %2 for the receiver's answer to the other one"),
                 {formatHumanDuration(total), formatHumanDuration(*responseTime)}));
-    return inferred(std::min(arrived, second.at) - *second.flushedAt, I18n::tr("less than ", "a time"),
+    return inferred(std::min(arrived, second.at) - *second.flushedAt, Precision::UpperBound,
         I18n::tr("its notification was already on its way when the entry arrived"));
 }
 
@@ -134,7 +142,7 @@ InferredEvent makeMissedEntryEvent(const SenderOrder& order, const PeerWaitEstim
         .description = formatText(I18n::tr("%1waited %2%3, found no log entry"),
             {(order.secondPosition ? formatText(I18n::tr("position %1: "), {std::to_string(*order.secondPosition)})
                                    : std::string()),
-                wait.qualifier, formatHumanDuration(wait.duration)}),
+                wait.qualifierText(), formatHumanDuration(wait.duration)}),
         .evidence = wait.evidence,
         .isObserved = order.second.logCheckedAt.has_value()};
 }

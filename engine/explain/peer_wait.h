@@ -46,12 +46,16 @@ std::optional<Time> entryArrivalTime(
 
 /// An estimate of how long an Alertmanager waited for its peers before checking its notification log.
 struct PeerWaitEstimate {
+    enum class Precision { Exact, Approximate, UpperBound };
+
     Duration duration{};
     Time logCheckedAt = zeroTime;
-    /// The text to print before `duration`: "about " or "less than ". Empty if the duration is exact.
-    std::string qualifier;
+    Precision precision = Precision::Exact; ///< Of `duration`.
     /// Describes how `duration` was determined.
     std::string evidence;
+
+    /// Returns the text to print before `duration`: "about ", "less than " or nothing.
+    std::string qualifierText() const;
 };
 /// Estimates how long an Alertmanager waited for its peers before sending the notification `order.second`. `arrived` is
 /// when that Alertmanager received the notification log entry for `order.first`, or a lower bound for that time.
