@@ -49,6 +49,8 @@ void writePreviewItem(json::Writer& out, const PreviewNode& node)
         out.field("position", node.position);
     if (node.members >= 0)
         out.field("members", node.members).field("of", node.membersExpected);
+    if (node.notificationsSent > 0)
+        out.field("sent", node.notificationsSent);
     out.endObject();
 }
 
@@ -89,7 +91,8 @@ PreviewNode parsePreviewNode(const json::Value& value)
         .badgeKind = parsePreviewName(value["meaning"]),
         .position = parsePreviewNumber(value["position"], -1, pointsMax, -1),
         .members = parsePreviewNumber(value["members"], -1, pointsMax, -1),
-        .membersExpected = parsePreviewNumber(value["of"], -1, pointsMax, -1)};
+        .membersExpected = parsePreviewNumber(value["of"], -1, pointsMax, -1),
+        .notificationsSent = parsePreviewNumber(value["sent"], 0, pointsMax, 0)};
 }
 
 PreviewLink parsePreviewLink(const json::Value& value)

@@ -24,6 +24,7 @@ struct PreviewNode {
     int position = -1; ///< an Alertmanager's position in its cluster; -1 if it has none
     /// The members that an Alertmanager sees, and those that it should see. -1 if the student's version does not say.
     int members = -1, membersExpected = -1;
+    int notificationsSent = 0; ///< 0 if the student's version does not say.
 
     bool operator==(const PreviewNode&) const = default;
 };

@@ -69,6 +69,7 @@ inline lab::SnapshotPtr sampleSnapshot()
     auto a1 = sampleNode("alertmanager-1", NodeKind::Alertmanager, NodeState::Running, "ready, 2 of 2 peers");
     a1.position = 0;
     a1.members = a1.membersExpected = 2;
+    a1.notificationsSent = 1;
     a1.badge = "sent 1 notification";
     a1.badgeKind = "notification";
     auto a2 = sampleNode("alertmanager-2", NodeKind::Alertmanager, NodeState::Running, "ready, 2 of 2 peers");

@@ -122,7 +122,8 @@ private Q_SLOTS:
     {
         lab::NodeView node;
         node.kind = lab::NodeKind::Alertmanager;
-        node.badge = "sent 12 notifications";
+        node.notificationsSent = 12;
+        node.badge = "sent twelve notifications"; // the count must not be read from the text
         node.badgeKind = "notification";
         const auto texts = cardTexts(node);
         const qreal whole = QFontMetricsF(Theme::font()).horizontalAdvance(texts.pill);

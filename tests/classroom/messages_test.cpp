@@ -98,7 +98,8 @@ private Q_SLOTS:
                           .statusText = "ready",
                           .badge = "sent 1",
                           .badgeKind = "notification",
-                          .position = 0},
+                          .position = 0,
+                          .notificationsSent = 1},
                 {.name = "<b>webhook</b>", .kind = "receiver", .state = "stopped"}},
             .links = {{.from = 0, .to = 1, .layer = "notification", .isCut = true, .faultText = "cut by you, 00:24"}},
             .checks = {{.title = "Alert firing", .verdict = "pass", .text = "after 99 s"}}};

@@ -64,7 +64,8 @@ classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, int ste
             .badgeKind = node.badgeKind,
             .position = node.position,
             .members = node.kind == lab::NodeKind::Alertmanager ? node.members : -1,
-            .membersExpected = node.kind == lab::NodeKind::Alertmanager ? node.membersExpected : -1});
+            .membersExpected = node.kind == lab::NodeKind::Alertmanager ? node.membersExpected : -1,
+            .notificationsSent = node.kind == lab::NodeKind::Alertmanager ? node.notificationsSent : 0});
     }
     const auto indexOf = [&](const std::string& name) {
         const auto found = std::ranges::find(preview.nodes, name, &classroom::PreviewNode::name);
@@ -107,6 +108,7 @@ lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
         node.stateSince = snapshot->now;
         node.badge = sanitizePreviewText(previewNode.badge);
         node.badgeKind = previewNode.badgeKind;
+        node.notificationsSent = previewNode.notificationsSent;
         node.position = previewNode.position;
         // An older version sends no members. The running Alertmanagers are then assumed to be one cluster.
         const auto hasPosition = [](const classroom::PreviewNode& other) { return other.position >= 0; };

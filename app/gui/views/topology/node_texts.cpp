@@ -6,7 +6,6 @@
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -50,12 +49,11 @@ QString nodeRoleText(const lab::NodeView& node)
 
 /// Returns the short text "sent N" for a status badge that counts sent notifications, or an empty string for any other
 /// badge. The badge's colour already shows that it is about notifications.
-QString shortPillText(const lab::NodeView& node, const QString& pill)
+QString shortPillText(const lab::NodeView& node)
 {
-    static const QRegularExpression number(QStringLiteral("[0-9]+"));
-    const auto found = number.match(pill);
     const bool isSender = node.kind == lab::NodeKind::Alertmanager && node.badgeKind == "notification";
-    return isSender && found.hasMatch() ? CardText::tr("sent %1", "notifications").arg(found.captured()) : QString();
+    return isSender && node.notificationsSent > 0 ? CardText::tr("sent %1", "notifications").arg(node.notificationsSent)
+                                                  : QString();
 }
 
 /// Returns the index of the separator before the last clause, or -1 if there is only one clause.
@@ -82,7 +80,7 @@ CardTexts cardTexts(const lab::NodeView& node)
     CardTexts out{.role = nodeRoleText(node),
         .pill = sanitizeText(node.badge),
         .pillColorName = QString::fromStdString(node.badgeKind)};
-    out.shortPill = shortPillText(node, out.pill);
+    out.shortPill = shortPillText(node);
     if (!out.pill.isEmpty() || node.state != lab::NodeState::Running || node.isGuest)
         return out;
     if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
