@@ -258,12 +258,13 @@ private Q_SLOTS:
             field->setFocus(Qt::OtherFocusReason);
             field->selectAll();
             m_student->type(QString::fromLatin1(level));
-            m_student->click(find("configurationReload"));
+            qobject_cast<QAbstractButton*>(find("configurationReload"))->click(); // lets no answer of the lab arrive
         };
         reloadWith("loud");
         QVERIFY(waitForStatus("would not start with these flags"));
         QVERIFY(hasFlag("--log.level=info"));
         reloadWith("debug");
+        QVERIFY2(!page().isApplied(), "a late answer to the first reload would close the editor");
         QVERIFY(hasFlag("--log.level=debug"));
         QVERIFY(page().unsentCommands().empty());
         const auto guideRequestsRestart = [&] {

@@ -78,6 +78,8 @@ void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
     // that a restart is needed.
     const bool withFlags =
         nodeFlagsError(command.node, m_nodeKinds.value(QString::fromStdString(command.node))).isEmpty();
+    // The lab confirms the flags later. Until then, the answer to an earlier reload must not make them look applied.
+    nodeState.needsRestart = nodeState.needsRestart || (withFlags && nodeState.draft.hasUnsentFlags());
     auto commands = nodeState.draft.commit(command.node, withFlags);
     commands.push_back(command);
     nodeState.isLoading = true;
