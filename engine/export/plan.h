@@ -220,8 +220,8 @@ Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan);
 /// Returns whether the longest peer wait in a cluster of this size is shorter than every group_interval of
 /// `alertmanager`.
 bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t clusterSize);
-/// Adds a missing value for each address that the export breaks: services that are not exported, and `localhost` and
-/// Kubernetes names whose meaning changes.
+/// Adds a missing value for each address that the export breaks: a service that is not exported, `localhost` if it now
+/// means another container or machine, and a Kubernetes name outside its cluster.
 void findDeadAddresses(const Deployment& deployment, ExportPlan& plan);
 /// Points the lab's webhooks at the URLs of the options, and adds a route and a receiver for the heartbeat if it has
 /// none. `ownFolder` is as for moveSecretsToFiles(). See webhooks.cpp.

@@ -227,7 +227,7 @@ Result<ExportResult> exportDeployment(
     addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
     const DeploymentInput readBack = readExportBack(out);
     out.findings = lint::checkDeployment(readBack);
-    // The lab's receiver is among the missing values.
+    // The README already lists the lab's webhook as a value to fill in, so this finding would repeat it.
     std::erase_if(out.findings, [](const lint::CheckFinding& finding) { return finding.rule == "lab-receiver-left"; });
     std::ranges::move(findNewErrors(deployment, readBack, out.findings), std::back_inserter(out.newErrors));
     const auto exported = withoutOperator(readBack.deployment);

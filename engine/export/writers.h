@@ -126,7 +126,7 @@ struct KubernetesCommands {
     std::string install; ///< Must fail rather than replace an object.
     std::string update, remove;
 };
-/// Adds the prerequisites and steps of a target for Kubernetes, and the file with the resources that it selects.
+/// Adds the runbook's prerequisites and steps for a Kubernetes target, and selected-resources.yaml if it is needed.
 void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const KubernetesCommands& commands);
 
 /// Returns the numbers from 1 to `count`: "1 2 3".

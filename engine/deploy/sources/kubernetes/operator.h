@@ -12,7 +12,7 @@ namespace halab::deploy::kubernetes {
 /// Starts the rule file that every export generates anew. A PrometheusRule loses this line, so the reader restores it.
 inline constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
 
-/// Names the job that stands for the ServiceMonitors of the servers in DeployedServer::operatorGeneratedFiles.
+/// The scrape job that replaces the servers' own ServiceMonitors in DeployedServer::operatorGeneratedFiles.
 inline constexpr std::string_view selfMonitoringJobName = "monitoring";
 
 /// The API group of the operator's custom resources.
