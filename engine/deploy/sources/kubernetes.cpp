@@ -4,6 +4,7 @@
 // the cluster's Services and policies then apply to those pods.
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/cluster_context.h"
