@@ -554,14 +554,16 @@ const deploy::lint::LintRule* promiseRule(std::string_view id)
         return out;
     }();
     static const auto rules = [] {
-        std::array<deploy::lint::LintRule, promises.size()> out;
+        std::vector<deploy::lint::LintRule> out;
+        out.reserve(promises.size());
         for (const auto promise : promises)
-            out.at(indexOf(promise)) = {.id = keywordOf(promise),
+            out.push_back({.id = keywordOf(promise),
                 .severity = deploy::lint::Severity::Error,
                 .description = meanings.at(indexOf(promise)),
                 .consequence = "A simulated run broke this promise.",
                 .fix = "halab drill --save FOLDER writes a recording of that run.",
-                .evidence = {}};
+                .evidence = {},
+                .requirements = deploy::lint::RuleRequirements()});
         return out;
     }();
     return &rules.at(indexOf(*lab::drill::parsePromise(id)));

@@ -3,6 +3,7 @@
 // Words the advice of `halab check` and the drill in the syntax of the file that the user edits.
 
 #include "check/finding.h"
+#include "check/rule.h"
 #include "deploy/deployment.h"
 
 #include <string>
@@ -13,7 +14,7 @@ namespace halab::deploy::lint {
 
 /// Returns how to fix a finding of `rule` in the file that defines `server`. Returns an empty string if the rule's
 /// general advice applies.
-std::string adviceFor(std::string_view rule, const Deployment& deployment, const DeployedServer& server);
+std::string adviceFor(const LintRule& rule, const Deployment& deployment, const DeployedServer& server);
 
 /// Replaces the general advice of each finding for which adviceFor() has a specific one.
 void tailorAdvice(const Deployment& deployment, std::vector<CheckFinding>& findings);

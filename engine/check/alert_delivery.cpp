@@ -3,10 +3,11 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <set>
 #include <utility>
@@ -292,8 +293,16 @@ const LintRule alertsThroughLoadBalancer{
     .fix = I18n::trNoop("List every Alertmanager by its own name. Or use dns_sd_configs with type: A, and a headless "
                         "Service or, in a Swarm, tasks.NAME."),
     .evidence = "AM#787 AM#2198 AM#4249 https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements(
+        {needs::alertingSection, needs::alertmanagerNetwork, needs::alertmanager(ServerAspect::Replicas)}),
     .check = checkAlertsThroughLoadBalancer,
 };
+
+constexpr auto alertmanagerNotTargetedAdvice = std::to_array<SyntaxAdvice>({
+    {ServerSyntax::Operator,
+        I18n::trNoop(
+            "In the spec of the %1 resource, name the Service of all Alertmanagers below alerting.alertmanagers.")},
+});
 
 const LintRule alertmanagerNotTargeted{
     .id = "alertmanager-not-told",
@@ -302,7 +311,11 @@ const LintRule alertmanagerNotTargeted{
     .consequence = "One Alertmanager never receives an alert. If the others fail, there are no more notifications.",
     .fix = I18n::trNoop("List every Alertmanager below alerting in every prometheus.yml."),
     .evidence = "AM#4249 https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements({needs::complete(needs::alertingSection), needs::alertmanagerCluster,
+        needs::complete(needs::alertmanagerNetwork), needs::prometheus(ServerAspect::State, "alertmanagers")}),
     .check = checkAlertmanagerNotTargeted,
+    .missingLink = MissingLink::Alerts,
+    .syntaxAdvice = alertmanagerNotTargetedAdvice,
 };
 
 const LintRule gossipPortAsTarget{
@@ -314,7 +327,10 @@ const LintRule gossipPortAsTarget{
     .isMeasured = true,
     .fix = I18n::trNoop("Use the web port. It is 9093 by default."),
     .evidence = "PO#2231",
+    .requirements = RuleRequirements({needs::alertingSection,
+        needs::complete(needs::alertmanager(ServerAspect::Flags, "web.listen-address cluster.listen-address"))}),
     .check = checkGossipPortAsTarget,
+    .breaksLessons = true,
 };
 
 const LintRule pathPrefixMissing{
@@ -327,6 +343,8 @@ const LintRule pathPrefixMissing{
     .fix = I18n::trNoop(
         "Set path_prefix below alertmanagers in prometheus.yml, or start Alertmanager with --web.route-prefix=/."),
     .evidence = "P#3890",
+    .requirements = RuleRequirements({needs::complete(needs::alertingSection),
+        needs::complete(needs::alertmanager(ServerAspect::Flags, needs::pathFlags))}),
     .check = checkPathPrefixMissing,
 };
 
@@ -339,7 +357,10 @@ const LintRule alertmanagerUnknown{
         "of Prometheus looks normal.",
     .fix = I18n::trNoop("Use the name and web port of an Alertmanager."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertingSection, needs::complete(needs::prometheus(ServerAspect::Network)),
+        needs::complete(needs::alertmanager(ServerAspect::Flags, "web.listen-address"))}),
     .check = checkAlertmanagerUnknown,
+    .breaksLessons = true,
 };
 
 } // namespace halab::deploy::lint

@@ -5,11 +5,12 @@
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "check/expressions.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/sources/folders.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 namespace halab::deploy::lint {
@@ -300,6 +301,7 @@ const LintRule vanishedTargetNotDetected{
     .fix = I18n::trNoop("List the expected targets in static_configs, or add an alert for missing ones: "
                         "count(up{job=\"…\"}) < 2 or absent(up{job=\"…\"})."),
     .evidence = "PO#1648 HC#4368 P#1504",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::jobs, needs::expressions}),
     .check = checkVanishingTargets,
 };
 
@@ -314,6 +316,7 @@ const LintRule forShorterThanAScrape{
     .fix = I18n::trNoop(
         "Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for."),
     .evidence = "AM#204 P#6816 https://github.com/m-lab/prometheus-support/issues/630",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::jobs, needs::expressions}),
     .check = checkShortForDurations,
 };
 
@@ -326,8 +329,16 @@ const LintRule alertNeverFires{
     .fix = I18n::trNoop(
         "Scrape at least every 2 minutes, or read the series with last_over_time() over two scrape intervals."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/querying/basics/",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::complete(needs::jobs), needs::expressions,
+        needs::complete(needs::prometheus(ServerAspect::Flags, "query.lookback-delta"))}),
     .check = checkAlertNeverFires,
 };
+
+constexpr auto ruleNotLoadedAdvice = std::to_array<SyntaxAdvice>({
+    {ServerSyntax::Operator,
+        I18n::trNoop("Give it the labels and the namespace that ruleSelector and ruleNamespaceSelector of the %1 "
+                     "resource ask for.")},
+});
 
 const LintRule ruleNotLoaded{
     .id = "rule-not-loaded",
@@ -336,7 +347,12 @@ const LintRule ruleNotLoaded{
     .consequence = "Prometheus starts without an error, but these alerts are missing.",
     .fix = I18n::trNoop("Add the file to rule_files."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::ruleFiles}),
     .check = checkRulesNotLoaded,
+    .chartAdvice =
+        {.stackPrometheus =
+                "prometheusSpec: {ruleSelectorNilUsesHelmValues: false, ruleSelector: {}, ruleNamespaceSelector: {}}"},
+    .syntaxAdvice = ruleNotLoadedAdvice,
 };
 
 const LintRule valueInLabel{
@@ -348,6 +364,7 @@ const LintRule valueInLabel{
         "servers scrape at different moments and send different alerts, which Alertmanager cannot deduplicate.",
     .fix = I18n::trNoop("Move the value to an annotation."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::ruleFiles}),
     .check = checkValuesInLabels,
 };
 
@@ -360,6 +377,7 @@ const LintRule ruleFileMissing{
     .isMeasured = true,
     .fix = I18n::trNoop("Write the path relative to prometheus.yml, and check that the file is mounted."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::ruleFiles}),
     .check = checkMissingRuleFiles,
 };
 

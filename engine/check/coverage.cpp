@@ -3,8 +3,8 @@
 #include "base/i18n.h"
 #include "check/loaders.h"
 #include "check/releases.h"
-#include "check/rule_requirements.h"
 #include "check/server_facts.h"
+#include "check/uncertainty.h"
 
 #include <algorithm>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/url.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 
 #include <string>
 #include <string_view>
@@ -82,6 +82,7 @@ const LintRule opsgenieEnds{
     .fix = I18n::trNoop("In Jira Service Management, create a Prometheus integration. Then set its key as api_key, and "
                         "api_url: https://api.atlassian.com/jsm/ops/integration/"),
     .evidence = "https://support.atlassian.com/opsgenie/docs/what-happens-when-opsgenie-is-turned-off AM#3949",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
     .check = checkOpsgenie,
 };
 
@@ -95,6 +96,7 @@ const LintRule teamsWebhooksEnded{
                         "msteamsv2_configs, which Alertmanager has since 0.28."),
     .evidence = "https://devblogs.microsoft.com/microsoft365dev/"
                 "retirement-of-office-365-connectors-within-microsoft-teams/",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
     .check = checkTeamsWebhooks,
 };
 

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "check/external_gossip.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -278,7 +278,10 @@ const LintRule clusterNotConnected{
     .fix = I18n::trNoop(
         "Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:9094 for each of them."),
     .evidence = "AM#2681 PO#2175 PO#2400 https://github.com/grafana/jsonnet-libs/issues/294",
+    .requirements = RuleRequirements({needs::alertmanagerCluster, needs::complete(needs::peerFlags),
+        needs::complete(needs::alertmanagerNetwork), needs::alertmanager(ServerAspect::State, "peers")}),
     .check = checkClusterNotConnected,
+    .missingLink = MissingLink::Gossip,
 };
 
 const LintRule gossipHalfOpen{
@@ -296,6 +299,9 @@ const LintRule gossipHalfOpen{
     .fix = I18n::trNoop("Open port 9094 for both TCP and UDP. With --cluster.tls-config, TCP is enough."),
     .evidence = "AM#1909 AM#1550 PO#1574 https://github.com/cortexproject/cortex-helm-chart/issues/420 "
                 "https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements =
+        RuleRequirements({needs::complete(needs::alertmanager(ServerAspect::Flags, "cluster.listen-address")),
+            needs::complete(needs::alertmanagerNetwork), needs::alertmanager(ServerAspect::State, "counters udp")}),
     .check = checkGossipHalfOpen,
 };
 
@@ -310,6 +316,8 @@ const LintRule clusterSwitchedOff{
     .isMeasured = true,
     .fix = I18n::trNoop("Remove the empty --cluster.listen-address."),
     .evidence = "HC#1452 PO#3233 PO#3382",
+    .requirements = RuleRequirements(
+        {needs::alertmanagerCluster, needs::alertmanager(ServerAspect::Flags, "cluster.listen-address")}),
     .check = checkClusterSwitchedOff,
 };
 
@@ -320,6 +328,7 @@ const LintRule duplicatePeerKeyInHelmValues{
     .consequence = "A map can contain each key only once, so only the last peer reaches the command line.",
     .fix = I18n::trNoop("Use the chart's own setting for replicas or peers, or a setting that takes a list."),
     .evidence = "HC#193 HC#598 HC#1270",
+    .requirements = RuleRequirements(),
     .check = checkDuplicatePeerKey,
 };
 
@@ -335,6 +344,7 @@ const LintRule peerNotResolvable{
     .fix = I18n::trNoop("Add the name to /etc/hosts, or use the IP address. In Kubernetes, use a headless Service "
                         "with publishNotReadyAddresses."),
     .evidence = "AM#1449 AM#1661",
+    .requirements = RuleRequirements({needs::peerFlags, needs::alertmanagerNetwork}),
     .check = checkPeerNotResolvable,
 };
 

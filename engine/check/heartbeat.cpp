@@ -5,7 +5,7 @@
 
 #include "base/durations.h"
 #include "base/i18n.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -127,6 +127,7 @@ const LintRule noDeadMansSwitch{
     .fix = I18n::trNoop("Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns "
                         "you when the notifications stop."),
     .evidence = "AM#1593 P#1879 https://github.com/ministryofjustice/cloud-platform/issues/146",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::expressions}),
     .check = checkHeartbeatMissing,
 };
 
@@ -140,6 +141,8 @@ const LintRule deadMansSwitchMuted{
     .evidence =
         "https://github.com/alexbakker/alertmanager-ntfy/issues/17 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
+    .requirements = RuleRequirements(
+        {needs::alertingSection, needs::expressions, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
     .check = checkHeartbeatMuted,
 };
 

@@ -1,8 +1,8 @@
 #include "check/linter.h"
 
 #include "check/advice.h"
-#include "check/rule_declarations.h"
-#include "check/rule_requirements.h"
+#include "check/rule_table.h"
+#include "check/uncertainty.h"
 #include "deploy/secrets.h"
 #include "redact/messages.h"
 
@@ -75,8 +75,7 @@ std::vector<CheckFinding> checkDeployment(const DeploymentInput& input)
     redactFindings(input.deployment, findings);
     std::ranges::stable_sort(findings, {}, &CheckFinding::location);
     std::ranges::stable_partition(findings, [](const CheckFinding& finding) {
-        return finding.severity == Severity::Error &&
-            (isLoaderFinding(finding) || finding.rule == flagRejected.id || finding.rule == advertiseAddressIsAName.id);
+        return finding.severity == Severity::Error && ruleOf(finding).preventsStart;
     });
     return findings;
 }

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "check/external_gossip.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -290,6 +290,7 @@ const LintRule advertiseAddressMissing{
     .fix = I18n::trNoop("Add --cluster.advertise-address=ADDRESS:9094, with an address that the peers can reach. In "
                         "Kubernetes, use $(POD_IP)."),
     .evidence = "AM#1434 AM#1484 AM#2284 AM#2384 HC#2880 https://github.com/jmb12686/raspi-docker-stacks/pull/6",
+    .requirements = RuleRequirements({needs::complete(needs::advertiseFlags), needs::alertmanagerNetwork}),
     .check = checkAdvertiseAddressMissing,
 };
 
@@ -303,7 +304,10 @@ const LintRule advertiseAddressIsAName{
     .isMeasured = true,
     .fix = I18n::trNoop("Use the IP address."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Flags, "cluster.advertise-address")}),
     .check = checkAdvertiseAddressIsHostName,
+    .preventsStart = true,
+    .isMaskedByLab = true,
 };
 
 const LintRule advertisedAddressUnreachable{
@@ -318,6 +322,7 @@ const LintRule advertisedAddressUnreachable{
     .fix = I18n::trNoop("Advertise the IP address of the machine or pod, and the port of --cluster.listen-address. "
                         "The default is 9094."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements({needs::advertiseFlags, needs::alertmanagerNetwork}),
     .check = checkAdvertisedAddressUnreachable,
 };
 
@@ -331,6 +336,7 @@ const LintRule clusterWithoutALabel{
     .consequence = "A pod of another cluster gets the IP address of a deleted pod, and the two clusters become one.",
     .fix = I18n::trNoop("Add --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m."),
     .evidence = "AM#2250 AM#2295 https://github.com/hashicorp/memberlist/issues/241",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Flags, "cluster.reconnect-timeout")}),
     .check = checkClusterWithoutLabel,
 };
 
@@ -345,6 +351,8 @@ const LintRule clusterLabelsDiffer{
     .fix = I18n::trNoop(
         "Give all Alertmanagers of the cluster the same --cluster.label, and change it on all of them at once."),
     .evidence = "https://github.com/prometheus/alertmanager/releases/tag/v0.26.0",
+    .requirements = RuleRequirements(
+        {needs::alertmanagerCluster, needs::complete(needs::alertmanager(ServerAspect::Flags, "cluster.label"))}),
     .check = checkClusterLabelsDiffer,
 };
 
@@ -356,6 +364,8 @@ const LintRule peerNamesEqual{
     .isMeasured = true,
     .fix = I18n::trNoop("Use the name of the pod or machine, or remove --cluster.peer-name."),
     .evidence = "AM#4636",
+    .requirements =
+        RuleRequirements({needs::alertmanagerCluster, needs::alertmanager(ServerAspect::Flags, "cluster.peer-name")}),
     .check = checkPeerNamesEqual,
 };
 

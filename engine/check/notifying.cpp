@@ -6,7 +6,7 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -245,6 +245,8 @@ const LintRule alertmanagerConfigsDiffer{
                         "detects differences: count(count_values(\"h\", alertmanager_config_hash)) > 1."),
     .evidence = "AM#4727 https://prometheus.io/docs/alerting/latest/high_availability/ "
                 "https://github.com/prometheus/alertmanager/tree/main/doc/alertmanager-mixin",
+    .requirements = RuleRequirements(
+        {needs::alertmanagerCluster, needs::complete(needs::alertmanager(ServerAspect::Configuration, "matchers"))}),
     .check = checkAlertmanagerConfigsDiffer,
 };
 
@@ -257,6 +259,8 @@ const LintRule repeatBeyondRetention{
         "Alertmanager deletes the notification from its log first and then sends it again, by default every five days.",
     .fix = I18n::trNoop("Use a shorter repeat_interval or a longer --data.retention."),
     .evidence = "AM#1806 AM#2096 AM#2934 AM#3473 https://github.com/grafana/grafana/issues/72308",
+    .requirements =
+        RuleRequirements({needs::alertmanagerYml, needs::alertmanager(ServerAspect::Flags, "data.retention")}),
     .check = checkRepeatBeyondRetention,
 };
 
@@ -273,6 +277,8 @@ const LintRule peerTimeoutTooShort{
     .fix = I18n::trNoop("Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should "
                         "accept duplicates: if one fails for longer, every Alertmanager notifies it."),
     .evidence = "AM#3865 AM#4108 AM#1718 AM#2222",
+    .requirements =
+        RuleRequirements({needs::alertmanagerYml, needs::alertmanager(ServerAspect::Flags, "cluster.peer-timeout")}),
     .check = checkPeerTimeoutTooShort,
 };
 
@@ -286,6 +292,8 @@ const LintRule peerWaitExceedsGroupInterval{
                    "notification can then arrive after the resolved one.",
     .fix = I18n::trNoop("Use a longer group_interval."),
     .evidence = "AM#2033 AM#3283 AM#4008 https://github.com/grafana/alerting/pull/417",
+    .requirements = RuleRequirements({needs::alertmanagerCluster, needs::alertmanagerYml,
+        needs::alertmanager(ServerAspect::Flags, "cluster.peer-timeout")}),
     .check = checkPeerWaitExceedsGroupInterval,
 };
 

@@ -5,7 +5,7 @@
 #include "base/i18n.h"
 #include "check/expressions.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "promql/engine.h"
@@ -543,6 +543,8 @@ const LintRule prometheusServersDiffer{
     .fix = I18n::trNoop("Use the same configuration and rule files on all of them."),
     .evidence = "https://prometheus.io/docs/introduction/faq/ "
                 "https://prometheus-operator.dev/docs/platform/high-availability/",
+    .requirements = RuleRequirements({needs::prometheusPair, needs::complete(needs::alertingSection),
+        needs::complete(needs::ruleFiles), needs::complete(needs::jobs)}),
     .check = checkPrometheusServersDiffer,
 };
 
@@ -554,6 +556,7 @@ const LintRule serverNotMonitored{
         "One server of a pair fails, and the other one takes over. You only notice when the second one fails, too.",
     .fix = I18n::trNoop("Add all servers as targets to every Prometheus, with an alert on up == 0."),
     .evidence = "https://prometheus.io/docs/practices/alerting/",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::targets}),
     .check = checkServerNotMonitored,
 };
 
@@ -567,6 +570,7 @@ const LintRule downWithoutAlert{
         "One server of a pair fails, and the other one takes over. You only notice when the second one fails, too.",
     .fix = I18n::trNoop("Add an alert on up == 0 for the job that scrapes these servers."),
     .evidence = "https://prometheus.io/docs/practices/alerting/",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::jobs, needs::expressions}),
     .check = checkDownWithoutAlert,
 };
 

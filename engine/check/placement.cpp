@@ -2,10 +2,11 @@
 
 #include "base/ascii.h"
 #include "base/i18n.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -263,7 +264,9 @@ const LintRule replicasOnOneMachine{
     .consequence = "They survive a crash of one process, but not a failure of the machine.",
     .fix = I18n::trNoop("Run one of each on two machines. `halab export` can write this setup for compose and Debian."),
     .evidence = "https://promlabs.com/blog/2023/08/31/high-availability-for-prometheus-and-alertmanager-an-overview",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkOneMachine,
+    .isAboutPlacement = true,
 };
 
 const LintRule replicasInOneZone{
@@ -273,8 +276,18 @@ const LintRule replicasInOneZone{
     .consequence = "They survive the failure of a machine, but not that of the zone's power or network.",
     .fix = I18n::trNoop("Run at least one of each in another zone."),
     .evidence = "https://kubernetes.io/docs/setup/best-practices/multiple-zones/",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkOneZone,
+    .isAboutPlacement = true,
 };
+
+constexpr const char* antiAffinityText =
+    I18n::trNoop("In affinity.podAntiAffinity of the %1 pods, use requiredDuringSchedulingIgnoredDuringExecution with "
+                 "topologyKey: kubernetes.io/hostname.");
+constexpr auto replicasOnSameNodeAdvice = std::to_array<SyntaxAdvice>({
+    {ServerSyntax::Operator, antiAffinityText},
+    {ServerSyntax::Workload, antiAffinityText},
+});
 
 const LintRule replicasOnSameNode{
     .id = "same-node",
@@ -288,8 +301,23 @@ const LintRule replicasOnSameNode{
                      "with topologyKey: kubernetes.io/hostname. In the chart, set podAntiAffinity: hard."),
     .evidence = "PO#1930 https://github.com/prometheus-operator/kube-prometheus/issues/316 "
                 "https://github.com/openshift/cluster-monitoring-operator/pull/1489",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkSameNode,
+    .isAboutPlacement = true,
+    .chartAdvice = {.stackPrometheus = "prometheusSpec: {podAntiAffinity: hard}",
+        .stackAlertmanager = "alertmanagerSpec: {podAntiAffinity: hard}",
+        .prometheus = "podAntiAffinity: hard",
+        .alertmanager = "podAntiAffinity: hard"},
+    .syntaxAdvice = replicasOnSameNodeAdvice,
 };
+
+constexpr auto singleReplicaAdvice = std::to_array<SyntaxAdvice>({
+    {ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set replicas: 2.")},
+    {ServerSyntax::Workload, I18n::trNoop("Run %1 as a StatefulSet with replicas: 2."), ServerKind::Prometheus},
+    {ServerSyntax::Workload,
+        I18n::trNoop("Run %1 as a StatefulSet with replicas: 2. Name each pod in --cluster.peer, and below alerting in "
+                     "prometheus.yml.")},
+});
 
 const LintRule singleReplica{
     .id = "single",
@@ -301,8 +329,20 @@ const LintRule singleReplica{
     .evidence =
         "HC#1452 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Replicas)}),
     .check = checkSingleReplica,
+    .chartAdvice = {.stackPrometheus = "prometheusSpec: {replicas: 2}",
+        .stackAlertmanager = "alertmanagerSpec: {replicas: 2}",
+        .prometheus = "replicaCount: 2, statefulSet: {enabled: true}",
+        .alertmanager = "replicaCount: 2"},
+    .syntaxAdvice = singleReplicaAdvice,
 };
+
+constexpr const char* budgetText = I18n::trNoop("Add a PodDisruptionBudget with maxUnavailable: 1 for the %1 pods.");
+constexpr auto drainedTogetherAdvice = std::to_array<SyntaxAdvice>({
+    {ServerSyntax::Operator, budgetText},
+    {ServerSyntax::Workload, budgetText},
+});
 
 const LintRule drainedTogether{
     .id = "drained-together",
@@ -314,7 +354,13 @@ const LintRule drainedTogether{
     .evidence =
         "https://github.com/openshift/cluster-monitoring-operator/pull/1489 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkDrainedTogether,
+    .chartAdvice = {.stackPrometheus = "podDisruptionBudget: {enabled: true}",
+        .stackAlertmanager = "podDisruptionBudget: {enabled: true}",
+        .prometheus = "podDisruptionBudget: {enabled: true, maxUnavailable: 1}",
+        .alertmanager = "podDisruptionBudget: {maxUnavailable: 1}"},
+    .syntaxAdvice = drainedTogetherAdvice,
 };
 
 const LintRule budgetBlocksDrains{
@@ -326,6 +372,7 @@ const LintRule budgetBlocksDrains{
     .consequence = "Kubernetes refuses every eviction. An upgrade of the nodes hangs until somebody deletes the pods.",
     .fix = I18n::trNoop("Use exactly one budget for these pods, and let it allow one of them to be unavailable."),
     .evidence = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkBudgetBlocksDrains,
 };
 
@@ -339,6 +386,7 @@ const LintRule disruptionBudgetRejected{
     .fix = I18n::trNoop("Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove "
                         "the default with minAvailable: null."),
     .evidence = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkBudgetRejected,
 };
 
@@ -349,6 +397,7 @@ const LintRule podUnschedulable{
     .consequence = "Some pods never start, so there are fewer replicas than you asked for.",
     .fix = I18n::trNoop("Allow a node or zone for each pod in nodeSelector or nodeAffinity."),
     .evidence = "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
     .check = checkPodUnschedulable,
 };
 
@@ -363,7 +412,10 @@ const LintRule queriesAlternateBetweenReplicas{
     .fix =
         I18n::trNoop("Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query."),
     .evidence = "HC#517 PO#2203 PO#2271",
+    .requirements = RuleRequirements({needs::prometheus(ServerAspect::Network)}),
     .check = checkQueriesAlternate,
+    .chartAdvice = {.stackPrometheus = "service: {sessionAffinity: ClientIP}",
+        .prometheus = "service: {sessionAffinity: ClientIP}"},
 };
 
 } // namespace halab::deploy::lint

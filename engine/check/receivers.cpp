@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/url.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -86,6 +86,7 @@ const LintRule leftoverLabReceiver{
     .consequence = "The notifications fail. Alertmanager retries for a while and then drops them.",
     .fix = I18n::trNoop("Configure your own receiver, for example e-mail, chat or an on-call service."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml, needs::complete(needs::alertmanagerNetwork)}),
     .check = checkLeftoverLabReceiver,
 };
 
@@ -100,6 +101,7 @@ const LintRule nobodyIsNotified{
     .fix = I18n::trNoop("Add an integration to the receiver. If nobody should be notified, add the comment \"# halab: "
                         "allow nobody-is-told\"."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Configuration, "matchers")}),
     .check = checkNobodyIsNotified,
 };
 

@@ -4,7 +4,7 @@
 #include "base/i18n.h"
 #include "check/finding_message.h"
 #include "check/releases.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
 
@@ -137,7 +137,10 @@ const LintRule flagRejected{
     .fix = I18n::trNoop("Remove the flag, or run a release that knows it."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/migration/ "
                 "https://github.com/prometheus/alertmanager/releases",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Flags), needs::both(ServerAspect::Release)}),
     .check = checkFlagRejected,
+    .preventsStart = true,
+    .isMaskedByLab = true,
 };
 
 const LintRule configKeyRejected{
@@ -153,7 +156,11 @@ const LintRule configKeyRejected{
     .fix = I18n::trNoop("Correct the key, or remove it."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/configuration/ "
                 "https://prometheus.io/docs/alerting/latest/configuration/",
+    .requirements = RuleRequirements(
+        {needs::both(ServerAspect::Configuration), needs::both(ServerAspect::Release, "loader"), needs::ruleFiles}),
     .check = checkConfigKeyRejected,
+    .preventsStart = true,
+    .isMaskedByLab = true,
 };
 
 const LintRule fileRejected{
@@ -168,7 +175,10 @@ const LintRule fileRejected{
     .fix = I18n::trNoop("Correct the file. promtool check config and amtool check-config report the same."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/configuration/ "
                 "https://prometheus.io/docs/alerting/latest/configuration/",
+    .requirements = RuleRequirements(
+        {needs::both(ServerAspect::Configuration), needs::both(ServerAspect::Release, "loader"), needs::ruleFiles}),
     .check = checkFileRejected,
+    .preventsStart = true,
 };
 
 const LintRule alertApiVersionRejected{
@@ -184,7 +194,9 @@ const LintRule alertApiVersionRejected{
     .fix = I18n::trNoop("Remove api_version from prometheus.yml. If Alertmanager is older than 0.16, update it."),
     .evidence = "https://github.com/prometheus/alertmanager/releases/tag/v0.27.0 "
                 "https://prometheus.io/docs/prometheus/latest/migration/",
+    .requirements = RuleRequirements({needs::alertingSection, needs::both(ServerAspect::Release)}),
     .check = checkAlertApiVersion,
+    .isMaskedByLab = true,
 };
 
 } // namespace halab::deploy::lint

@@ -3,7 +3,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -251,6 +251,9 @@ const LintRule replicaLabelInAlerts{
         "Remove the label from alerts: add a rule with action: labeldrop to alerting.alert_relabel_configs."),
     .evidence = "AM#2210 AM#2212 https://github.com/kubermatic/kubermatic/issues/11191 "
                 "https://promlabs.com/blog/2023/08/31/high-availability-for-prometheus-and-alertmanager-an-overview",
+    .requirements = RuleRequirements({needs::prometheusPair,
+        needs::complete(needs::prometheus(ServerAspect::Configuration, "alert_relabel_configs")),
+        needs::labelVariables}),
     .check = checkReplicaLabelInAlerts,
 };
 
@@ -266,6 +269,7 @@ const LintRule sameExternalLabels{
     .fix = I18n::trNoop("Give each server its own value of an external label such as replica. Remove this label from "
                         "alerts with action: labeldrop."),
     .evidence = "P#9218 P#9214 P#12052 P#1546 https://github.com/thanos-io/thanos/issues/4651",
+    .requirements = RuleRequirements({needs::prometheusPair, needs::prometheusYml, needs::labelVariables}),
     .check = checkSameExternalLabels,
 };
 
@@ -279,6 +283,7 @@ const LintRule replicaVariableUnset{
     .isMeasured = true,
     .fix = I18n::trNoop("Set the variable to a different value on each server."),
     .evidence = "https://github.com/cortexproject/cortex/issues/3011",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::complete(needs::labelVariables)}),
     .check = checkReplicaVariableUnset,
 };
 
@@ -292,6 +297,9 @@ const LintRule replicaVariableNotExpanded{
         "Start Prometheus with --enable-feature=expand-external-labels, or use 3.x, which always expands variables."),
     .evidence = "https://github.com/prometheus/prometheus/releases/tag/v2.27.0 "
                 "https://github.com/prometheus/prometheus/releases/tag/v3.0.0",
+    .requirements = RuleRequirements(
+        {needs::prometheusYml, needs::complete(needs::prometheus(ServerAspect::Flags, "enable-feature")),
+            needs::prometheus(ServerAspect::Release)}),
     .check = checkReplicaVariableNotExpanded,
 };
 

@@ -1,7 +1,7 @@
 // Lint rules for alerts that relabelling, routes, inhibitions or time intervals keep from their receivers.
 
 #include "base/i18n.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/sent_labels.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
@@ -251,6 +251,7 @@ const LintRule receiverUnreached{
     .fix = I18n::trNoop(
         "Compare the route's matchers and position with the labels of your rules, or remove the receiver."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
     .check = checkReceiverUnreached,
 };
 
@@ -262,6 +263,7 @@ const LintRule alwaysInhibited{
     .fix = I18n::trNoop(
         "Exclude the heartbeat from source_matchers, or list a label in equal that tells the alerts apart."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanagerYml}),
     .check = checkAlwaysInhibited,
 };
 
@@ -273,6 +275,7 @@ const LintRule alertMuted{
     .consequence = "Nobody is notified during these hours. A muted route does not pass the alert on to another route.",
     .fix = I18n::trNoop("Change the time intervals, or set continue: true and add a route for the other hours."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
     .check = checkAlertMuted,
 };
 
@@ -283,6 +286,8 @@ const LintRule alertAlwaysDropped{
     .consequence = "The alert fires in Prometheus, and no Alertmanager receives it.",
     .fix = I18n::trNoop("Narrow the drop or keep rule in alert_relabel_configs, or remove the alerting rule."),
     .evidence = "",
+    .requirements =
+        RuleRequirements({needs::ruleFiles, needs::prometheus(ServerAspect::Configuration, "alert_relabel_configs")}),
     .check = checkAlertAlwaysDropped,
 };
 

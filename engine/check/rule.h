@@ -1,12 +1,12 @@
 #pragma once
 
-// Defines a lint rule: its check function and its documentation. Rules query the deployment only through a
-// DeploymentView, and report nothing if a fact is unknown. rule_requirements.cpp lists the facts that each rule depends
-// on.
+// Defines a lint rule: its check function, its documentation, and all properties that other code needs. Rules query
+// the deployment only through a DeploymentView, and report nothing if a fact is unknown.
 
 #include "check/deployment_view.h"
 #include "check/finding.h"
 #include "check/finding_message.h"
+#include "check/rule_requirements.h"
 
 #include <span>
 #include <string>
@@ -29,7 +29,7 @@ public:
     /// Adds a finding with the rule's severity and fix, and returns it so that the caller can override them.
     CheckFinding& add(const SourceLocation& location, FindingMessage message);
     /// Adds a finding that depends only on `servers`. Missing information about other servers does not mark this
-    /// finding as uncertain (see rule_requirements.h).
+    /// finding as uncertain (see uncertainty.h).
     CheckFinding& add(
         const std::vector<const DeployedServer*>& servers, const SourceLocation& location, FindingMessage message);
 
@@ -40,6 +40,22 @@ private:
     /// the result.
     CheckFinding m_discardedDuplicate;
 };
+
+/// The Helm values that fix a rule's finding, below the key of the server. Empty if the chart has none.
+struct ChartAdvice {
+    std::string_view stackPrometheus = {}, stackAlertmanager = {}; ///< For kube-prometheus-stack.
+    std::string_view prometheus = {}, alertmanager = {}; ///< For the charts of these names.
+};
+
+/// Advice for a server that is defined in one syntax.
+struct SyntaxAdvice {
+    ServerSyntax syntax;
+    const char* text; ///< Untranslated. %1 is the name of the program, and %2 its data folder.
+    ServerKind kind = ServerKind::Other; ///< Other stands for both programs.
+};
+
+/// The kind of link that is missing between the subjects of a finding.
+enum class MissingLink { None, Alerts, Gossip };
 
 struct LintRule {
     std::string_view id;
@@ -53,15 +69,26 @@ struct LintRule {
     /// The default advice for findings, untranslated.
     std::string_view fix;
     std::string_view evidence; ///< space-separated references, such as "AM#2210 P#9218 https://…"; see evidenceUrls()
+    RuleRequirements requirements;
     /// The function that checks a deployment and reports this rule's violations. nullptr if the rule is implemented in
     /// another module.
     void (*check)(const DeploymentView& view, RuleReporter& report) = nullptr;
+
+    bool preventsStart = false; ///< True if an error means that the server exits at once. Such errors are listed first.
+    bool isMaskedByLab = false; ///< True if a lab that is made from the deployment does not show the fault.
+    bool breaksLessons = false; ///< True if a lab with this fault is invalid, unless it lists the rule as `expected`.
+    bool isAboutPlacement = false; ///< True if moving a server to another machine or zone fixes the finding.
+    MissingLink missingLink = MissingLink::None;
+    ChartAdvice chartAdvice = {};
+    std::span<const SyntaxAdvice> syntaxAdvice = {}; ///< The first entry that fits the server replaces `fix`.
 };
 
 /// Returns all rules, those for the most common problems first.
 std::span<const LintRule> rules();
 /// Returns the rule with this ID, or nullptr.
 const LintRule* findRule(std::string_view id);
+/// Returns the rule that has reported `finding`.
+const LintRule& ruleOf(const CheckFinding& finding);
 /// Returns the URLs of the issues and pages that a rule is based on.
 std::vector<std::string> evidenceUrls(const LintRule& rule);
 

@@ -1,27 +1,88 @@
 #pragma once
 
-// Records which facts each rule depends on. When a fact is unknown or assumed (a gap), this table tells which rules are
-// affected and which errors become uncertain. Individual rules therefore need no code for gaps.
+// The terms in which a lint rule declares the facts that it depends on. uncertainty.h compares them with the gaps.
 
-#include "check/finding.h"
-#include "check/rule.h"
+#include "deploy/deployment.h"
 #include "deploy/gaps.h"
 
-#include <vector>
+#include <algorithm>
+#include <array>
+#include <cassert>
+#include <cstddef>
+#include <initializer_list>
+#include <span>
+#include <string_view>
 
 namespace halab::deploy::lint {
 
-/// Returns true if requirementsByRule() lists which deployment facts the lint rule needs. A rule without such an entry
-/// is assumed to need all facts.
-bool hasDeclaredRequirements(const LintRule& rule);
+/// A part of a server's setup, such as its flags, that must be known before a lint rule can be applied.
+struct RuleRequirement {
+    /// The kind of server that the requirement applies to. `Other` means both Prometheus and Alertmanager.
+    ServerKind kind = ServerKind::Other;
+    ServerAspect aspect = ServerAspect::Other;
+    std::string_view keys = {}; ///< Space-separated names of the individual settings that the rule reads. See Gap::key.
+    /// True if the rule needs `aspect` to have been read completely.
+    bool mustBeComplete = false;
+};
 
-/// Returns true if the lint rule needs a fact that `gap` marks as unknown or assumed. `kind` is the kind of server that
-/// has the gap; ServerKind::Other means any server.
-bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
+/// All requirements of one rule. The constructors are explicit, so a rule that omits its requirements does not compile.
+class RuleRequirements {
+public:
+    explicit constexpr RuleRequirements() = default;
+    explicit constexpr RuleRequirements(std::initializer_list<RuleRequirement> requirements)
+        : m_count(requirements.size())
+    {
+        assert(m_count <= m_requirements.size());
+        std::copy(requirements.begin(), requirements.end(), m_requirements.begin());
+    }
 
-/// Downgrades uncertain errors to warnings. Each such warning says which fact is unknown or assumed. An error is
-/// uncertain if it rests on an assumption. It is also uncertain if it reports something as missing that may be in an
-/// unread input.
-void downgradeUncertainErrors(const Deployment& deployment, std::vector<CheckFinding>& findings);
+    std::span<const RuleRequirement> all() const { return {m_requirements.data(), m_count}; }
+
+private:
+    std::array<RuleRequirement, 6> m_requirements{};
+    std::size_t m_count = 0;
+};
+
+namespace needs {
+
+constexpr RuleRequirement prometheus(ServerAspect aspect, std::string_view keys = {})
+{
+    return {ServerKind::Prometheus, aspect, keys};
+}
+constexpr RuleRequirement alertmanager(ServerAspect aspect, std::string_view keys = {})
+{
+    return {ServerKind::Alertmanager, aspect, keys};
+}
+constexpr RuleRequirement both(ServerAspect aspect, std::string_view keys = {})
+{
+    return {ServerKind::Other, aspect, keys};
+}
+/// Returns a copy of `requirement` with `mustBeComplete` set. Use it for a lint rule that reports something as missing,
+/// which is reliable only if the input was read completely.
+constexpr RuleRequirement complete(RuleRequirement requirement)
+{
+    return {requirement.kind, requirement.aspect, requirement.keys, true};
+}
+
+inline constexpr RuleRequirement prometheusPair = prometheus(ServerAspect::Replicas, "pair");
+inline constexpr RuleRequirement prometheusYml = prometheus(ServerAspect::Configuration);
+inline constexpr RuleRequirement alertingSection = prometheus(ServerAspect::Configuration, "alertmanagers");
+inline constexpr RuleRequirement ruleFiles = prometheus(ServerAspect::Rules);
+inline constexpr RuleRequirement expressions = prometheus(ServerAspect::Rules, "expr");
+inline constexpr RuleRequirement jobs = prometheus(ServerAspect::Jobs);
+inline constexpr RuleRequirement targets = prometheus(ServerAspect::Jobs, "targets");
+inline constexpr RuleRequirement labelVariables = prometheus(ServerAspect::Environment, "external_labels");
+
+inline constexpr RuleRequirement alertmanagerCluster = alertmanager(ServerAspect::Replicas, "pair");
+inline constexpr RuleRequirement alertmanagerYml = alertmanager(ServerAspect::Configuration);
+inline constexpr RuleRequirement alertmanagerNetwork = alertmanager(ServerAspect::Network);
+inline constexpr RuleRequirement peerFlags = alertmanager(ServerAspect::Flags, "cluster.peer cluster.listen-address");
+inline constexpr RuleRequirement advertiseFlags =
+    alertmanager(ServerAspect::Flags, "cluster.advertise-address cluster.listen-address");
+
+/// The keys of the flags that move a server's web pages to another path.
+inline constexpr std::string_view pathFlags = "web.route-prefix web.external-url";
+
+} // namespace needs
 
 } // namespace halab::deploy::lint

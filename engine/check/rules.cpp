@@ -1,10 +1,11 @@
 #include "base/i18n.h"
 #include "check/extra_rules.h"
 #include "check/rule.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 
 #include <algorithm>
 #include <array>
+#include <cassert>
 #include <utility>
 
 namespace halab::deploy::lint {
@@ -48,78 +49,13 @@ namespace {
 
 std::vector<LintRule>& ruleRegistry()
 {
-    static std::vector<LintRule> registered{
-        replicaLabelInAlerts,
-        alertsThroughLoadBalancer,
-        clusterNotConnected,
-        gossipHalfOpen,
-        noDeadMansSwitch,
-        deadMansSwitchMuted,
-        advertiseAddressMissing,
-        alertmanagerConfigsDiffer,
-        replicasOnOneMachine,
-        replicasInOneZone,
-        replicasOnSameNode,
-        singleReplica,
-        repeatBeyondRetention,
-        sharedDataFolder,
-        alertmanagerNotTargeted,
-        gossipPortAsTarget,
-        vanishedTargetNotDetected,
-        storageNotPersistent,
-        drainedTogether,
-        budgetBlocksDrains,
-        disruptionBudgetRejected,
-        podUnschedulable,
-        killedWhileReplaying,
-        peerTimeoutTooShort,
-        peerWaitExceedsGroupInterval,
-        sameExternalLabels,
-        replicaVariableUnset,
-        replicaVariableNotExpanded,
-        prometheusServersDiffer,
-        serverNotMonitored,
-        downWithoutAlert,
-        flagRejected,
-        configKeyRejected,
-        fileRejected,
-        alertApiVersionRejected,
-        clusterSwitchedOff,
-        duplicatePeerKeyInHelmValues,
-        advertiseAddressIsAName,
-        advertisedAddressUnreachable,
-        pathPrefixMissing,
-        scrapePathWrong,
-        clusterWithoutALabel,
-        clusterLabelsDiffer,
-        peerNamesEqual,
-        peerNotResolvable,
-        forShorterThanAScrape,
-        alertNeverFires,
-        ruleNotLoaded,
-        valueInLabel,
-        queriesAlternateBetweenReplicas,
-        fileMountedAlone,
-        operatorRefusesKey,
-        namespaceMatcher,
-        chartIgnoresValue,
-        leftoverLabReceiver,
-        networkFileSystem,
-        lifecycleApiExposed,
-        alertmanagerUnknown,
-        ruleFileMissing,
-        nobodyIsNotified,
-        alertsNotAccepted,
-        receiverUnreached,
-        alwaysInhibited,
-        alertMuted,
-        alertAlwaysDropped,
-        templateUndefined,
-        receiverOnLocalhost,
-        seriesNotScraped,
-        teamsWebhooksEnded,
-        opsgenieEnds,
-    };
+    static std::vector<LintRule> registered = [] {
+        std::vector<LintRule> out;
+        out.reserve(builtInRules.size());
+        for (const LintRule* rule : builtInRules)
+            out.push_back(*rule);
+        return out;
+    }();
     return registered;
 }
 
@@ -140,6 +76,13 @@ const LintRule* findRule(std::string_view id)
     const auto registered = rules();
     const auto found = std::ranges::find(registered, id, &LintRule::id);
     return found == registered.end() ? nullptr : &*found;
+}
+
+const LintRule& ruleOf(const CheckFinding& finding)
+{
+    const LintRule* rule = findRule(finding.rule);
+    assert(rule != nullptr);
+    return *rule;
 }
 
 std::vector<std::string> evidenceUrls(const LintRule& rule)

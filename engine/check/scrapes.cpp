@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
 
@@ -66,6 +66,8 @@ const LintRule scrapePathWrong{
     .isMeasured = true,
     .fix = I18n::trNoop("Set metrics_path of the job to the path of the server, followed by /metrics."),
     .evidence = "P#3890",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::complete(needs::jobs),
+        needs::complete(needs::both(ServerAspect::Flags, needs::pathFlags))}),
     .check = checkScrapePathWrong,
 };
 

@@ -5,7 +5,7 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_values.h"
@@ -109,6 +109,7 @@ const LintRule templateUndefined{
     .consequence = "Alertmanager starts, and then gives up each notification of this integration.",
     .fix = I18n::trNoop("Correct the name, or define the template in a file that is listed under templates."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
     .check = checkTemplateUndefined,
 };
 
@@ -119,6 +120,7 @@ const LintRule receiverOnLocalhost{
     .consequence = "Nothing else listens in that container, so each notification fails.",
     .fix = I18n::trNoop("Use the name of the receiver's container, or the address of its machine."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml, needs::alertmanagerNetwork}),
     .check = checkReceiverOnLocalhost,
 };
 

@@ -3,7 +3,7 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/paths.h"
 
@@ -114,8 +114,19 @@ const LintRule sharedDataFolder{
     .isMeasured = true,
     .fix = I18n::trNoop("Give each server its own volume. In Kubernetes, use volumeClaimTemplates."),
     .evidence = "HC#1471 P#4761 P#9029 PO#855",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Storage)}),
     .check = checkSharedDataFolder,
+    .isMaskedByLab = true,
+    .breaksLessons = true,
+    .chartAdvice = {.prometheus = "statefulSet: {enabled: true}"},
 };
+
+constexpr auto storageNotPersistentAdvice = std::to_array<SyntaxAdvice>({
+    {ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set storage.volumeClaimTemplate.")},
+    {ServerSyntax::Workload,
+        I18n::trNoop("Run %1 as a StatefulSet with volumeClaimTemplates, and mount the volume at %2.")},
+    {ServerSyntax::Compose, I18n::trNoop("Below volumes of the %1 service, mount a named volume at %2.")},
+});
 
 const LintRule storageNotPersistent{
     .id = "forgetful",
@@ -125,7 +136,15 @@ const LintRule storageNotPersistent{
                    "Prometheus loses its samples with the pod.",
     .fix = I18n::trNoop("Store the data on a volume. With prometheus-operator, set storage in the resource."),
     .evidence = "AM#1673 AM#2654 HC#335 https://github.com/GoogleCloudPlatform/prometheus-engine/issues/685",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Storage)}),
     .check = checkStorageNotPersistent,
+    .chartAdvice = {.stackPrometheus = "prometheusSpec: {storageSpec: {volumeClaimTemplate: {spec: {resources: "
+                                       "{requests: {storage: 50Gi}}}}}}",
+        .stackAlertmanager =
+            "alertmanagerSpec: {storage: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 1Gi}}}}}}",
+        .prometheus = "persistentVolume: {enabled: true}",
+        .alertmanager = "persistence: {enabled: true}"},
+    .syntaxAdvice = storageNotPersistentAdvice,
 };
 
 const LintRule fileMountedAlone{
@@ -137,6 +156,7 @@ const LintRule fileMountedAlone{
         "server of the pair still runs with the old rules.",
     .fix = I18n::trNoop("Mount the folder that contains the file."),
     .evidence = "P#2544 https://github.com/vonrobak/fedora-homelab-containers/issues/276",
+    .requirements = RuleRequirements({needs::both(ServerAspect::Storage)}),
     .check = checkFileMountedAlone,
 };
 
@@ -147,6 +167,7 @@ const LintRule networkFileSystem{
     .consequence = "File locks fail, and blocks are damaged.",
     .fix = I18n::trNoop("Use a block device or a local disk."),
     .evidence = "P#1600 P#2805",
+    .requirements = RuleRequirements({needs::prometheus(ServerAspect::Storage)}),
     .check = checkNetworkFileSystem,
 };
 
@@ -163,7 +184,9 @@ const LintRule killedWhileReplaying{
                         "operator, set maximumStartupDurationSeconds."),
     .evidence = "PO#3391 PO#3211 PO#4730 "
                 "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
+    .requirements = RuleRequirements(),
     .check = checkKilledWhileReplaying,
+    .chartAdvice = {.stackPrometheus = "prometheusSpec: {maximumStartupDurationSeconds: 900}"},
 };
 
 } // namespace halab::deploy::lint

@@ -3,7 +3,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -85,6 +85,7 @@ const LintRule operatorRefusesKey{
     .consequence = "The operator starts no Alertmanager, or keeps the last configuration that it accepted.",
     .fix = I18n::trNoop("Remove the key. In place of a key that names a file, write the value itself."),
     .evidence = "PO#7159",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
     .check = checkOperatorRefusesKey,
 };
 
@@ -99,6 +100,7 @@ const LintRule namespaceMatcher{
         "it, so they go to the default receiver.",
     .fix = I18n::trNoop("Set alertmanagerConfigMatcherStrategy.type: None, or provide the configuration as a Secret."),
     .evidence = "PO#3737 PO#3954 PO#5860",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
     .check = checkNamespaceMatcher,
 };
 
@@ -114,6 +116,7 @@ const LintRule chartIgnoresValue{
         "Put these values below alertmanager.config, alertmanager.alertmanagerSpec or prometheus.prometheusSpec."),
     .evidence = "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/templates/"
                 "alertmanager/secret.yaml",
+    .requirements = RuleRequirements(),
     .check = checkChartIgnoresValue,
 };
 
@@ -126,6 +129,8 @@ const LintRule lifecycleApiExposed{
     .consequence = "One request stops a server, and two requests stop the pair.",
     .fix = I18n::trNoop("Remove the flag, and reload Prometheus with SIGHUP."),
     .evidence = "https://prometheus.io/docs/operating/security/",
+    .requirements = RuleRequirements(
+        {needs::prometheus(ServerAspect::Flags, "web.listen-address"), needs::prometheus(ServerAspect::Network)}),
     .check = checkLifecycleApiExposed,
 };
 

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "check/expressions.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_values.h"
 
@@ -115,6 +115,7 @@ const LintRule seriesNotScraped{
     .consequence = "The expression never has a result, so the alert never fires.",
     .fix = I18n::trNoop("Compare the selector with job_name and metric_relabel_configs in scrape_configs."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::jobs, needs::expressions}),
     .check = checkSeriesNotScraped,
 };
 

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_values.h"
@@ -106,6 +106,7 @@ const LintRule alertsNotAccepted{
     .consequence = "The alerts fire in Prometheus, and that Alertmanager never receives them.",
     .fix = I18n::trNoop("Use the name, namespace and port name of the Alertmanagers' Service."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertingSection, needs::alertmanagerNetwork}),
     .check = checkAlertsNotAccepted,
 };
 

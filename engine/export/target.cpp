@@ -4,6 +4,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "check/linter.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
@@ -48,7 +49,7 @@ namespace {
 bool namesExternalAlertmanager(const lint::CheckFinding& finding, const Deployment& input)
 {
     for (const DeployedServer& server : input.servers) {
-        if (finding.rule != "alertmanager-unknown" || finding.servers.size() > 1 || !server.prometheus)
+        if (finding.rule != lint::alertmanagerUnknown.id || finding.servers.size() > 1 || !server.prometheus)
             continue;
         for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             for (const SourceValue& target : entry.targets.staticTargets)
@@ -228,7 +229,8 @@ Result<ExportResult> exportDeployment(
     const DeploymentInput readBack = readExportBack(out);
     out.findings = lint::checkDeployment(readBack);
     // The README already lists the lab's webhook as a value to fill in, so this finding would repeat it.
-    std::erase_if(out.findings, [](const lint::CheckFinding& finding) { return finding.rule == "lab-receiver-left"; });
+    std::erase_if(
+        out.findings, [](const lint::CheckFinding& finding) { return finding.rule == lint::leftoverLabReceiver.id; });
     std::ranges::move(findNewErrors(deployment, readBack, out.findings), std::back_inserter(out.newErrors));
     const auto exported = withoutOperator(readBack.deployment);
     HALAB_TRY(exported);

@@ -18,7 +18,7 @@ struct EndpointGap {
     const char* path;
     ServerAspect aspect;
     /// Names the missing information, such as "targets". Lint rules list the names that they depend on; see
-    /// check/rule_requirements.cpp.
+    /// LintRule::requirements.
     const char* key;
     const char* text; ///< The message to report if the API endpoint could not be read. %1 is replaced by the reason.
 };

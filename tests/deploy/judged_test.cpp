@@ -1,7 +1,7 @@
 // Tests the severity and order of lint findings. A server that cannot start must be reported first. An error may be
 // based only on input that was actually read. Anything uncertain must be listed as a gap (deploy::Gap).
 
-#include "check/rule_requirements.h"
+#include "check/rule.h"
 #include "composed_pair.h"
 #include "support/registry.h"
 
@@ -356,13 +356,6 @@ private Q_SLOTS:
         const auto report = QString::fromStdString(test::composed::formatLintReport(input));
         QVERIFY2(report.contains(QRegularExpression(testCase.expectedPattern)), qPrintable("\n" + report));
         QVERIFY2(!report.contains(QRegularExpression(testCase.forbiddenPattern)), qPrintable("\n" + report));
-    }
-
-    void everyRuleDeclaresRequiredInputs()
-    {
-        for (const auto& rule : deploy::lint::rules())
-            QVERIFY2(
-                rule.check == nullptr || deploy::lint::hasDeclaredRequirements(rule), std::string(rule.id).c_str());
     }
 
     /// An error becomes a warning if it depends on a value that the reader had to assume. The assumption must concern

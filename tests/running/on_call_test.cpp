@@ -2,7 +2,7 @@
 // that resemble them.
 
 #include "check/coverage.h"
-#include "check/rule_requirements.h"
+#include "check/rule.h"
 #include "editable_pair.h"
 #include "running/rules/live_rule.h"
 #include "support/registry.h"
@@ -337,12 +337,6 @@ private Q_SLOTS:
         const auto gaps = formatCoverageGaps(pair.observe());
         QVERIFY2(gaps.find("one that gave no answer: alertmanager-2") != std::string::npos, gaps.c_str());
         QVERIFY2(gaps.find("was not asked") == std::string::npos, gaps.c_str());
-    }
-
-    static void everyLiveRuleDeclaresItsInputs()
-    {
-        for (const auto& rule : running::liveRules())
-            QVERIFY2(deploy::lint::hasDeclaredRequirements(rule.definition), std::string(rule.definition.id).c_str());
     }
 };
 

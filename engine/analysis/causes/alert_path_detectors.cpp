@@ -6,6 +6,7 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "drill/failure_effects.h"
@@ -84,7 +85,8 @@ std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerK
     for (const std::string& node : nodes)
         addLocation(context, out, context.server(node).location);
     if (nodes.size() == 1 || context.server(nodes.front()).placement.mayShareMachine)
-        useAdviceOfRule(context, out, nodes.size() == 1 ? "single" : "same-node", nodes.front());
+        useAdviceOfRule(
+            context, out, nodes.size() == 1 ? lint::singleReplica : lint::replicasOnSameNode, nodes.front());
     return out;
 }
 
@@ -178,7 +180,7 @@ std::optional<RootCause> detectMissingRuleOrTarget(
                 I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."), {owners, alert.name, node}),
             .advice = formatText(I18n::tr("Run a replica of %1 on another machine."), {alert.servers.front()})};
         addLocation(context, out, owner.location);
-        useAdviceOfRule(context, out, "single", alert.servers.front());
+        useAdviceOfRule(context, out, lint::singleReplica, alert.servers.front());
         return out;
     }
     const auto isSameRule = [&](const AlertRule& rule) {
@@ -294,7 +296,7 @@ std::optional<RootCause> detectUndeliveredAlert(
     };
     const std::string &node = firing.front(), unreached = lint::joinWithAnd(alertmanagers);
     for (const lint::CheckFinding& finding : context.checkFindings)
-        if (finding.rule == "alerts-not-accepted") {
+        if (finding.rule == lint::alertsNotAccepted.id) {
             RootCause refused{.keyword = "alerts-not-taken", .explanation = finding.message};
             addCheckFinding(context, refused, {finding.rule});
             return refused;
@@ -312,7 +314,7 @@ std::optional<RootCause> detectUndeliveredAlert(
             drop || acceptedPost != nullptr)
             return drop;
     const bool usesLoadBalancer = std::ranges::any_of(
-        context.checkFindings, [](const auto& finding) { return finding.rule == "alerts-through-load-balancer"; });
+        context.checkFindings, [](const auto& finding) { return finding.rule == lint::alertsThroughLoadBalancer.id; });
     RootCause out;
     if (firstPost(kind::alertPost, balancers) != nullptr ||
         (usesLoadBalancer && firstPost(kind::alertPost, alertmanagers) == nullptr)) {
@@ -322,20 +324,21 @@ std::optional<RootCause> detectUndeliveredAlert(
                                     "reach %2."),
                     {node, unreached}),
             .advice = I18n::tr("List each Alertmanager in prometheus.yml.")};
-        addCheckFinding(context, out, {"alerts-through-load-balancer"});
+        addCheckFinding(context, out, {lint::alertsThroughLoadBalancer.id});
     } else if (failedPost != nullptr) {
         out = {.keyword = "alerts-not-taken",
             .explanation = formatText(I18n::tr("%1 cannot deliver alerts to %2: %3."),
                 {failedPost->node, failedPost->fieldText("to"), failedPost->fieldText("error")}),
             .advice = I18n::tr("Let each Prometheus reach at least two Alertmanagers.")};
         addCheckFinding(context, out,
-            {"gossip-port-as-target", "path-prefix-missing", "alert-api-refused", "alertmanager-unknown",
-                "alertmanager-not-told"});
+            {lint::gossipPortAsTarget.id, lint::pathPrefixMissing.id, lint::alertApiVersionRejected.id,
+                lint::alertmanagerUnknown.id, lint::alertmanagerNotTargeted.id});
     } else {
         out = {.keyword = "alertmanager-not-told",
             .explanation = formatText(I18n::tr("%1 fires the alert, but sends no alerts to %2."), {node, unreached}),
             .advice = I18n::tr("List each Alertmanager in prometheus.yml.")};
-        addCheckFinding(context, out, {"alertmanager-not-told", "gossip-port-as-target", "alertmanager-unknown"});
+        addCheckFinding(context, out,
+            {lint::alertmanagerNotTargeted.id, lint::gossipPortAsTarget.id, lint::alertmanagerUnknown.id});
     }
     if (out.locations.empty())
         addLocation(context, out, context.locationOfKey(node, {"alerting", "alertmanagers"}));

@@ -7,6 +7,7 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 #include "drill/failure_effects.h"
 #include "explain/cause_catalog.h"
@@ -73,7 +74,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         if (context.nodes(ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty()) {
             out.advice =
                 I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
-            useAdviceOfRule(context, out, "single", failure.node);
+            useAdviceOfRule(context, out, lint::singleReplica, failure.node);
         }
         if (const DeployedIntegration* integration = context.integration(failure))
             addLocation(
@@ -112,7 +113,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         return std::nullopt;
     RootCause out = makeRoutesDifferCause(formatText(I18n::tr("%1 has the alert, but routes it to %2 and not to %3."),
         {(*other)->node, (*other)->fieldText("receiver"), context.finding.receiver}));
-    if (addCheckFinding(context, out, {"alertmanager-configs-differ"}) == nullptr)
+    if (addCheckFinding(context, out, {lint::alertmanagerConfigsDiffer.id}) == nullptr)
         return detectLabelMismatch(context);
     return out;
 }
@@ -207,7 +208,7 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
         out = makeRoutesDifferCause(
             formatText(I18n::tr("%1 and %2 put the alert into different groups, so each notifies."),
                 {diagnosis->previousSender, sender}));
-        addCheckFinding(context, out, {"alertmanager-configs-differ"});
+        addCheckFinding(context, out, {lint::alertmanagerConfigsDiffer.id});
     }
     const auto timeout =
         lint::durationOfFlag(context.server(sender), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
@@ -276,7 +277,7 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
                                 "alerts, which begin and end separately."),
                 {received.front()->fieldText("from"), node, joined(names)}),
         .advice = I18n::tr("Let all replicas send the same labels.")};
-    addCheckFinding(context, out, {"replica-label-in-alerts"});
+    addCheckFinding(context, out, {lint::replicaLabelInAlerts.id});
     dropAlertLabels(context, out, names);
     if (const AlertRule* alertRule = context.rule(node, context.testAlert()->name);
         alertRule != nullptr && out.locations.empty())
@@ -315,14 +316,14 @@ RootCause makeGossipCause(const FindingContext& context, const std::string& node
         out.advice = I18n::tr("The peers are listed. Publish or open the gossip port for TCP and UDP, and advertise an "
                               "address that the peers can reach.");
     const auto* checkFinding = hasNoPeers
-        ? addCheckFinding(context, out, {"cluster-switched-off", "cluster-not-connected"})
+        ? addCheckFinding(context, out, {lint::clusterSwitchedOff.id, lint::clusterNotConnected.id})
         : addCheckFinding(context, out,
-              {"cluster-switched-off", "gossip-half-open", "advertise-address-missing",
-                  "advertised-address-unreachable", "peer-not-resolvable", "cluster-labels-differ", "peer-names-equal",
-                  "cluster-peer-once", "cluster-not-connected"});
+              {lint::clusterSwitchedOff.id, lint::gossipHalfOpen.id, lint::advertiseAddressMissing.id,
+                  lint::advertisedAddressUnreachable.id, lint::peerNotResolvable.id, lint::clusterLabelsDiffer.id,
+                  lint::peerNamesEqual.id, lint::duplicatePeerKeyInHelmValues.id, lint::clusterNotConnected.id});
     if (checkFinding != nullptr)
         out.explanation += " " + checkFinding->message;
-    if (checkFinding != nullptr && checkFinding->rule == "gossip-half-open" && !out.repair)
+    if (checkFinding != nullptr && checkFinding->rule == lint::gossipHalfOpen.id && !out.repair)
         publishUdpPorts(context, out);
     if (!out.repair)
         addPeers(context, out);
@@ -353,7 +354,7 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKin
             {lint::joinWithAnd(lost)}),
         .advice = I18n::tr(
             "Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.")};
-    useAdviceOfRule(context, out, "forgetful", lost.front());
+    useAdviceOfRule(context, out, lint::storageNotPersistent, lost.front());
     addVolumes(context, out, lost);
     return out;
 }

@@ -6,6 +6,7 @@
 #include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "check/rule_table.h"
 #include "check/sending.h"
 #include "check/server_facts.h"
 #include "drill/story.h"
@@ -24,17 +25,17 @@ namespace {
 using lab::drill::DeliveryOutcome, lab::drill::DeliveryRow;
 
 /// The lint rules whose findings mean a lost alert, each with the headline of its drill finding.
-constexpr auto lossRules = std::to_array<std::pair<std::string_view, const char*>>({
-    {"flag-refused", I18n::trNoop("A server does not start. The other results assume that it does.")},
-    {"receiver-on-localhost", I18n::trNoop("A receiver cannot be reached. The other results assume that it can.")},
-    {"always-inhibited", I18n::trNoop("An alert is always inhibited.")},
-    {"always-dropped", I18n::trNoop("An alert is never sent.")},
-    {"alert-muted", I18n::trNoop("Time intervals keep an alert from its receiver.")},
-    {"rule-file-missing", I18n::trNoop("A rule file is not loaded.")},
-    {"rule-not-loaded", I18n::trNoop("A rule is not loaded.")},
-    {"alert-never-fires", I18n::trNoop("An alert cannot fire.")},
-    {"series-not-scraped", I18n::trNoop("An alert cannot fire.")},
-    {"receiver-unreached", I18n::trNoop("A receiver never gets an alert.")},
+constexpr auto lossRules = std::to_array<std::pair<const lint::LintRule*, const char*>>({
+    {&lint::flagRejected, I18n::trNoop("A server does not start. The other results assume that it does.")},
+    {&lint::receiverOnLocalhost, I18n::trNoop("A receiver cannot be reached. The other results assume that it can.")},
+    {&lint::alwaysInhibited, I18n::trNoop("An alert is always inhibited.")},
+    {&lint::alertAlwaysDropped, I18n::trNoop("An alert is never sent.")},
+    {&lint::alertMuted, I18n::trNoop("Time intervals keep an alert from its receiver.")},
+    {&lint::ruleFileMissing, I18n::trNoop("A rule file is not loaded.")},
+    {&lint::ruleNotLoaded, I18n::trNoop("A rule is not loaded.")},
+    {&lint::alertNeverFires, I18n::trNoop("An alert cannot fire.")},
+    {&lint::seriesNotScraped, I18n::trNoop("An alert cannot fire.")},
+    {&lint::receiverUnreached, I18n::trNoop("A receiver never gets an alert.")},
 });
 
 class BaselineReviewer {
@@ -89,7 +90,7 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
     for (const lint::CheckFinding& finding : m_context.checkFindings) {
         // A pattern that matches no rule file is often meant for later.
         if (finding.rule != rule || finding.severity == lint::Severity::Hint ||
-            (rule == "rule-file-missing" && finding.severity != lint::Severity::Error))
+            (rule == lint::ruleFileMissing.id && finding.severity != lint::Severity::Error))
             continue;
         lab::drill::appendUnique(messages, finding.message);
         addLocation(m_context, cause, finding.location);
@@ -158,7 +159,8 @@ void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const Deliver
     const DeployedReceiver* receiver = setup ? setup->receiver(outcome.receiver) : nullptr;
     // With the labels of its real series, the alert may take another route than the default one.
     if (receiver == nullptr || outcome.receiver == setup->route.receiver.value)
-        return addCheckLoss("nobody-is-told", I18n::tr("Urgent alerts end at a receiver without an integration."));
+        return addCheckLoss(
+            lint::nobodyIsNotified.id, I18n::tr("Urgent alerts end at a receiver without an integration."));
     RootCause cause{.keyword = "routed-to-nobody",
         .explanation =
             formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
@@ -171,7 +173,7 @@ void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const Deliver
 bool BaselineReviewer::isOnLocalhost(const std::string& receiverName) const
 {
     return std::ranges::any_of(m_context.checkFindings, [&](const lint::CheckFinding& finding) {
-        if (finding.rule != "receiver-on-localhost")
+        if (finding.rule != lint::receiverOnLocalhost.id)
             return false;
         const auto* receiver =
             m_context.view.deployment().server(finding.servers.front())->alertmanager->receiver(receiverName);
@@ -189,7 +191,7 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
     } else if (outcome.state == Arrives && isOnLocalhost(outcome.receiver)) {
         outcome = {SendFails, outcome.receiver, I18n::tr("localhost is Alertmanager's own container")};
     } else if (outcome.state == Inhibited &&
-        std::ranges::count(m_context.checkFindings, "always-inhibited", &lint::CheckFinding::rule) == 0) {
+        std::ranges::count(m_context.checkFindings, lint::alwaysInhibited.id, &lint::CheckFinding::rule) == 0) {
         outcome = {NotJudged, outcome.receiver, I18n::tr("an alert that always fires may inhibit it")};
     } else if (outcome.state == Discarded && lint::isPagingSeverity(row.title) &&
         !lint::isDiscardReceiverName(outcome.receiver)) {
@@ -198,7 +200,8 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
         RootCause cause{.keyword = "alerts-not-taken",
             .explanation = I18n::tr("The alert fired, and no Alertmanager received it.")};
         if (const auto* finding = addCheckFinding(m_context, cause,
-                {"alerts-not-accepted", "alertmanager-unknown", "gossip-port-as-target", "path-prefix-missing"}))
+                {lint::alertsNotAccepted.id, lint::alertmanagerUnknown.id, lint::gossipPortAsTarget.id,
+                    lint::pathPrefixMissing.id}))
             cause.explanation = finding->message;
         addLoss(std::move(cause), I18n::tr("No Alertmanager receives %1."), row.rules);
     }
@@ -215,7 +218,7 @@ void separateDeadRules(
 {
     std::set<SourceLocation> locations;
     for (const lint::CheckFinding& finding : checkFindings)
-        if (finding.rule == "series-not-scraped" || finding.rule == "alert-never-fires")
+        if (finding.rule == lint::seriesNotScraped.id || finding.rule == lint::alertNeverFires.id)
             locations.insert(finding.location);
     std::set<std::string> dead, live;
     for (const DeployedServer& server : deployment.servers)
@@ -252,9 +255,9 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
         for (DeliveryOutcome& outcome : row.outcomes)
             reviewer.reviewOutcome(row, outcome);
     if (std::ranges::none_of(input.source.deployment.servers, hasAnyIntegration))
-        reviewer.addCheckLoss("nobody-is-told", I18n::tr("No receiver has an integration yet."));
+        reviewer.addCheckLoss(lint::nobodyIsNotified.id, I18n::tr("No receiver has an integration yet."));
     for (const auto& [rule, headline] : lossRules)
-        reviewer.addCheckLoss(rule, I18n::tr(headline));
+        reviewer.addCheckLoss(rule->id, I18n::tr(headline));
     return {.deliveries = std::move(deliveries), .losses = std::move(reviewer.losses)};
 }
 
@@ -275,7 +278,7 @@ void addBaselineLosses(
     }
     if (report.notifiesNobody) { // One finding says it all, except that a server would not even start.
         for (const BaselineLoss& loss : losses)
-            if (loss.cause.keyword.ends_with("-refused"))
+            if (const auto* rule = lint::findRule(loss.cause.keyword); rule != nullptr && rule->preventsStart)
                 report.caveats.push_back(loss.cause.explanation);
         return;
     }

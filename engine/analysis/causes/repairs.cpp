@@ -90,7 +90,8 @@ const lint::CheckFinding* addCheckFinding(
     return nullptr;
 }
 
-void useAdviceOfRule(const FindingContext& context, RootCause& cause, std::string_view rule, const std::string& node)
+void useAdviceOfRule(
+    const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node)
 {
     if (auto advice = lint::adviceFor(rule, context.view.deployment(), context.server(node)); !advice.empty())
         cause.advice = std::move(advice);

@@ -6,6 +6,7 @@
 
 #include "analysis/causes/cause.h"
 #include "analysis/causes/finding_context.h"
+#include "check/rule.h"
 
 #include <set>
 
@@ -21,7 +22,8 @@ const lint::CheckFinding* addCheckFinding(
 
 /// Replaces the advice with that for the lint rule `rule`, if there is one in the syntax of the file that defines
 /// `node`.
-void useAdviceOfRule(const FindingContext& context, RootCause& cause, std::string_view rule, const std::string& node);
+void useAdviceOfRule(
+    const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node);
 
 /// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
 void setFlag(

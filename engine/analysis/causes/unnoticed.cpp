@@ -5,6 +5,7 @@
 #include "base/gotext.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
+#include "check/rule_table.h"
 #include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 
@@ -70,7 +71,7 @@ std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
 const lint::CheckFinding* findNearlyMatchingRule(const FindingContext& context, const std::string& metric)
 {
     const auto found = std::ranges::find_if(context.checkFindings, [&](const lint::CheckFinding& finding) {
-        return finding.rule == "series-not-scraped" &&
+        return finding.rule == lint::seriesNotScraped.id &&
             context.view.files().lineAt(finding.location).find(metric) != std::string_view::npos;
     });
     return found == context.checkFindings.end() ? nullptr : &*found;
@@ -106,7 +107,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
                          "nobody misses one."),
             .advice = I18n::tr(
                 "Send an alert that always fires, every minute or so, to an outside service that expects it.")};
-        addCheckFinding(context, out, {"no-dead-mans-switch", "dead-mans-switch-muted"});
+        addCheckFinding(context, out, {lint::noDeadMansSwitch.id, lint::deadMansSwitchMuted.id});
         return out;
     }
     if (auto out = detectLateFailureAlert(context))

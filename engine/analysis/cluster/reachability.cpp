@@ -1,6 +1,7 @@
 #include "analysis/cluster/reachability.h"
 
 #include "check/external_gossip.h"
+#include "check/rule_table.h"
 #include "check/server_facts.h"
 
 #include <algorithm>
@@ -16,8 +17,8 @@ bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, 
 {
     const SourceValue* advertised = server.flag("cluster.advertise-address");
     return std::ranges::any_of(findings, [&](const lint::CheckFinding& finding) {
-        return (finding.rule == "advertise-address-missing" && finding.location == server.location) ||
-            (finding.rule == "advertised-address-unreachable" && advertised != nullptr &&
+        return (finding.rule == lint::advertiseAddressMissing.id && finding.location == server.location) ||
+            (finding.rule == lint::advertisedAddressUnreachable.id && advertised != nullptr &&
                 finding.location == advertised->location && finding.severity != lint::Severity::Hint);
     });
 }
@@ -71,9 +72,7 @@ std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
 
 bool isMaskedByLab(const lint::CheckFinding& finding)
 {
-    constexpr auto rules = std::to_array<std::string_view>(
-        {"shared-data-folder", "advertise-address-is-a-name", "flag-refused", "key-refused", "alert-api-refused"});
-    return finding.severity != lint::Severity::Hint && std::ranges::find(rules, finding.rule) != rules.end();
+    return finding.severity != lint::Severity::Hint && lint::ruleOf(finding).isMaskedByLab;
 }
 
 } // namespace halab::deploy

@@ -1,6 +1,7 @@
 #include "base/durations.h"
 #include "base/text.h"
 #include "check/lab_linter.h"
+#include "check/rule.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
@@ -335,9 +336,11 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 /// These rules must be listed if and only if the lab violates them. Violations of other rules are left to `halab lint`.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
-    static constexpr std::array breaking{"gossip-port-as-target", "alertmanager-unknown", "shared-data-folder"};
     const auto findings = lintNodes(exercise.nodes);
-    const auto isBreaking = [](const std::string& flaw) { return std::ranges::find(breaking, flaw) != breaking.end(); };
+    const auto isBreaking = [](const std::string& flaw) {
+        const auto* rule = deploy::lint::findRule(flaw);
+        return rule != nullptr && rule->breaksLessons;
+    };
     for (const auto& one : findings) {
         const auto* node = nodes.find(one.node);
         if (isBreaking(one.rule) && std::ranges::find(exercise.expected, one.rule) == exercise.expected.end())

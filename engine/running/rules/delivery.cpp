@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "model/heartbeat.h"
 #include "running/connection_health.h"
 #include "running/rules/live_rule.h"
@@ -11,11 +11,14 @@
 
 namespace halab::running {
 
+using deploy::ServerAspect;
 using deploy::lint::asSubject;
 using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
+using deploy::lint::RuleRequirements;
 using deploy::lint::Severity;
+namespace needs = deploy::lint::needs;
 
 namespace {
 
@@ -231,6 +234,7 @@ const LintRule notificationsFail{
         I18n::trNoop("Look for \"Notify for alerts failed\" in the log of the Alertmanager. Usual causes are a wrong "
                      "address, an expired token, and a firewall."),
     .evidence = "https://github.com/prometheus/alertmanager/tree/main/doc/alertmanager-mixin",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "counters")}),
 };
 
 const LintRule receiverFails{
@@ -246,6 +250,7 @@ const LintRule receiverFails{
     .fix = I18n::trNoop("Look for \"Notify attempt failed\" in the log of the Alertmanager. It names the receiver and "
                         "the error."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "counters attempts")}),
 };
 
 const LintRule alertmanagerNotReached{
@@ -259,6 +264,7 @@ const LintRule alertmanagerNotReached{
         I18n::trNoop("Check the name, the port and the path of the Alertmanager, and whether Prometheus can reach it. "
                      "If it was only down for a while, accept this finding until the next restart."),
     .evidence = "https://github.com/prometheus/prometheus/tree/main/documentation/prometheus-mixin",
+    .requirements = RuleRequirements({needs::prometheus(ServerAspect::State, "counters alertmanagers")}),
 };
 
 const LintRule alertsDropped{
@@ -270,6 +276,7 @@ const LintRule alertsDropped{
     .consequence = "Nobody is notified of a dropped alert, unless Prometheus sends it again later.",
     .fix = I18n::trNoop("Check that Prometheus reaches its Alertmanagers. Its log has a line for each failed attempt."),
     .evidence = "https://github.com/prometheus/prometheus/tree/main/documentation/prometheus-mixin",
+    .requirements = RuleRequirements({needs::prometheus(ServerAspect::State, "counters alertmanagers start")}),
 };
 
 const LintRule heartbeatLost{
@@ -281,6 +288,7 @@ const LintRule heartbeatLost{
         I18n::trNoop("Check that Prometheus reaches this Alertmanager, and that alert_relabel_configs do not drop the "
                      "alert."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "alerts"), needs::ruleFiles}),
 };
 
 } // namespace halab::running

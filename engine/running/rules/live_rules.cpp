@@ -1,6 +1,6 @@
 #include "base/durations.h"
 #include "base/i18n.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "running/rules/live_rule.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
-#include "check/rule_declarations.h"
+#include "check/rule_table.h"
 #include "running/connection_health.h"
 #include "running/discovery.h"
 #include "running/rules/live_rule.h"
@@ -11,11 +11,14 @@
 
 namespace halab::running {
 
+using deploy::ServerAspect;
 using deploy::lint::asSubject;
 using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
+using deploy::lint::RuleRequirements;
 using deploy::lint::Severity;
+namespace needs = deploy::lint::needs;
 
 namespace {
 
@@ -173,6 +176,7 @@ const LintRule silencesDiffer{
         I18n::trNoop("Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and "
                      "UDP. Until then, create the silence on each of them."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "silences")}),
 };
 
 const LintRule notificationLogsDiffer{
@@ -186,6 +190,7 @@ const LintRule notificationLogsDiffer{
         "Check that the gossip port is open for both TCP and UDP, and that all Alertmanagers have the same "
         "--data.retention."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "counters")}),
 };
 
 const LintRule alertOnOneAlertmanager{
@@ -200,6 +205,7 @@ const LintRule alertOnOneAlertmanager{
     .fix = I18n::trNoop(
         "Send every alert to every Alertmanager: all Prometheus servers, and all scripts that post alerts."),
     .evidence = "AM#4249 https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "alerts")}),
 };
 
 } // namespace halab::running

@@ -18,11 +18,14 @@
 
 namespace halab::running {
 
+using deploy::ServerAspect;
 using deploy::lint::asSubject;
 using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
+using deploy::lint::RuleRequirements;
 using deploy::lint::Severity;
+namespace needs = deploy::lint::needs;
 
 namespace {
 
@@ -239,6 +242,7 @@ const LintRule everythingMuted{
     .fix = I18n::trNoop("Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow "
                         "its matchers or add labels to equal."),
     .evidence = "https://prometheus.io/docs/alerting/latest/alertmanager/",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "silences alerts"), needs::ruleFiles}),
 };
 
 } // namespace halab::running

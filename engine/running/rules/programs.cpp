@@ -11,6 +11,7 @@ using deploy::lint::asSubject;
 using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
+using deploy::lint::RuleRequirements;
 using deploy::lint::Severity;
 
 namespace {
@@ -69,6 +70,7 @@ const LintRule releasesDiffer{
         "then decide differently. During an upgrade this is normal.",
     .fix = I18n::trNoop("Finish the upgrade: run the same release on all of them."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/migration/",
+    .requirements = RuleRequirements(),
 };
 
 const LintRule clocksDiffer{
@@ -80,6 +82,7 @@ const LintRule clocksDiffer{
         "are still firing, and it ends silences early.",
     .fix = I18n::trNoop("Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
+    .requirements = RuleRequirements(),
 };
 
 } // namespace halab::running

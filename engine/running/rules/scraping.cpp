@@ -12,12 +12,15 @@
 
 namespace halab::running {
 
+using deploy::ServerAspect;
 using deploy::lint::asSubject;
 using deploy::lint::FindingMessage;
 using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
+using deploy::lint::RuleRequirements;
 using deploy::lint::Severity;
+namespace needs = deploy::lint::needs;
 
 namespace {
 
@@ -123,6 +126,8 @@ const LintRule targetsDiffer{
     .fix = I18n::trNoop("Compare the page Targets of both servers. Check that both can read the same files of targets, "
                         "and reach the service discovery and the targets."),
     .evidence = "https://prometheus.io/docs/introduction/faq/",
+    .requirements = RuleRequirements(
+        {needs::prometheusPair, needs::prometheusYml, needs::prometheus(ServerAspect::State, "targets")}),
 };
 
 } // namespace halab::running

@@ -6,11 +6,14 @@
 
 namespace halab::running {
 
+using deploy::ServerAspect;
 using deploy::lint::asSubject;
 using deploy::lint::formatMessage;
 using deploy::lint::LintRule;
 using deploy::lint::RuleReporter;
+using deploy::lint::RuleRequirements;
 using deploy::lint::Severity;
+namespace needs = deploy::lint::needs;
 
 void checkUnavailableServers(const LiveCluster& cluster, RuleReporter& report)
 {
@@ -81,6 +84,7 @@ const LintRule serverUnavailable{
     .fix = I18n::trNoop("Start the server, or correct its address. If it wants a password or a token, name a file with "
                         "--http.config.file."),
     .evidence = "",
+    .requirements = RuleRequirements(),
 };
 
 const LintRule serverNamedTwice{
@@ -90,6 +94,7 @@ const LintRule serverNamedTwice{
     .consequence = "What looks like a pair is one server. If there is a second one, it was not checked.",
     .fix = I18n::trNoop("Name each server by an address of its own, and not by that of a load balancer or a Service."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::prometheus(ServerAspect::State, "start")}),
 };
 
 const LintRule cannotSave{
@@ -102,6 +107,7 @@ const LintRule cannotSave{
     .fix =
         I18n::trNoop("Check that the folder of --storage.path has free space, and that Alertmanager may write to it."),
     .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "counters saves")}),
 };
 
 const LintRule reloadFailed{
@@ -112,6 +118,8 @@ const LintRule reloadFailed{
     .fix = I18n::trNoop("Read the error in the log of the server, or check the file with promtool check config or "
                         "amtool check-config. Then reload it."),
     .evidence = "https://github.com/prometheus/prometheus/tree/main/documentation/prometheus-mixin",
+    .requirements = RuleRequirements(
+        {needs::prometheus(ServerAspect::State, "start"), needs::alertmanager(ServerAspect::State, "counters")}),
 };
 
 const LintRule ruleFails{
@@ -121,6 +129,7 @@ const LintRule ruleFails{
     .consequence = "An alert that cannot be evaluated never fires.",
     .fix = I18n::trNoop("Correct the expression. The page Rules of Prometheus shows the error of each rule."),
     .evidence = "https://github.com/prometheus/prometheus/tree/main/documentation/prometheus-mixin",
+    .requirements = RuleRequirements({needs::ruleFiles}),
 };
 
 } // namespace halab::running

@@ -1,6 +1,7 @@
 #include "gui/operate/cluster/cluster_panel.h"
 
 #include "base/i18n.h"
+#include "check/rule_table.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
@@ -37,12 +38,12 @@ namespace {
 
 bool isPlacementFinding(const deploy::lint::CheckFinding& finding)
 {
-    return finding.rule == "one-machine" || finding.rule == "one-zone" || finding.rule == "same-node";
+    return deploy::lint::ruleOf(finding).isAboutPlacement;
 }
 
 bool isSinglePointOfFailure(const deploy::lint::CheckFinding& finding)
 {
-    return finding.rule == "single" || isPlacementFinding(finding);
+    return finding.rule == deploy::lint::singleReplica.id || isPlacementFinding(finding);
 }
 
 } // namespace
@@ -268,7 +269,8 @@ void ClusterPanel::showFindings()
         findings.insert(findings.end(), m_placementFindings->begin(), m_placementFindings->end());
     }
     for (auto& finding : findings)
-        if (!m_isFromFiles && finding.rule == "no-dead-mans-switch") { // an always-firing alert would fill the picture
+        if (!m_isFromFiles &&
+            finding.rule == deploy::lint::noDeadMansSwitch.id) { // an always-firing alert would fill the picture
             finding.severity = Severity::Hint;
             finding.fix = tr("The export adds a heartbeat alert and its route.").toStdString();
         }

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "check/finding_message.h"
+#include "check/rule.h"
 
 #include <algorithm>
 
@@ -19,9 +20,10 @@ FindingHighlights highlightsForFinding(
         mentionedNodes.push_back(&node);
         out.nodes[QString::fromStdString(node.name)] = {.text = {}, .strength = highlightStrength};
     }
-    const bool isAboutAlerts = rule == "alertmanager-not-told", isAboutGossip = rule == "cluster-not-connected";
-    if (!isAboutAlerts && !isAboutGossip)
+    const auto* definition = deploy::lint::findRule(rule);
+    if (definition == nullptr || definition->missingLink == deploy::lint::MissingLink::None)
         return out;
+    const bool isAboutAlerts = definition->missingLink == deploy::lint::MissingLink::Alerts;
     const auto sourceKind = isAboutAlerts ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
     const auto layer = isAboutAlerts ? lab::LinkLayer::Alert : lab::LinkLayer::Gossip;
     for (const auto* source : mentionedNodes) {

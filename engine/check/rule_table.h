@@ -1,8 +1,10 @@
 #pragma once
 
-// Declares the lint rules for the table in rules.cpp, grouped by the file that defines them.
+// The table of the rules that check files. A new rule needs its declaration and its row here.
 
 #include "check/rule.h"
+
+#include <array>
 
 namespace halab::deploy::lint {
 
@@ -51,5 +53,79 @@ extern const LintRule flagRejected, configKeyRejected, fileRejected, alertApiVer
 extern const LintRule scrapePathWrong;
 // surroundings.cpp: the operator, Helm charts and exposed endpoints
 extern const LintRule operatorRefusesKey, namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
+
+/// The rules for the most common problems come first.
+inline constexpr auto builtInRules = std::to_array<const LintRule*>({
+    &replicaLabelInAlerts,
+    &alertsThroughLoadBalancer,
+    &clusterNotConnected,
+    &gossipHalfOpen,
+    &noDeadMansSwitch,
+    &deadMansSwitchMuted,
+    &advertiseAddressMissing,
+    &alertmanagerConfigsDiffer,
+    &replicasOnOneMachine,
+    &replicasInOneZone,
+    &replicasOnSameNode,
+    &singleReplica,
+    &repeatBeyondRetention,
+    &sharedDataFolder,
+    &alertmanagerNotTargeted,
+    &gossipPortAsTarget,
+    &vanishedTargetNotDetected,
+    &storageNotPersistent,
+    &drainedTogether,
+    &budgetBlocksDrains,
+    &disruptionBudgetRejected,
+    &podUnschedulable,
+    &killedWhileReplaying,
+    &peerTimeoutTooShort,
+    &peerWaitExceedsGroupInterval,
+    &sameExternalLabels,
+    &replicaVariableUnset,
+    &replicaVariableNotExpanded,
+    &prometheusServersDiffer,
+    &serverNotMonitored,
+    &downWithoutAlert,
+    &flagRejected,
+    &configKeyRejected,
+    &fileRejected,
+    &alertApiVersionRejected,
+    &clusterSwitchedOff,
+    &duplicatePeerKeyInHelmValues,
+    &advertiseAddressIsAName,
+    &advertisedAddressUnreachable,
+    &pathPrefixMissing,
+    &scrapePathWrong,
+    &clusterWithoutALabel,
+    &clusterLabelsDiffer,
+    &peerNamesEqual,
+    &peerNotResolvable,
+    &forShorterThanAScrape,
+    &alertNeverFires,
+    &ruleNotLoaded,
+    &valueInLabel,
+    &queriesAlternateBetweenReplicas,
+    &fileMountedAlone,
+    &operatorRefusesKey,
+    &namespaceMatcher,
+    &chartIgnoresValue,
+    &leftoverLabReceiver,
+    &networkFileSystem,
+    &lifecycleApiExposed,
+    &alertmanagerUnknown,
+    &ruleFileMissing,
+    &nobodyIsNotified,
+    &alertsNotAccepted,
+    &receiverUnreached,
+    &alwaysInhibited,
+    &alertMuted,
+    &alertAlwaysDropped,
+    &templateUndefined,
+    &receiverOnLocalhost,
+    &seriesNotScraped,
+    &teamsWebhooksEnded,
+    &opsgenieEnds,
+});
 
 } // namespace halab::deploy::lint
