@@ -92,8 +92,8 @@ std::string formatChangedLines(const deploy::DrillRepair& repair)
 
 std::string formatCause(const deploy::RootCause& cause)
 {
-    return wrapSanitizedParagraph("  Why:   ", cause.explanation) + joined(cause.locations, "", formatQuotedLocation) +
-        wrapSanitizedParagraph("  Helps: ", cause.advice) +
+    return wrapSanitizedParagraph("  Why:   ", cause.explanation.text) +
+        joined(cause.locations, "", formatQuotedLocation) + wrapSanitizedParagraph("  Helps: ", cause.advice) +
         (cause.repair
                 ? formatChangedLines(*cause.repair) + wrapSanitizedParagraph("         ", cause.repair->resultText)
                 : "");
@@ -195,7 +195,7 @@ std::string formatBriefCause(const deploy::RootCause& cause, std::size_t linesMa
         const auto paragraph = [&](const std::string& prefix, const std::string& text) {
             return clipLines(wrapSanitizedParagraph(prefix, text), paragraphLines);
         };
-        out = paragraph("  Why:   ", cause.explanation);
+        out = paragraph("  Why:   ", cause.explanation.text);
         out += cause.locations.empty() ? "" : formatQuotedLocation(cause.locations.front());
         out += paragraph("  Helps: ", cause.advice);
         if (cause.repair && cause.repair->isEffective) {
@@ -422,7 +422,7 @@ void writeFailures(json::Writer& out, const std::vector<lab::drill::DrillFailure
 void writeCause(json::Writer& out, const deploy::RootCause& cause)
 {
     out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
-    out.field("why", cause.explanation).field("helps", cause.advice).key("places").beginArray();
+    out.field("why", cause.explanation.text).field("helps", cause.advice).key("places").beginArray();
     for (const auto& [location, line] : cause.locations)
         out.beginObject().field("file", location.file).field("line", location.line).field("text", line).endObject();
     out.endArray();
@@ -594,7 +594,7 @@ deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
             .location = cause != nullptr && !cause->locations.empty() ? cause->locations.front().location
                                                                       : output.defaultLocation,
             .message = joined(group, " ", describeFinding),
-            .fix = cause == nullptr ? "" : trimSpace(cause->explanation + " " + cause->advice + " " + tried),
+            .fix = cause == nullptr ? "" : trimSpace(cause->explanation.text + " " + cause->advice + " " + tried),
             .repair = {}});
     }
     for (const auto& [title, sentences] : collectNoteSections(output))

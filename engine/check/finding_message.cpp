@@ -21,6 +21,12 @@ bool containsWholeName(std::string_view subject, std::string_view name)
 
 } // namespace
 
+void FindingMessage::append(const FindingMessage& sentence)
+{
+    text += " " + sentence.text;
+    subjects.insert(subjects.end(), sentence.subjects.begin(), sentence.subjects.end());
+}
+
 FindingMessage asSubject(const std::string& name) { return {name, {name}}; }
 
 bool isAmongSubjects(std::string_view name, const std::vector<std::string>& subjects)

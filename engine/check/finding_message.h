@@ -21,6 +21,9 @@ struct FindingMessage {
     {
     }
 
+    /// Adds a sentence, with its subjects.
+    void append(const FindingMessage& sentence);
+
     std::string text;
     std::vector<std::string> subjects; ///< The names and addresses of the servers in `text`.
 };

@@ -86,7 +86,7 @@ private Q_SLOTS:
     {
         auto output = makeSampleOutput("a");
         auto& cause = output.result.causes.front();
-        cause.explanation = cause.advice = cause.locations.front().lineText =
+        cause.explanation.text = cause.advice = cause.locations.front().lineText =
             QByteArray("word ").repeated(200).toStdString();
         cause.repair->changedLines.resize(9, cause.repair->changedLines.front());
         output.result.report.assumptions.resize(40, "Assumed.");

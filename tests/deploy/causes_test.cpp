@@ -182,7 +182,7 @@ drill::DrillOptions optionsFor(const Flaw& flaw)
 
 std::string formatCause(const deploy::RootCause& cause)
 {
-    std::string out = cause.keyword + "\n" + cause.explanation + "\n" + cause.advice + "\n";
+    std::string out = cause.keyword + "\n" + cause.explanation.text + "\n" + cause.advice + "\n";
     for (const auto& [location, line] : cause.locations)
         out += "@" + location.file + ": " + line + "\n";
     for (const auto& lines : cause.repair.value_or(deploy::DrillRepair{}).changedLines)
@@ -273,6 +273,12 @@ private Q_SLOTS:
         QVERIFY2(explain::findCause(cause.keyword), cause.keyword.c_str());
         QVERIFY2(cause.keyword == flaw.keyword && causeText.find("@" + flaw.location) != std::string::npos,
             causeText.c_str());
+        const auto beforeLabels = cause.explanation.text.substr(0, cause.explanation.text.find('{'));
+        for (const lab::NodeSpec& node : drill.scenario()->cluster.nodes) // the window highlights the subjects
+            if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
+                QVERIFY2(deploy::lint::isAmongSubjects(node.name, cause.explanation.subjects) ==
+                        deploy::lint::isAmongSubjects(node.name, {beforeLabels}),
+                    (node.name + ": " + causeText).c_str());
         QVERIFY2(causeText.find("s3cret") == std::string::npos, causeText.c_str());
         QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), causeText.c_str());
         if (cause.repair)

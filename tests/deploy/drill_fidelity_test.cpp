@@ -29,7 +29,7 @@ QString describeResult(const deploy::DeploymentDrillResult& result)
     for (const DeliveryRow& row : result.report.deliveries)
         out += row.title + ", " + describeRuleCount(row) + ": " + describeOutcomes(row) + "\n";
     for (const auto& cause : result.causes)
-        out += cause.explanation + " " + cause.advice + "\n";
+        out += cause.explanation.text + " " + cause.advice + "\n";
     return QString::fromStdString(out);
 }
 

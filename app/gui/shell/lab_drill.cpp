@@ -188,9 +188,8 @@ void LabDrill::openFindingRecording(
     auto* topology = page->panes()->topology();
     if (!cause || !topology->snapshot())
         return;
-    page->showCause(sanitizeText(cause->explanation));
-    // A cause does not record its subjects, so the nodes are looked up in its text.
-    const auto highlights = highlightsForFinding(cause->keyword, {cause->explanation}, *topology->snapshot());
+    page->showCause(sanitizeText(cause->explanation.text));
+    const auto highlights = highlightsForFinding(cause->keyword, cause->explanation.subjects, *topology->snapshot());
     topology->setMarks(highlights.nodes);
     topology->setMissingLinks(highlights.missingLinks);
 }

@@ -119,7 +119,7 @@ void WeakSpotFinder::show(const DrillUpdate& update)
         else if (cause && triedRepairOf(spot))
             item.fix = sanitizeText(cause->advice);
         if (cause && !designFix)
-            item.text += u' ' + sanitizeText(cause->explanation + (item.fix.isEmpty() ? " " + cause->advice : ""));
+            item.text += u' ' + sanitizeText(cause->explanation.text + (item.fix.isEmpty() ? " " + cause->advice : ""));
     }
     m_list->setItems(items);
     m_page.cluster()->editing().editor().overlay().setMarks(std::move(marks));

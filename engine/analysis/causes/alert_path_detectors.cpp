@@ -75,12 +75,12 @@ std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerK
     const std::string program = lint::kindName(kind, 1);
     RootCause out = nodes.size() == 1
         ? RootCause{.keyword = "single",
-              .explanation =
-                  formatText(I18n::tr("%1 is the only %2, so none is left without it."), {nodes.front(), program}),
+              .explanation = lint::formatMessage(
+                  I18n::tr("%1 is the only %2, so none is left without it."), lint::asSubject(nodes.front()), program),
               .advice = formatText(I18n::tr("Run a second %1 on another machine."), {program})}
         : RootCause{.keyword = "fail-together",
-              .explanation =
-                  formatText(I18n::tr("%1 fail together, so no %2 is left."), {lint::joinWithAnd(nodes), program}),
+              .explanation = lint::formatMessage(I18n::tr("%1 fail together, so no %2 is left."),
+                  lint::FindingMessage(lint::joinWithAnd(nodes), nodes), program),
               .advice = I18n::tr("Run them on different machines, and in different zones if you have some.")};
     for (const std::string& node : nodes)
         addLocation(context, out, context.server(node).location);
@@ -98,8 +98,9 @@ std::optional<RootCause> detectLostExporter(const FindingContext& context)
             [&](const Event* event) { return event->fieldText("job") == alert->job; }))
         return std::nullopt;
     RootCause out{.keyword = "exporter-fails-too",
-        .explanation = formatText(I18n::tr("%1 needs the metrics of the job %2, whose only exporter runs on %3."),
-            {alert->name, alert->job, lab::drill::nodeNamed(context.scenario.cluster, alert->exporter)->machine}),
+        .explanation =
+            lint::formatMessage(I18n::tr("%1 needs the metrics of the job %2, whose only exporter runs on %3."),
+                alert->name, alert->job, lab::drill::nodeNamed(context.scenario.cluster, alert->exporter)->machine),
         .advice = I18n::tr("Run the exporter on each machine, and let each Prometheus scrape its own.")};
     if (const ScrapeJob* job = findScrapeJob(context.server(alert->servers.front()), alert->job))
         addLocation(context, out, job->location);
@@ -139,9 +140,10 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
     if (alert->role == lab::drill::DrillTestAlert::Role::LongHold && rule != nullptr && rule->forDuration &&
         *rule->forDuration < lab::drill::restoredHoldMin) {
         RootCause out{.keyword = "for-not-restored",
-            .explanation = formatText(I18n::tr("After a restart, %1 is pending for its whole “for” of %2. The next "
-                                               "server restarts before that, so the alert expires."),
-                {alert->name, formatDuration(*rule->forDuration)}),
+            .explanation =
+                lint::formatMessage(I18n::tr("After a restart, %1 is pending for its whole “for” of %2. The next "
+                                             "server restarts before that, so the alert expires."),
+                    alert->name, formatDuration(*rule->forDuration)),
             .advice = formatText(I18n::tr("Wait %1 between the restarts. Or keep the data on a volume and lower "
                                           "--rules.alert.for-grace-period to %1 or less."),
                 {formatDuration(*rule->forDuration)})};
@@ -151,10 +153,10 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
     if (auto lost = detectDataLoss(context, ServerKind::Prometheus))
         return lost;
     RootCause out{.keyword = "starts-again",
-        .explanation =
-            formatText(I18n::tr("After its restart, %1 does not fire %2 again in time. No other Prometheus sends "
-                                "the alert meanwhile."),
-                {alert->servers.front(), alert->name}),
+        .explanation = lint::formatMessage(
+            I18n::tr("After its restart, %1 does not fire %2 again in time. No other Prometheus sends "
+                     "the alert meanwhile."),
+            lint::asSubject(alert->servers.front()), alert->name),
         .advice = I18n::tr("Keep a second Prometheus running until the restarted one fires its alerts again.")};
     addLocation(context, out,
         rule == nullptr         ? SourceLocation{}
@@ -171,13 +173,13 @@ std::optional<RootCause> detectMissingRuleOrTarget(
     if (!server.prometheus || referenceRule == nullptr)
         return std::nullopt;
     const PrometheusSetup& setup = *server.prometheus;
-    const std::string owners = lint::joinWithAnd(alert.servers);
+    const lint::FindingMessage owners(lint::joinWithAnd(alert.servers), alert.servers);
     const DeployedServer& owner = context.server(alert.servers.front());
     const auto isSharedJob = [&](const ScrapeJob& job) { return findScrapeJob(owner, job.name.value) != nullptr; };
     if (!containsValue(context.view.groupOf(owner).servers, &server) && !std::ranges::all_of(setup.jobs, isSharedJob)) {
         RootCause out{.keyword = "single",
-            .explanation = formatText(
-                I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."), {owners, alert.name, node}),
+            .explanation = lint::formatMessage(I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."),
+                owners, alert.name, lint::asSubject(node)),
             .advice = formatText(I18n::tr("Run a replica of %1 on another machine."), {alert.servers.front()})};
         addLocation(context, out, owner.location);
         useAdviceOfRule(context, out, lint::singleReplica, alert.servers.front());
@@ -189,15 +191,15 @@ std::optional<RootCause> detectMissingRuleOrTarget(
     if (std::ranges::any_of(setup.alerts, isSameRule)) {
         RootCause out{.keyword = "target-on-one-server",
             .explanation =
-                formatText(I18n::tr("%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert."),
-                    {node, alert.name, alert.instance, owners}),
+                lint::formatMessage(I18n::tr("%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert."),
+                    lint::asSubject(node), alert.name, alert.instance, owners),
             .advice = I18n::tr("Give all replicas the same jobs and targets.")};
         copyScrapeTarget(context, out, node, alert);
         return out;
     }
     RootCause out{.keyword = "rule-on-one-server",
-        .explanation = formatText(
-            I18n::tr("%1 does not have the rule %2. Only %3 can fire the alert."), {node, alert.name, owners}),
+        .explanation = lint::formatMessage(I18n::tr("%1 does not have the rule %2. Only %3 can fire the alert."),
+            lint::asSubject(node), alert.name, owners),
         .advice = I18n::tr("Give all replicas the same rules.")};
     copyRule(context, out, node, alert);
     return out;
@@ -237,10 +239,10 @@ std::optional<RootCause> detectSlowReplica(const FindingContext& context)
             timeToFire <= otherSettings[0].duration + otherSettings[1].duration + otherSettings[2].duration)
             continue;
         RootCause out{.keyword = "replica-slower",
-            .explanation =
-                formatText(I18n::tr("%1 needs at least %2 to fire %3. Its intervals are longer than those of %4."),
-                    {slowNode, formatHumanDuration(std::chrono::round<std::chrono::seconds>(timeToFire)), alert->name,
-                        node}),
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 needs at least %2 to fire %3. Its intervals are longer than those of %4."),
+                lint::asSubject(slowNode), formatHumanDuration(std::chrono::round<std::chrono::seconds>(timeToFire)),
+                alert->name, lint::asSubject(node)),
             .advice = I18n::tr("Give all replicas the same intervals, and their rules the same “for”.")};
         for (std::size_t i = 0; i < slowSettings.size(); ++i)
             if (slowSettings[i].duration > otherSettings[i].duration)
@@ -273,11 +275,11 @@ std::optional<RootCause> detectBlockedSending(const FindingContext& context)
             std::ranges::none_of(posts, isToOtherAlertmanager) || std::ranges::any_of(posts, isMeanwhile))
             continue;
         RootCause out{.keyword = "send-timeout",
-            .explanation =
-                formatText(I18n::tr("%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other "
-                                    "Alertmanagers."),
-                    {post->node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(end - begin)),
-                        post->fieldText("to")}),
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other "
+                         "Alertmanagers."),
+                lint::asSubject(post->node), formatHumanDuration(std::chrono::round<std::chrono::seconds>(end - begin)),
+                lint::asSubject(post->fieldText("to"))),
             .advice = I18n::tr("Keep the timeout below alertmanagers at 10s.")};
         resetSendTimeouts(context, out);
         return out;
@@ -294,10 +296,11 @@ std::optional<RootCause> detectUndeliveredAlert(
                 return event;
         return nullptr;
     };
-    const std::string &node = firing.front(), unreached = lint::joinWithAnd(alertmanagers);
+    const std::string& node = firing.front();
+    const lint::FindingMessage unreached(lint::joinWithAnd(alertmanagers), alertmanagers);
     for (const lint::CheckFinding& finding : context.checkFindings)
         if (finding.rule == lint::alertsNotAccepted.id) {
-            RootCause refused{.keyword = "alerts-not-taken", .explanation = finding.message};
+            RootCause refused{.keyword = "alerts-not-taken", .explanation = {finding.message, finding.subjects}};
             addCheckFinding(context, refused, {finding.rule});
             return refused;
         }
@@ -319,23 +322,25 @@ std::optional<RootCause> detectUndeliveredAlert(
     if (firstPost(kind::alertPost, balancers) != nullptr ||
         (usesLoadBalancer && firstPost(kind::alertPost, alertmanagers) == nullptr)) {
         out = {.keyword = "load-balancer",
-            .explanation =
-                formatText(I18n::tr("%1 sends its alerts to one address for all Alertmanagers. The alert does not "
-                                    "reach %2."),
-                    {node, unreached}),
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 sends its alerts to one address for all Alertmanagers. The alert does not "
+                         "reach %2."),
+                lint::asSubject(node), unreached),
             .advice = I18n::tr("List each Alertmanager in prometheus.yml.")};
         addCheckFinding(context, out, {lint::alertsThroughLoadBalancer.id});
     } else if (failedPost != nullptr) {
         out = {.keyword = "alerts-not-taken",
-            .explanation = formatText(I18n::tr("%1 cannot deliver alerts to %2: %3."),
-                {failedPost->node, failedPost->fieldText("to"), failedPost->fieldText("error")}),
+            .explanation =
+                lint::formatMessage(I18n::tr("%1 cannot deliver alerts to %2: %3."), lint::asSubject(failedPost->node),
+                    lint::asSubject(failedPost->fieldText("to")), failedPost->fieldText("error")),
             .advice = I18n::tr("Let each Prometheus reach at least two Alertmanagers.")};
         addCheckFinding(context, out,
             {lint::gossipPortAsTarget.id, lint::pathPrefixMissing.id, lint::alertApiVersionRejected.id,
                 lint::alertmanagerUnknown.id, lint::alertmanagerNotTargeted.id});
     } else {
         out = {.keyword = "alertmanager-not-told",
-            .explanation = formatText(I18n::tr("%1 fires the alert, but sends no alerts to %2."), {node, unreached}),
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 fires the alert, but sends no alerts to %2."), lint::asSubject(node), unreached),
             .advice = I18n::tr("List each Alertmanager in prometheus.yml.")};
         addCheckFinding(context, out,
             {lint::alertmanagerNotTargeted.id, lint::gossipPortAsTarget.id, lint::alertmanagerUnknown.id});
@@ -366,8 +371,8 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
             if (prometheus::relabel(relabelled, {rules[i]}))
                 continue;
             RootCause out{.keyword = "alert-dropped",
-                .explanation = formatText(I18n::tr("%1 fires %2, but its alert relabelling drops the alert."),
-                    {node, fired->fieldText("alertname")}),
+                .explanation = lint::formatMessage(I18n::tr("%1 fires %2, but its alert relabelling drops the alert."),
+                    lint::asSubject(node), fired->fieldText("alertname")),
                 .advice = I18n::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
             removeListItem(context, out, locationOf(list->items[i], map.file));
             return out;

@@ -24,7 +24,7 @@ Duration peerWaitOf(const Event& event)
     return std::chrono::round<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
 }
 
-RootCause makeRoutesDifferCause(std::string explanation)
+RootCause makeRoutesDifferCause(lint::FindingMessage explanation)
 {
     return {.keyword = "routes-differ",
         .explanation = std::move(explanation),
@@ -45,11 +45,11 @@ std::optional<RootCause> detectLostRelay(const FindingContext& context)
         return std::nullopt;
     const bool isProxy = context.scenario.cluster.proxiedReceivers.contains(node->name);
     RootCause out{.keyword = isProxy ? "proxy-fails-too" : "receiver-fails-too",
-        .explanation = formatText(isProxy
+        .explanation = lint::formatMessage(isProxy
                 ? I18n::tr(
                       "The proxy for the receiver %1 runs on %3. %2 tries to notify through it, and gets no answer.")
                 : I18n::tr("The receiver %1 runs on %3. %2 tries to notify it, and gets no answer."),
-            {failure.fieldText("receiver"), failure.node, node->machine}),
+            failure.fieldText("receiver"), lint::asSubject(failure.node), node->machine),
         .advice = I18n::tr("Run this service on each machine, and let each Alertmanager use its own. Or run it away "
                            "from the monitoring.")};
     if (const auto proxy = context.locationOfKey(failure.node, {"global", "http_config", "proxy_url"});
@@ -69,8 +69,8 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         const Event& failure = *failed.front();
         const std::string receiver = failure.fieldText("receiver");
         RootCause out{.keyword = "receiver-not-reached",
-            .explanation = formatText(I18n::tr("%1 cannot notify the receiver %2: %3."),
-                {failure.node, receiver, failure.fieldText("error")})};
+            .explanation = lint::formatMessage(I18n::tr("%1 cannot notify the receiver %2: %3."),
+                lint::asSubject(failure.node), receiver, failure.fieldText("error"))};
         if (context.nodes(ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty()) {
             out.advice =
                 I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
@@ -91,7 +91,8 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
             decision->reason != reason::outsideActiveTime)
             continue;
         RootCause out{.keyword = "muted-by-time",
-            .explanation = formatText(I18n::tr("%1 decided: %2"), {decision->node, decision->text})};
+            .explanation =
+                lint::formatMessage(I18n::tr("%1 decided: %2"), lint::asSubject(decision->node), decision->text)};
         if (decision->reason == reason::inhibited) {
             out.keyword = "inhibited";
             out.advice = I18n::tr("Narrow the inhibition, so that it does not match this alert.");
@@ -111,8 +112,9 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
     const auto other = std::ranges::find_if(allDecisions, isFromSurvivor);
     if (other == allDecisions.end() || std::ranges::any_of(decisions, isFromSurvivor))
         return std::nullopt;
-    RootCause out = makeRoutesDifferCause(formatText(I18n::tr("%1 has the alert, but routes it to %2 and not to %3."),
-        {(*other)->node, (*other)->fieldText("receiver"), context.finding.receiver}));
+    RootCause out =
+        makeRoutesDifferCause(lint::formatMessage(I18n::tr("%1 has the alert, but routes it to %2 and not to %3."),
+            lint::asSubject((*other)->node), (*other)->fieldText("receiver"), context.finding.receiver));
     if (addCheckFinding(context, out, {lint::alertmanagerConfigsDiffer.id}) == nullptr)
         return detectLabelMismatch(context);
     return out;
@@ -123,8 +125,9 @@ RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& dec
     const Event& alert = *context.trace.eventsOfKind(kind::alertReceived).front();
     const std::string name = alert.fieldText("alertname");
     RootCause out{.keyword = "routed-to-nobody",
-        .explanation = formatText(I18n::tr("%1 fires, but its route leads to the receiver %2, which notifies nobody."),
-            {name, decision.fieldText("receiver")}),
+        .explanation =
+            lint::formatMessage(I18n::tr("%1 fires, but its route leads to the receiver %2, which notifies nobody."),
+                name, decision.fieldText("receiver")),
         .advice =
             I18n::tr("Route the alert to a receiver that notifies somebody, or give it the labels of such a route.")};
     for (const DeployedRoute* route : context.matchingRoutes(decision.node))
@@ -151,8 +154,9 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
             wait->at + peerWaitOf(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
             continue;
         RootCause out{.keyword = "peer-timeout-long",
-            .explanation = formatText(I18n::tr("%1 waits %2 for the peers before it to notify first."),
-                {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(peerWaitOf(*wait)))}),
+            .explanation = lint::formatMessage(I18n::tr("%1 waits %2 for the peers before it to notify first."),
+                lint::asSubject(node),
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(peerWaitOf(*wait)))),
             .advice = I18n::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
         setFlag(context, out, ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
         return out;
@@ -162,9 +166,9 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
             continue;
         if ((*late)->reason == reason::newAlerts) {
             RootCause out{.keyword = "shared-group",
-                .explanation = formatText(
+                .explanation = lint::formatMessage(
                     I18n::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
-                    {alert->name, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupInterval))}),
+                    alert->name, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupInterval))),
                 .advice = I18n::tr("Add alertname to group_by, or use a shorter group_interval.")};
             addLocation(context, out, route->groupIntervalLocation);
             return out;
@@ -173,10 +177,11 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
             for (const DeployedRoute* otherRoute : context.matchingRoutes(other))
                 if (otherRoute->receiver.value == context.finding.receiver &&
                     otherRoute->groupWait < route->groupWait) {
-                    RootCause out = makeRoutesDifferCause(formatText(
-                        I18n::tr("%1 notifies after its group_wait of %2. That of %3 is %4."),
-                        {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupWait)), other,
-                            formatHumanDuration(std::chrono::round<std::chrono::seconds>(otherRoute->groupWait))}));
+                    RootCause out = makeRoutesDifferCause(lint::formatMessage(
+                        I18n::tr("%1 notifies after its group_wait of %2. That of %3 is %4."), lint::asSubject(node),
+                        formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupWait)),
+                        lint::asSubject(other),
+                        formatHumanDuration(std::chrono::round<std::chrono::seconds>(otherRoute->groupWait))));
                     addLocation(context, out, route->groupWaitLocation);
                     return out;
                 }
@@ -194,7 +199,7 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
         return std::nullopt;
     const std::string& sender = context.finding.sender;
     RootCause out{.keyword = std::string(info->drillAlias.empty() ? info->name : info->drillAlias),
-        .explanation = diagnosis->summary,
+        .explanation = {diagnosis->summary, {diagnosis->previousSender, sender}},
         .advice = diagnosis->advice};
     if (info->name == "unconfirmed")
         return detectReceiverTimeout(context).value_or(out);
@@ -206,16 +211,17 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
         return makeGossipCause(context, sender, info->name == "cluster-not-connected");
     if (info->name == "alertmanager-configs-differ") {
         out = makeRoutesDifferCause(
-            formatText(I18n::tr("%1 and %2 put the alert into different groups, so each notifies."),
-                {diagnosis->previousSender, sender}));
+            lint::formatMessage(I18n::tr("%1 and %2 put the alert into different groups, so each notifies."),
+                lint::asSubject(diagnosis->previousSender), lint::asSubject(sender)));
         addCheckFinding(context, out, {lint::alertmanagerConfigsDiffer.id});
     }
     const auto timeout =
         lint::durationOfFlag(context.server(sender), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
     if (info->name == "peer-timeout-too-short" && timeout && *timeout < alertmanager::defaultPeerTimeout) {
-        out.explanation = formatText(I18n::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
-            {sender, formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)),
-                diagnosis->previousSender});
+        out.explanation =
+            lint::formatMessage(I18n::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
+                lint::asSubject(sender), formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)),
+                lint::asSubject(diagnosis->previousSender));
         out.advice = I18n::tr("Use a longer --cluster.peer-timeout. The default is 15s.");
         setFlag(context, out, ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
     }
@@ -237,11 +243,11 @@ std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
         if (integration == nullptr || waited == Duration::max() || waited == Duration{})
             continue;
         RootCause out{.keyword = "receiver-timeout",
-            .explanation =
-                formatText(I18n::tr("%1 gives up on the receiver %2 after %3, and sends the notification again. The "
-                                    "receiver gets each attempt."),
-                    {failed->node, failed->fieldText("receiver"),
-                        formatHumanDuration(std::chrono::round<std::chrono::seconds>(waited))}),
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 gives up on the receiver %2 after %3, and sends the notification again. The "
+                         "receiver gets each attempt."),
+                lint::asSubject(failed->node), failed->fieldText("receiver"),
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(waited))),
             .advice = integration->timeout ? I18n::tr("Give the receiver more time with a longer timeout.")
                                            : I18n::tr("Give the receiver more time with a longer group_interval.")};
         raiseReceiverTimeout(context, out, *failed);
@@ -272,10 +278,10 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
                 names.emplace(label.first);
     const std::string node = (*other)->fieldText("from");
     RootCause out{.keyword = "labels-differ",
-        .explanation =
-            formatText(I18n::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
-                                "alerts, which begin and end separately."),
-                {received.front()->fieldText("from"), node, joined(names)}),
+        .explanation = lint::formatMessage(
+            I18n::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
+                     "alerts, which begin and end separately."),
+            lint::asSubject(received.front()->fieldText("from")), lint::asSubject(node), joined(names)),
         .advice = I18n::tr("Let all replicas send the same labels.")};
     addCheckFinding(context, out, {lint::replicaLabelInAlerts.id});
     dropAlertLabels(context, out, names);
@@ -305,11 +311,11 @@ RootCause makeGossipCause(const FindingContext& context, const std::string& node
     });
     isPartitioned = isPartitioned || hasNoPeers;
     RootCause out{.keyword = isPartitioned ? "no-cluster" : "gossip-lost",
-        .explanation =
-            formatText(isPartitioned ? I18n::tr("%1 does not see all the other Alertmanagers, so it misses their "
-                                                "notification log and their silences.")
-                                     : I18n::tr("%1 sees its peers, but their gossip has not reached it in time."),
-                {node}),
+        .explanation = lint::formatMessage(isPartitioned
+                ? I18n::tr("%1 does not see all the other Alertmanagers, so it misses their "
+                           "notification log and their silences.")
+                : I18n::tr("%1 sees its peers, but their gossip has not reached it in time."),
+            lint::asSubject(node)),
         .advice = I18n::tr(
             "Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.")};
     if (context.server(node).flag("cluster.peer") != nullptr)
@@ -322,7 +328,7 @@ RootCause makeGossipCause(const FindingContext& context, const std::string& node
                   lint::advertisedAddressUnreachable.id, lint::peerNotResolvable.id, lint::clusterLabelsDiffer.id,
                   lint::peerNamesEqual.id, lint::duplicatePeerKeyInHelmValues.id, lint::clusterNotConnected.id});
     if (checkFinding != nullptr)
-        out.explanation += " " + checkFinding->message;
+        out.explanation.append({checkFinding->message, checkFinding->subjects});
     if (checkFinding != nullptr && checkFinding->rule == lint::gossipHalfOpen.id && !out.repair)
         publishUdpPorts(context, out);
     if (!out.repair)
@@ -346,12 +352,12 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKin
     if (lost.empty() || (kind == ServerKind::Alertmanager && std::ranges::any_of(context.nodes(kind), canRestoreData)))
         return std::nullopt;
     RootCause out{.keyword = "no-volume",
-        .explanation = formatText(kind == ServerKind::Alertmanager
+        .explanation = lint::formatMessage(kind == ServerKind::Alertmanager
                 ? I18n::tr("Without a volume, the silences and the notification log of %1 are gone after the restart. "
                            "No peer still has them.")
                 : I18n::tr("Without a volume, the samples of %1 are gone after the restart, and its alerts start "
                            "from the beginning."),
-            {lint::joinWithAnd(lost)}),
+            lint::FindingMessage(lint::joinWithAnd(lost), lost)),
         .advice = I18n::tr(
             "Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.")};
     useAdviceOfRule(context, out, lint::storageNotPersistent, lost.front());

@@ -92,17 +92,17 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
         if (finding.rule != rule || finding.severity == lint::Severity::Hint ||
             (rule == lint::ruleFileMissing.id && finding.severity != lint::Severity::Error))
             continue;
+        if (messages.empty())
+            cause.explanation = {finding.message, finding.subjects};
         lab::drill::appendUnique(messages, finding.message);
         addLocation(m_context, cause, finding.location);
         cause.advice = finding.fix;
     }
     if (messages.empty())
         return;
-    cause.explanation = messages.front();
     if (messages.size() > 1)
-        cause.explanation += " " +
-            I18n::tr("halab check lists %n more case.|halab check lists %n more cases.", nullptr,
-                static_cast<int>(messages.size() - 1));
+        cause.explanation.append(I18n::tr("halab check lists %n more case.|halab check lists %n more cases.", nullptr,
+            static_cast<int>(messages.size() - 1)));
     addLoss(std::move(cause), headline);
 }
 
@@ -112,11 +112,11 @@ void BaselineReviewer::addRejectionLoss(const std::string& gapKey, const std::st
     for (const Gap& gap : m_context.input.source.deployment.gaps) {
         if (gap.key != gapKey)
             continue;
-        if (cause.explanation.empty())
+        if (cause.explanation.text.empty())
             cause.explanation = gap.text;
         addLocation(m_context, cause, gap.location);
     }
-    if (!cause.explanation.empty())
+    if (!cause.explanation.text.empty())
         addLoss(std::move(cause), I18n::tr("A server does not start. The other results assume that it does."));
 }
 
@@ -137,8 +137,8 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
     if (isTemplateError)
         outcome.detail = error;
     RootCause cause{.keyword = "cannot-send",
-        .explanation = formatText(
-            I18n::tr("%1 cannot notify the receiver %2: %3."), {outcome.sender, outcome.receiver, outcome.detail}),
+        .explanation = lint::formatMessage(I18n::tr("%1 cannot notify the receiver %2: %3."),
+            lint::asSubject(outcome.sender), outcome.receiver, outcome.detail),
         .advice = isTemplateError ? I18n::tr("Correct the template. halab test notifications shows its result.")
                                   : I18n::tr("Correct the address of the receiver.")};
     for (const SourceValue& name : lint::findUndefinedTemplates(m_context.server(outcome.sender)))
@@ -162,9 +162,8 @@ void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const Deliver
         return addCheckLoss(
             lint::nobodyIsNotified.id, I18n::tr("Urgent alerts end at a receiver without an integration."));
     RootCause cause{.keyword = "routed-to-nobody",
-        .explanation =
-            formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
-                {outcome.receiver}),
+        .explanation = lint::formatMessage(
+            I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."), outcome.receiver),
         .advice = I18n::tr("Add an integration. If the receiver is meant to discard alerts, call it null.")};
     addLocation(m_context, cause, receiver->name.location);
     addLoss(std::move(cause), I18n::tr("The receiver %2 never gets %1."), row.rules, outcome.receiver);
@@ -202,7 +201,7 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
         if (const auto* finding = addCheckFinding(m_context, cause,
                 {lint::alertsNotAccepted.id, lint::alertmanagerUnknown.id, lint::gossipPortAsTarget.id,
                     lint::pathPrefixMissing.id}))
-            cause.explanation = finding->message;
+            cause.explanation = {finding->message, finding->subjects};
         addLoss(std::move(cause), I18n::tr("No Alertmanager receives %1."), row.rules);
     }
 }
@@ -279,7 +278,7 @@ void addBaselineLosses(
     if (report.notifiesNobody) { // One finding says it all, except that a server would not even start.
         for (const BaselineLoss& loss : losses)
             if (const auto* rule = lint::findRule(loss.cause.keyword); rule != nullptr && rule->preventsStart)
-                report.caveats.push_back(loss.cause.explanation);
+                report.caveats.push_back(loss.cause.explanation.text);
         return;
     }
     if (hasUnjudged)

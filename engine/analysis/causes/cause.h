@@ -4,6 +4,7 @@
 // language.
 
 #include "check/finding.h"
+#include "check/finding_message.h"
 
 #include <cstddef>
 #include <optional>
@@ -37,7 +38,7 @@ struct RootCause {
     /// An identifier such as "rule-on-one-server". It is "unknown" if the trace shows no known cause; `explanation`
     /// then describes what the trace does show.
     std::string keyword;
-    std::string explanation;
+    lint::FindingMessage explanation; ///< Its subjects are the names of nodes.
     std::string advice = {}; ///< How to fix it; empty if not known.
     /// The lines in the user's files that cause the problem. The line to change comes first.
     std::vector<QuotedLocation> locations = {};

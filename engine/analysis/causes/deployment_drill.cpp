@@ -56,7 +56,7 @@ bool isSameCause(const RootCause& a, const RootCause& b)
     if (a.keyword != b.keyword || a.advice != b.advice)
         return false;
     if (a.locations.empty() || b.locations.empty())
-        return a.explanation == b.explanation;
+        return a.explanation.text == b.explanation.text;
     return a.locations.front().location == b.locations.front().location;
 }
 
@@ -83,7 +83,7 @@ void redactResult(DeploymentDrillResult& result, const redact::SecretSet& secret
             redactMessage(line.text);
     }
     for (RootCause& cause : result.causes) {
-        redactMessage(cause.explanation);
+        redactMessage(cause.explanation.text);
         redactMessage(cause.advice);
         for (QuotedLocation& location : cause.locations)
             redactLine(location.lineText);

@@ -19,10 +19,10 @@ RootCause unknownCause(const FindingContext& context)
         return TraceQuery::timeOf(*event) >= context.finding.violationAt;
     };
     const auto next = std::ranges::find_if(decisions, isAfterViolation);
-    std::string observation;
+    lint::FindingMessage observation;
     if (!decisions.empty()) {
         const Event& decision = next == decisions.end() ? *decisions.back() : **next;
-        observation = formatText(I18n::tr("%1 decided: %2"), {decision.node, decision.text});
+        observation = lint::formatMessage(I18n::tr("%1 decided: %2"), lint::asSubject(decision.node), decision.text);
     } else if (!context.trace.eventsOfKind(kind::alertReceived).empty()) {
         observation = I18n::tr("An Alertmanager received the alert, and decided nothing about it.");
     } else {
@@ -30,7 +30,9 @@ RootCause unknownCause(const FindingContext& context)
             ? I18n::tr("No Prometheus fired the alert.")
             : I18n::tr("The alert fired, and no Alertmanager received it.");
     }
-    return {.keyword = "unknown", .explanation = I18n::tr("The cause is not known.") + " " + observation};
+    RootCause out{.keyword = "unknown", .explanation = I18n::tr("The cause is not known.")};
+    out.explanation.append(observation);
+    return out;
 }
 
 /// Explains a duplicate. If the alert expired during the failure and fired again afterwards, the cause is why it
@@ -66,7 +68,7 @@ RootCause findRootCause(const FindingContext& context)
         return unknownCause(context);
     if (context.finding.promise == Noticed && out->keyword != "heartbeat-goes-on" &&
         context.trace.lastHeartbeat() > (context.windowStart + context.windowEnd) / 2)
-        out->explanation += " " + I18n::tr("The heartbeat goes on meanwhile, so it hides the failure.");
+        out->explanation.append(I18n::tr("The heartbeat goes on meanwhile, so it hides the failure."));
     return *out;
 }
 

@@ -32,9 +32,9 @@ std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
             if (period < std::chrono::minutes{10})
                 continue;
             RootCause out{.keyword = "heartbeat-rare",
-                .explanation =
-                    formatText(I18n::tr("The heartbeat %1 is sent only every %2, so nobody misses it in time."),
-                        {name, formatHumanDuration(period)}),
+                .explanation = lint::formatMessage(
+                    I18n::tr("The heartbeat %1 is sent only every %2, so nobody misses it in time."), name,
+                    formatHumanDuration(period)),
                 .advice = I18n::tr("Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.")};
             addLocation(context, out, route->repeatIntervalLocation);
             return out;
@@ -53,7 +53,8 @@ std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
             continue;
         const std::string expression = "alertmanager_cluster_members < " + std::to_string(size);
         RootCause out{.keyword = "no-rule-for-peers",
-            .explanation = formatText(I18n::tr("%1 loses a peer, but no rule fires for that."), {event->node}),
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 loses a peer, but no rule fires for that."), lint::asSubject(event->node)),
             .advice =
                 formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
         addAlertRule(context, out, "AlertmanagerPeerMissing", expression);
@@ -139,8 +140,9 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
             ? detectRareHeartbeat(context)
             : detectUnreportedSplit(context);
     RootCause out{.keyword = "not-scraped",
-        .explanation = formatText(
-            I18n::tr("No running Prometheus scrapes %1, so no rule can see that it is gone."), {lost.front()}),
+        .explanation =
+            lint::formatMessage(I18n::tr("No running Prometheus scrapes %1, so no rule can see that it is gone."),
+                lint::asSubject(lost.front())),
         .advice = I18n::tr("Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.")};
     addLocation(context, out, context.locationOfKey(survivors.front(), {"scrape_configs"}));
     return out;
@@ -156,11 +158,11 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
             TraceQuery::timeOf(*pending) + *rule->forDuration < context.finding.violationAt - notificationDelay)
             continue;
         RootCause out{.keyword = "for-too-long",
-            .explanation = formatText(I18n::tr("%1 is pending after %2, and then waits for its “for” of %3."),
-                {rule->name.value,
-                    formatHumanDuration(std::chrono::round<std::chrono::seconds>(
-                        TraceQuery::timeOf(*pending) - context.finding.run.failureStart)),
-                    formatHumanDuration(std::chrono::round<std::chrono::seconds>(*rule->forDuration))}),
+            .explanation = lint::formatMessage(I18n::tr("%1 is pending after %2, and then waits for its “for” of %3."),
+                rule->name.value,
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(
+                    TraceQuery::timeOf(*pending) - context.finding.run.failureStart)),
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(*rule->forDuration))),
             .advice = I18n::tr("Use a shorter “for”, or accept that you learn of the failure later.")};
         addLocation(context, out, rule->forLocation);
         return out;
@@ -178,14 +180,15 @@ RootCause makeMissingRuleCause(const FindingContext& context, const Event& sympt
     RootCause out{.keyword = isDown ? "no-rule-for-up"
             : isPost                ? "no-rule-for-alerts"
                                     : "no-rule-for-notifications",
-        .explanation = formatText(
-            I18n::tr("%1 sees that its requests to %2 fail, but no rule fires for that."), {symptom.node, to}),
+        .explanation =
+            lint::formatMessage(I18n::tr("%1 sees that its requests to %2 fail, but no rule fires for that."),
+                lint::asSubject(symptom.node), lint::asSubject(to)),
         .advice = formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
     if (const auto* near = findNearlyMatchingRule(context,
             isDown       ? "up{"
                 : isPost ? "prometheus_notifications"
                          : "alertmanager_notification")) {
-        out.explanation += " " + near->message;
+        out.explanation.append({near->message, near->subjects});
         addLocation(context, out, near->location);
     }
     addAlertRule(context, out,

@@ -256,8 +256,9 @@ PromiseOutcome Trial::explainFinding(const drill::DrillFinding& finding) const
     const RootCause cause =
         findRootCause({m_drillInput, lint::checkDeployment(m_drillInput.source), *m_scenario, finding, *trace});
     if (cause.keyword == "receiver-not-reached") // A stand-in cannot emulate every service.
-        return notTriedOutcome(cause.explanation);
-    return failedOutcome(finding.headline + " " + cause.explanation + (cause.advice.empty() ? "" : " " + cause.advice));
+        return notTriedOutcome(cause.explanation.text);
+    return failedOutcome(
+        finding.headline + " " + cause.explanation.text + (cause.advice.empty() ? "" : " " + cause.advice));
 }
 
 std::optional<PromiseOutcome> Trial::findViolation(std::initializer_list<drill::DrillPromise> promises)

@@ -37,7 +37,7 @@ DrillDetailsView::DrillDetailsView(QWidget* parent)
 
 void DrillDetailsView::addCause(QList<Block>& blocks, const deploy::RootCause& cause)
 {
-    blocks << Block{tr("Why"), sectionRole} << Block{sanitizeText(cause.explanation)};
+    blocks << Block{tr("Why"), sectionRole} << Block{sanitizeText(cause.explanation.text)};
     for (const auto& [location, line] : cause.locations)
         blocks << Block{
             (sanitizeLine(locationText(location)) + u'\n' + sanitizeLine(trimmed(line))).trimmed(), codeRole};
