@@ -10,6 +10,7 @@
 #include "exercise/node_state.h"
 #include "exercise/predicate.h"
 #include "exercise/step_display.h"
+#include "exercise/step_kind.h"
 #include "exercise/translation.h"
 
 #include <cstdint>
@@ -172,7 +173,9 @@ struct Challenge {
 };
 
 struct Step {
-    std::string id, title, text, kind, production;
+    std::string id, title, text;
+    StepKind kind;
+    std::string production;
     std::optional<EventPattern> anchor; ///< none: the moment the step becomes current
     std::vector<Action> solve;
     std::vector<Check> checks;

@@ -6,6 +6,7 @@
 #include "exercise/lint_finding.h"
 #include "exercise/move_rules.h"
 #include "exercise/step_display.h"
+#include "exercise/step_kind.h"
 #include "exercise/verdict.h"
 #include "host/trace.h"
 
@@ -198,7 +199,7 @@ struct StepView {
     std::string id;
     std::string title;
     std::string text; ///< The step's instructions for the student, in Markdown.
-    std::string kind; ///< The type of step: "do", "observe", "predict", "quiz" or "explain".
+    StepKind kind;
     std::string productionCommand; ///< The equivalent command line on a real cluster. May be empty.
     /// Label of the button that runs the step's scripted actions. Empty if there is no button.
     std::string playButtonText = {};
@@ -299,7 +300,7 @@ struct GuideView {
     bool awaitsDiagnosis() const
     {
         return std::ranges::any_of(steps, [](const StepView& step) {
-            return step.kind == "diagnose" && (step.state == StepState::Waiting || step.state == StepState::Current);
+            return step.kind.hidesCause && (step.state == StepState::Waiting || step.state == StepState::Current);
         });
     }
     /// Returns the rules of the challenge in progress. Outside a challenge, they allow everything.

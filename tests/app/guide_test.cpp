@@ -52,7 +52,7 @@ class GuideTest : public QObject {
         lab::StepView out;
         out.id = id;
         out.title = title;
-        out.kind = kind;
+        out.kind = lab::stepKindNamed(kind);
         out.state = state;
         out.text = "Two Alertmanagers had the alert, both were ready to send, one message came.";
         out.checks = std::move(checks);

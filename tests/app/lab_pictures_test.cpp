@@ -53,7 +53,8 @@ class LabScreenshotsTest : public QObject {
     {
         const auto& steps = guide.steps;
         const auto step =
-            std::find_if_not(std::ranges::find(steps, "predict", &lab::StepView::kind), steps.end(), onlyAsksQuestions);
+            std::find_if_not(std::ranges::find_if(steps, [](const auto& step) { return step.kind.isPrediction; }),
+                steps.end(), onlyAsksQuestions);
         return int(
             (step == steps.end() ? std::ranges::max_element(steps, {}, &lab::StepView::points) : step) - steps.begin());
     }

@@ -28,8 +28,8 @@ inline lab::GuideView sampleGuide()
     guide.ready = true;
     guide.currentStep = 1;
     guide.score = 35;
-    lab::StepView predict{.id = "predict", .title = "Predict", .text = "How many?", .kind = "predict", .productionCommand = {}, .state = lab::StepState::Passed, .checks = {}, .hints = {}};
-    lab::StepView stop{.id = "stop", .title = "Stop one Prometheus", .text = "Stop **prometheus-2**. Either one is accepted.", .kind = "do", .productionCommand = "docker stop prometheus-2", .state = lab::StepState::Current, .checks = {}, .hints = {}};
+    lab::StepView predict{.id = "predict", .title = "Predict", .text = "How many?", .kind = lab::stepKindNamed("predict"), .productionCommand = {}, .state = lab::StepState::Passed, .checks = {}, .hints = {}};
+    lab::StepView stop{.id = "stop", .title = "Stop one Prometheus", .text = "Stop **prometheus-2**. Either one is accepted.", .kind = lab::stepKindNamed("do"), .productionCommand = "docker stop prometheus-2", .state = lab::StepState::Current, .checks = {}, .hints = {}};
     const auto check = [](const char* id, const char* title, lab::ExerciseVerdict verdict, double elapsed, double from, double to) {
         lab::CheckView view;
         view.id = id;
@@ -45,8 +45,8 @@ inline lab::GuideView sampleGuide()
     stop.checks = {check("c1", "Target seen down", lab::ExerciseVerdict::Pass, 20.6, 0, 30), check("c2", "Alert pending", lab::ExerciseVerdict::Pass, 39, 0, 60),
         check("c3", "Alert firing", lab::ExerciseVerdict::Pass, 99, 0, 120), check("c5", "Exactly one notification", lab::ExerciseVerdict::Unknown, 109, 70, 135)};
     stop.hints = {{.text = "A scrape, an evaluation, the wait of the rule and the wait of the group add up.", .cost = 5, .available = true, .shown = false}};
-    lab::StepView one{.id = "one", .title = "Exactly one, and why", .text = "", .kind = "explain", .productionCommand = {}, .checks = {}, .hints = {}};
-    lab::StepView back{.id = "back", .title = "Bring it back", .text = "", .kind = "do", .productionCommand = {}, .checks = {}, .hints = {}};
+    lab::StepView one{.id = "one", .title = "Exactly one, and why", .text = "", .kind = lab::stepKindNamed("explain"), .productionCommand = {}, .checks = {}, .hints = {}};
+    lab::StepView back{.id = "back", .title = "Bring it back", .text = "", .kind = lab::stepKindNamed("do"), .productionCommand = {}, .checks = {}, .hints = {}};
     guide.steps = {predict, stop, one, back};
     return guide;
 }

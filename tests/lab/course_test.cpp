@@ -245,7 +245,7 @@ private Q_SLOTS:
         for (const auto& lab : halab::lab::listExercises(disk, lt::sourceFolder() + "/labs")) {
             const auto exercise = halab::lab::loadExercise(disk, lab.folder).value();
             for (const auto& step : exercise.steps) {
-                const bool isMissing = step.takeaway.empty() && step.kind != "predict" && !step.challenge;
+                const bool isMissing = step.takeaway.empty() && !step.kind.isPrediction && !step.challenge;
                 if (isMissing || std::ranges::count(step.takeaway, ' ') >= wordsMax)
                     problems << QString::fromStdString(lab.id + "/" + step.id);
             }

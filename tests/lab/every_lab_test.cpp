@@ -26,7 +26,7 @@ class EveryLabTest : public QObject {
         if (!view.latencyParts.empty())
             QVERIFY(halab::goParseFloat(view.actualAnswer, actualSeconds));
         QVERIFY2(std::abs(actualSeconds - halab::seconds(sum)) < 0.001, (view.id + ": " + view.actualAnswer).c_str());
-        if (view.isTime && step.kind == "predict") // the solution's answer must suit this timing
+        if (view.isTime && step.kind.isPrediction) // the solution's answer must suit this timing
             QVERIFY2(std::abs(std::stod(view.answer) - std::stod(view.actualAnswer)) <= 4,
                 (view.id + ": " + view.answer + ", not " + view.actualAnswer).c_str());
     }

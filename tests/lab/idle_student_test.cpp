@@ -24,7 +24,7 @@ private Q_SLOTS:
         session->world().runUntil([] { return false; }, 10min);
         QVERIFY2(runner.score() <= 10, lt::describe(*session).constData());
         const auto& firstStep = session->exercise().steps.front();
-        const bool needsNoAction = firstStep.solve.empty() || firstStep.kind == "observe";
+        const bool needsNoAction = firstStep.solve.empty() || firstStep.kind.watchesPreviousStep;
         QVERIFY2(
             needsNoAction || (!runner.isFinished() && runner.currentStep() == 0), lt::describe(*session).constData());
     }

@@ -54,7 +54,7 @@ private Q_SLOTS:
         int solved = -1;
         for (int omitted = 1; omitted < int(steps.size()); ++omitted) {
             const auto& step = steps[std::size_t(omitted)];
-            if (step.solve.empty() || step.kind == "observe")
+            if (step.solve.empty() || step.kind.watchesPreviousStep)
                 continue; // the step needs no action
             const auto hasReachedStep = [&] {
                 if (runner.isReady() && runner.currentStep() > solved && runner.currentStep() < omitted &&

@@ -84,7 +84,7 @@ private Q_SLOTS:
         lt::StudentRun run(lt::courseLabOptions(lab.section('/', -1)));
         halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
         for (const auto& step : run->exercise().steps) {
-            if (step.kind != "do" && step.kind != "goal" && step.kind != "repair" && !step.challenge)
+            if ((!step.kind.asksForCommands || step.kind.hidesCause) && !step.challenge)
                 continue;
             QVERIFY(lt::advanceToStep(*run, step.id));
             auto nodes = run->snapshot().nodes;

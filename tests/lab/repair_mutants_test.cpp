@@ -103,7 +103,7 @@ private Q_SLOTS:
         const auto seed = qEnvironmentVariable("HALAB_SEED", "1").toULongLong();
         halab::Random random(seed);
         for (const auto& step : run->exercise().steps) {
-            if (step.kind != "repair" && !step.challenge)
+            if (!step.kind.judgesEdits && !step.challenge)
                 continue;
             QVERIFY(lt::advanceToStep(*run, step.id));
             const auto id = run->exercise().id + "/" + step.id;

@@ -199,6 +199,17 @@ private Q_SLOTS:
         QCOMPARE(offered("prometheusRelease"), halab::prometheus::releaseNames());
     }
 
+    void eachStepKindIsThere()
+    {
+        const auto schema = halab::json::parse(read("resources/halab-lab.schema.json"));
+        QVERIFY(schema);
+        const auto& listed = (*schema)["properties"]["steps"]["items"]["properties"]["kind"]["enum"];
+        const auto kinds = halab::lab::stepKinds();
+        QCOMPARE(listed.size(), kinds.size());
+        for (std::size_t i = 0; i < kinds.size(); ++i)
+            QCOMPARE(listed.at(i).text(), std::string(kinds[i].keyword));
+    }
+
     void eachFaultIsThere()
     {
         const auto schema = halab::json::parse(read("resources/halab-lab.schema.json"));

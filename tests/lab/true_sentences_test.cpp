@@ -100,7 +100,7 @@ private:
     void doStep()
     {
         const auto& step = *m_session->runner().step();
-        if (step.kind != "predict")
+        if (!step.kind.isPrediction)
             return (void)m_session->solveStep();
         for (const auto& check : step.checks) {
             for (const auto* question : check.predicate->questions())
@@ -199,7 +199,7 @@ private Q_SLOTS:
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs")) {
             const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.folder);
-            if (std::ranges::count(exercise->steps, "predict", &halab::lab::Step::kind) > 0)
+            if (std::ranges::any_of(exercise->steps, [](const auto& step) { return step.kind.isPrediction; }))
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
         }
     }
@@ -215,7 +215,7 @@ private Q_SLOTS:
         for (const auto& step : student.guide().steps) {
             for (const auto& check : step.checks)
                 for (const auto& question : check.questions)
-                    if (step.kind == "predict")
+                    if (step.kind.isPrediction)
                         asked.insert(question.id);
             for (const auto& prediction : step.predictions) {
                 qInfo("%s %s. %s", prediction.prompt.c_str(), prediction.displayText(prediction.actualAnswer).c_str(),

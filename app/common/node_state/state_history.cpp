@@ -165,8 +165,7 @@ void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) 
 bool onlyAsksQuestions(const lab::StepView& step)
 {
     const auto needsAction = [](const lab::CheckView& check) { return check.questions.empty(); };
-    return step.kind == "quiz" || step.kind == "explain" || step.kind == "predict" ||
-        (!step.checks.empty() && std::ranges::none_of(step.checks, needsAction));
+    return step.kind.onlyAsksQuestions || (!step.checks.empty() && std::ranges::none_of(step.checks, needsAction));
 }
 
 Time StateHistory::experimentStart(const lab::GuideView& guide, Time moment, int lastStep) const

@@ -176,7 +176,7 @@ bool DemoDirector::onCheckPassed(const Event& event)
 {
     const auto* step = m_runner.step();
     const auto* check = m_exercise.check(event.fieldText("check"));
-    if (!step || !check || step->id != event.fieldText("step") || step->kind == "predict")
+    if (!step || !check || step->id != event.fieldText("step") || step->kind.isPrediction)
         return false;
     const auto before = m_cues.size();
     for (const auto* question : check->predicate->questions())

@@ -105,7 +105,7 @@ void SceneWriter::addStepScene(SceneCue cue, const StepView& view, std::vector<S
                                                                 : completeQuestion(scene, cue.id, view);
     if (!isComplete)
         return;
-    if (scene.kind == Scene::Kind::Question && view.kind == "predict")
+    if (scene.kind == Scene::Kind::Question && view.kind.isPrediction)
         m_openPredictions.insert(cue.id);
     if (scene.kind != Scene::Kind::Narration)
         chooseSubject(scene, view, out);

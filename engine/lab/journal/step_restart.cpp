@@ -170,7 +170,7 @@ std::vector<JournalEntry> currentRepairEdits(const JournaledSession& run)
     std::vector<JournalEntry> out;
     const auto* step = run.runner().step();
     for (const auto& entry : run.journal().entries)
-        if (step && step->kind == "repair" && entry.exerciseStep == run.runner().currentStep() && editOf(entry))
+        if (step && step->kind.judgesEdits && entry.exerciseStep == run.runner().currentStep() && editOf(entry))
             out.push_back({.position = {}, .input = entry.input});
     return out;
 }

@@ -271,7 +271,8 @@ void LabSession::tick()
     pollDemo();
     // Hidden faults are drawn as soon as finding them is no longer the puzzle.
     const auto& steps = m_exercise.steps;
-    const auto afterLastDiagnosis = steps.rend() - std::ranges::find(steps.rbegin(), steps.rend(), "diagnose", &Step::kind);
+    const auto hidesCause = [](const Step& step) { return step.kind.hidesCause; };
+    const auto afterLastDiagnosis = steps.rend() - std::find_if(steps.rbegin(), steps.rend(), hidesCause);
     if (m_runner->isFinished() || (afterLastDiagnosis > 0 && m_runner->currentStep() >= afterLastDiagnosis))
         m_wires->revealHiddenFaults();
     m_poller->tick([this](const std::string& node) { return m_fleet->isUp(node); });

@@ -53,7 +53,7 @@ void readConditionalTexts(const yaml::Node& list, const std::string& key, std::v
 
 void challenge(MapReader& fields, Step& out, Reading& reading)
 {
-    if (out.kind != "challenge") {
+    if (!out.kind.hasMoveRules) {
         for (const auto* key : {"moves", "lost", "ways"})
             if (const auto* node = fields.optional(key))
                 reading.complain(*node, "“" + std::string(key) + "” needs a step of the kind “challenge”");

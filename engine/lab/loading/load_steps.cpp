@@ -186,8 +186,11 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     fields.required("text");
     fields.text("text", out.text);
     fields.required("kind");
-    fields.choice("kind", out.kind,
-        {"do", "goal", "observe", "predict", "quiz", "explain", "repair", "diagnose", "challenge"});
+    std::vector<std::string> kinds;
+    for (const auto& kind : stepKinds())
+        kinds.emplace_back(kind.keyword);
+    if (std::string keyword; fields.choice("kind", keyword, kinds))
+        out.kind = stepKindNamed(keyword);
     challenge(fields, out, reading);
     fields.text("takeaway", out.takeaway);
     fields.string("try", out.tryCommand);

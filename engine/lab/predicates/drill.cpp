@@ -27,7 +27,7 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     auto out = std::make_shared<ScriptedTrial>();
     Step& step = out->step;
     step.id = "trial";
-    step.kind = "do";
+    step.kind = stepKindNamed("do");
     MapReader fields(node, "a trial", reading);
     fields.required("title");
     fields.text("title", step.title);

@@ -124,7 +124,7 @@ private:
         }
         if (command)
             step.decisiveMoments.push_back(*command);
-        const bool hasTimedVerdict = step.step.kind != "predict" && step.step.kind != "quiz" && !isZero(verdict.at);
+        const bool hasTimedVerdict = step.step.kind.hasTimedVerdict && !isZero(verdict.at);
         if (hasTimedVerdict &&
             (step.decisiveMoments.empty() || verdict.at - step.decisiveMoments.back().at >= decisiveMomentGapMin))
             step.decisiveMoments.push_back(

@@ -70,7 +70,7 @@ void Runner::applyStudentAction()
         return;
     auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     auto& attempt = progress.attempt;
-    if (progress.step->kind == "goal" && attempt.anchor().set) {
+    if (progress.step->kind.isOpenEnded && attempt.anchor().set) {
         if (!m_stopped.empty() && !isNodeUnavailable(m_evidence.state(m_stopped)))
             m_stopped = role("survivor").value_or(m_stopped);
         return restartNow(progress, StepAttempt::RestartCause::GoalAction);
@@ -82,7 +82,7 @@ void Runner::applyStudentAction()
     for (auto& judge : attempt.judges()) {
         if (isEdited && judge.check().predicate->requiredDrill())
             judge.reset();
-        else if (isEdited && progress.step->kind == "repair")
+        else if (isEdited && progress.step->kind.judgesEdits)
             judge.reopenIfFalse(m_evidence);
         if (!m_moves)
             judge.restartDeadline(m_evidence.now());
@@ -103,7 +103,7 @@ void Runner::updateAnchors()
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
             setAnchor(i, *event);
         forgetStopTakenBack(i);
-        const bool isOpenGoal = m_steps[i].step->kind == "goal" && static_cast<int>(i) >= m_current;
+        const bool isOpenGoal = m_steps[i].step->kind.isOpenEnded && static_cast<int>(i) >= m_current;
         if (!attempt.anchor().set || isOpenGoal)
             return; // later steps build on this one
         earliest = std::max(attempt.anchor().event, m_readyEvent) + 1;
@@ -181,7 +181,7 @@ void Runner::updateAttempt(Progress& progress)
         attempt.restart(StepAttempt::RestartCause::NewTrial);
     // A check's window must not expire before the student has acted. A goal is tested until it holds.
     const bool mayFail =
-        progress.step->kind != "goal" && (!retriesAutomatically(*progress.step) || !isUntouched(progress));
+        !progress.step->kind.isOpenEnded && (!retriesAutomatically(*progress.step) || !isUntouched(progress));
     bool isInTime = true;
     for (auto& judge : attempt.judges())
         isInTime = updateJudge(progress, judge, mayFail) && isInTime;
@@ -239,10 +239,8 @@ bool Runner::provesNothing(const Progress& progress, const Judge& judge)
 
 bool Runner::isUntouched(const Progress& progress) const
 {
-    const auto& kind = progress.step->kind;
-    const bool asksForCommands = kind == "do" || kind == "goal" || kind == "repair" || kind == "diagnose";
-    return asksForCommands && progress.state == StepState::Current && !m_isSolving && m_solved != m_current &&
-        m_diary.lastCommand() == 0;
+    return progress.step->kind.asksForCommands && progress.state == StepState::Current && !m_isSolving &&
+        m_solved != m_current && m_diary.lastCommand() == 0;
 }
 
 /// Returns true if the current exercise step should be evaluated again now. Only steps that retry automatically

@@ -54,7 +54,7 @@ bool Runner::isWanted(const Event& command) const
     auto first = current;
     while (first > 0 && m_steps[first].seenSince > command.id)
         --first;
-    if (first > 0 && m_steps[first].step->kind == "observe")
+    if (first > 0 && m_steps[first].step->kind.watchesPreviousStep)
         --first; // the step watches a fault of the previous one, so the student may repeat that fault
     for (auto i = first; i <= current + 1 && i < m_steps.size(); ++i) {
         if (isAcceptedByStep(*m_steps[i].step, command, m_evidence))

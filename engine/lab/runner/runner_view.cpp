@@ -155,7 +155,7 @@ StepView Runner::stepView(std::size_t index) const
 {
     const auto& progress = m_steps[index];
     const bool isDone = progress.state == StepState::Passed;
-    const bool isRestarting = progress.state == StepState::Current && progress.step->kind == "repair" &&
+    const bool isRestarting = progress.state == StepState::Current && progress.step->kind.judgesEdits &&
         std::ranges::any_of(m_exercise.nodes,
             [this](const NodeSpec& node) { return m_evidence.state(node.name) == NodeState::Stopping; });
     StepView out;

@@ -42,7 +42,7 @@ StepStage findStepStage(const Step& step, const Evidence& evidence)
     for (const auto& action : step.solve)
         if (action.kind == Action::Kind::Fault && !step.challenge)
             stage.faults.insert(action.command.fault);
-    if (!stage.page.empty() || step.challenge || step.kind == "diagnose") // the page would be a clue
+    if (!stage.page.empty() || step.challenge || step.kind.hidesCause) // the page would be a clue
         return stage;
     for (const auto& action : step.solve) {
         const auto page = action.when.empty() ? pageOfAction(action) : std::string();

@@ -144,7 +144,7 @@ void StepCard::makeInputSection(const lab::StepView& step)
     if (std::ranges::none_of(step.checks, [](const auto& check) { return !check.questions.empty(); }))
         return;
     m_questions = new QuestionBox(step.checks, m_inputSection);
-    if (step.kind == "predict")
+    if (step.kind.isPrediction)
         m_questions->setPrediction();
     connect(m_questions, &QuestionBox::answered, this, &StepCard::answered);
     connect(m_questions, &QuestionBox::placeWanted, this, &StepCard::configLocationRequested);
@@ -228,7 +228,7 @@ void StepCard::updateVisibility()
     m_summary->setVisible(showsSummary);
     m_details->setVisible(showsSummary);
     if (m_slider)
-        m_slider->setVisible(showsSummary || (isCurrent && m_step.kind == "repair"));
+        m_slider->setVisible(showsSummary || (isCurrent && m_step.kind.judgesEdits));
 }
 
 QWidget* StepCard::firstControl() const

@@ -19,8 +19,8 @@ namespace {
 /// Returns a string that changes whenever the step's summary needs to be rebuilt.
 std::string summaryContentKey(const lab::StepView& step)
 {
-    std::string out = step.kind + (step.solved ? "solved" : "") + (step.isReplayed ? "replayed" : "") +
-        (step.trialRuns ? "trials" : "");
+    std::string out = std::string(step.kind.keyword) + (step.solved ? "solved" : "") +
+        (step.isReplayed ? "replayed" : "") + (step.trialRuns ? "trials" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
     for (const auto& command : step.commands)
         add(command);
@@ -37,7 +37,7 @@ std::string summaryContentKey(const lab::StepView& step)
 /// as a passed check.
 bool isPrediction(const lab::StepView& step, const lab::GuideQuestionView& question)
 {
-    return step.kind == "predict" || question.isTime || !question.actualAnswer.empty();
+    return step.kind.isPrediction || question.isTime || !question.actualAnswer.empty();
 }
 
 WrapLabel* makePlainLabel(const QString& text, QWidget* parent)

@@ -74,7 +74,7 @@ Lesson::Step toLessonStep(const lab::Step& source, const lab::Exercise& exercise
                 .choiceTexts = textsById(*question, exercise),
                 .correctAnswers = choiceTextsOf(question->correctChoices, *question, exercise),
                 .explanation = toSendableText(check.pass, exercise),
-                .isPrediction = source.kind == "predict"});
+                .isPrediction = source.kind.isPrediction});
     return step;
 }
 

@@ -43,7 +43,7 @@ bool asksAboutStory(const lab::StepView& step)
             return false; // an action is still required
         hasOpenQuestion = hasOpenQuestion || (isOpen && !check.questions.empty());
     }
-    return hasOpenQuestion && step.kind != "predict";
+    return hasOpenQuestion && !step.kind.isPrediction;
 }
 
 bool anyBlockStartsBetween(const lab::StoryBuilder& reader, Time from, Time until)
