@@ -1,19 +1,16 @@
 #pragma once
 
-#include "exercise/lab_command.h"
-
 #include <string>
 #include <vector>
 
 namespace halab::lab {
 
-/// The actions that a challenge permits. The grader and the menus both use these rules.
+/// The actions that a challenge permits. The grader and the menus apply them with isAllowedMove().
 struct MoveRules {
     std::vector<std::string> allowedMoves; ///< Fault keywords, or "silence". An empty list allows all.
     std::vector<std::string> protectedNodes;
     std::vector<std::string> protectedMachines, protectedZones; ///< Those that contain a protected node.
 
-    bool allows(const LabCommand& command) const;
     bool operator==(const MoveRules&) const = default;
 };
 

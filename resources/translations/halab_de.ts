@@ -8745,10 +8745,6 @@
         <translation>Gescheiterte Läufe: %1 von %2.</translation>
     </message>
     <message>
-        <source>Try this step again</source>
-        <translation>Schritt wiederholen</translation>
-    </message>
-    <message>
         <source>Press “Try this step again”.</source>
         <translation>Drücke „Schritt wiederholen“.</translation>
     </message>
@@ -10065,6 +10061,26 @@
     <message>
         <source>The check finds errors in these files.</source>
         <translation>Die Prüfung findet Fehler in diesen Dateien.</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>%1 starten</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>%1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>Restore the link</source>
+        <translation>Verbindung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>A newer HA Lab made this link, so the run cannot be compared with the original.</source>
+        <translation>Ein neueres HA Lab hat diesen Link erstellt, daher lässt sich der Lauf nicht mit dem Original vergleichen.</translation>
     </message>
 </context>
 <context>
@@ -15322,25 +15338,9 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <translation>Wartet noch auf: %1</translation>
     </message>
     <message>
-        <source>Restore the link</source>
-        <translation>Verbindung wiederherstellen</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a machine, and what is done to it</comment>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>%1 neu starten</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>%1 fortsetzen</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>%1 starten</translation>
     </message>
 </context>
 <context>

@@ -8745,10 +8745,6 @@
         <translation>Essais échoués : %1 sur %2.</translation>
     </message>
     <message>
-        <source>Try this step again</source>
-        <translation>Recommencer cette étape</translation>
-    </message>
-    <message>
         <source>Press “Try this step again”.</source>
         <translation>Cliquez sur « Recommencer cette étape ».</translation>
     </message>
@@ -10065,6 +10061,26 @@
     <message>
         <source>The check finds errors in these files.</source>
         <translation>La vérification trouve des erreurs dans ces fichiers.</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>Démarrer %1</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>Reprendre %1</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>Redémarrer %1</translation>
+    </message>
+    <message>
+        <source>Restore the link</source>
+        <translation>Rétablir la liaison</translation>
+    </message>
+    <message>
+        <source>A newer HA Lab made this link, so the run cannot be compared with the original.</source>
+        <translation>Un HA Lab plus récent a créé ce lien, donc l&apos;exécution ne peut pas être comparée à l&apos;originale.</translation>
     </message>
 </context>
 <context>
@@ -15322,25 +15338,9 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <translation>Attend que : %1</translation>
     </message>
     <message>
-        <source>Restore the link</source>
-        <translation>Rétablir la liaison</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a machine, and what is done to it</comment>
         <translation>%1 : %2</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>Redémarrer %1</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>Reprendre %1</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>Démarrer %1</translation>
     </message>
 </context>
 <context>

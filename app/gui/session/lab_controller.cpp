@@ -283,7 +283,7 @@ void LabController::perform(const lab::LabCommand& command)
 
 void LabController::perform(const lab::LabCommand& command, QObject* context, std::function<void()> done)
 {
-    if (snapshot() && !snapshot()->guide.moveRules().allows(command))
+    if (snapshot() && !lab::isAllowedMove(snapshot()->guide.moveRules(), command))
         return Q_EMIT refused(tr("This challenge does not allow that."));
     callLater(m_worker, [this, command, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         if (m_worker->perform(command))

@@ -204,8 +204,10 @@ void ClusterEditing::recordCommand(const lab::LabCommand& command)
         return;
     if (lab::changesConfiguration(command))
         return recordConfigurationChange(command);
-    const bool loadsEdit = std::exchange(m_reconfiguredNode, {}) == command.node && command.fault == "restart";
-    if (loadsEdit || command.fault == "reload")
+    using enum lab::FaultDefinition::Loads;
+    const bool isRestart = fault->isBasic && fault->loads == FilesAndFlags && !fault->startsStoppedNode();
+    const bool loadsEdit = std::exchange(m_reconfiguredNode, {}) == command.node && isRestart;
+    if (loadsEdit || fault->loads == Files)
         return;
     const auto name = describeFaultCommand(*fault, command);
     auto inverse = command;

@@ -1,6 +1,7 @@
 #include "gui/shell/fault_menu.h"
 
 #include "base/i18n.h"
+#include "cluster/nodes/faults.h"
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
@@ -45,7 +46,7 @@ std::pair<QString, QString> faultWording(
     const auto node = std::ranges::find(snapshot.nodes, name, &lab::NodeView::name);
     const bool isApiServer = node != snapshot.nodes.end() && node->kind == lab::NodeKind::Kubernetes;
     const bool isPod = node != snapshot.nodes.end() && node->pod;
-    if (isApiServer && fault.keyword == "reload")
+    if (isApiServer && fault.loads == lab::FaultDefinition::Loads::Files)
         return {FaultText::tr("Apply"), QStringLiteral("kubectl apply")};
     const auto equivalent = sanitizeText(fault.realWorldEquivalent);
     return {sanitizeText(I18n::tr(fault.label.data())),
@@ -54,7 +55,7 @@ std::pair<QString, QString> faultWording(
 
 void disableIfForbidden(QAction& action, const lab::Snapshot& snapshot, const lab::LabCommand& command)
 {
-    if (snapshot.guide.moveRules().allows(command))
+    if (lab::isAllowedMove(snapshot.guide.moveRules(), command))
         return;
     action.setEnabled(false);
     action.setToolTip(FaultText::tr("This challenge does not allow that."));
@@ -144,8 +145,7 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
     addFaultActions(
         menu, snapshot, {.fault = {}, .node = nodeA, .otherNode = nodeB},
         [](const lab::FaultDefinition& fault) {
-            return fault.target == lab::FaultDefinition::Target::Pair && fault.keyword != "partition" &&
-                fault.keyword != "heal";
+            return fault.target == lab::FaultDefinition::Target::Pair && !fault.isBasic;
         },
         perform);
     for (const auto& degradation : linkDegradations())
@@ -175,8 +175,7 @@ QMenu* makeNodeMenu(
         return nullptr;
     auto* menu = makeMenu(parent, QStringLiteral("nodeMenu"), FaultText::tr("Actions for %1").arg(node));
     const auto isBasicFault = [](const lab::FaultDefinition& fault) {
-        return fault.target == lab::FaultDefinition::Target::Node &&
-            (fault.hasDedicatedEvent() || fault.keyword == "pod.delete");
+        return fault.target == lab::FaultDefinition::Target::Node && fault.isBasic;
     };
     const lab::LabCommand toNode{.fault = {}, .node = name, .otherNode = {}};
     addFaultActions(*menu, snapshot, toNode, isBasicFault, perform);

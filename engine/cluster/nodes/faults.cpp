@@ -2,10 +2,12 @@
 
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/link_fault_controller.h"
+#include "exercise/move_rules.h"
 #include "exercise/snapshot.h"
 #include "host/vocabulary.h"
 
@@ -19,6 +21,7 @@ namespace {
 
 using Target = FaultDefinition::Target;
 using Icon = FaultDefinition::Icon;
+using Loads = FaultDefinition::Loads;
 
 bool isDown(NodeState state)
 {
@@ -183,7 +186,10 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .tooltip = I18n::trNoop("Starts the node with the data on its disk."),
         .isPossibleIn = isDown,
         .apply = applyToNode<&Fleet::start>,
-        .eventKinds = {kind::nodeStarted}},
+        .eventKinds = {kind::nodeStarted},
+        .loads = Loads::FilesAndFlags,
+        .isBasic = true,
+        .repairText = I18n::trNoop("Start %1")},
     {.keyword = "stop",
         .target = Target::Node,
         .icon = Icon::Stop,
@@ -193,7 +199,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .isPossibleIn = isActive,
         .apply = applyToNode<&Fleet::stop>,
         .eventKinds = {kind::nodeStopped},
-        .undoKeyword = "start"},
+        .undoKeyword = "start",
+        .isBasic = true},
     {.keyword = "resume",
         .target = Target::Node,
         .icon = Icon::Start,
@@ -202,7 +209,9 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .tooltip = I18n::trNoop("Lets the node continue where it was paused."),
         .isPossibleIn = isPaused,
         .apply = applyToNode<&Fleet::resume>,
-        .eventKinds = {kind::nodeResumed}},
+        .eventKinds = {kind::nodeResumed},
+        .isBasic = true,
+        .repairText = I18n::trNoop("Resume %1")},
     {.keyword = "pause",
         .target = Target::Node,
         .icon = Icon::Pause,
@@ -212,7 +221,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .isPossibleIn = isActive,
         .apply = applyToNode<&Fleet::pause>,
         .eventKinds = {kind::nodePaused},
-        .undoKeyword = "resume"},
+        .undoKeyword = "resume",
+        .isBasic = true},
     {.keyword = "kill",
         .target = Target::Node,
         .icon = Icon::Kill,
@@ -222,7 +232,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .isPossibleIn = hasProcess,
         .apply = applyToNode<&Fleet::kill>,
         .eventKinds = {kind::nodeKilled},
-        .undoKeyword = "start"},
+        .undoKeyword = "start",
+        .isBasic = true},
     {.keyword = "restart",
         .target = Target::Node,
         .icon = Icon::Restart,
@@ -231,7 +242,11 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .tooltip = I18n::trNoop("Stops the node and starts it again."),
         .isPossibleIn = isActive,
         .apply = applyToNode<&Fleet::restart>,
-        .eventKinds = {kind::nodeStopped, kind::nodeStarted}},
+        .eventKinds = {kind::nodeStopped, kind::nodeStarted},
+        .loads = Loads::FilesAndFlags,
+        .isBasic = true,
+        .podKeyword = "pod.delete",
+        .repairText = I18n::trNoop("Restart %1")},
     {.keyword = "reload",
         .target = Target::Node,
         .icon = Icon::Reload,
@@ -239,7 +254,9 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .realWorldEquivalent = "SIGHUP",
         .tooltip = I18n::trNoop("Loads the configuration again. If it has errors, the node keeps the old one."),
         .isPossibleIn = isActive,
-        .apply = applyToNode<&Fleet::reload>},
+        .apply = applyToNode<&Fleet::reload>,
+        .loads = Loads::Files,
+        .isBasic = true},
     {.keyword = "wipe",
         .target = Target::Node,
         .icon = Icon::Wipe,
@@ -248,7 +265,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .tooltip = I18n::trNoop("Deletes everything that the node has stored."),
         .isPossibleIn = isDown,
         .apply = applyToNode<&Fleet::wipe>,
-        .eventKinds = {kind::nodeWiped}},
+        .eventKinds = {kind::nodeWiped},
+        .isBasic = true},
     {.keyword = "restart.address",
         .target = Target::Node,
         .icon = Icon::Restart,
@@ -259,7 +277,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .isPossibleIn = isNotPaused,
         .apply = applyToNode<&Fleet::restartWithNewAddress>,
         .eventKinds = {kind::nodeStopped, kind::nodeStarted},
-        .pastTenseText = I18n::trNoop("restarted {target} with a new address")},
+        .pastTenseText = I18n::trNoop("restarted {target} with a new address"),
+        .loads = Loads::FilesAndFlags},
     {.keyword = "pod.delete",
         .target = Target::Node,
         .icon = Icon::Restart,
@@ -269,7 +288,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .isPossibleIn = inAnyState,
         .apply = applyPodDeletion,
         .pastTenseText = I18n::trNoop("deleted the pod {target}"),
-        .wouldHaveEffect = targetsPod},
+        .wouldHaveEffect = targetsPod,
+        .isBasic = true},
     {.keyword = "restart.slow",
         .target = Target::Node,
         .icon = Icon::Slow,
@@ -285,7 +305,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
             .defaultText = "1m",
             .isDuration = true,
             .min = 0,
-            .max = 24 * secondsPerHour}},
+            .max = 24 * secondsPerHour},
+        .loads = Loads::FilesAndFlags},
     {.keyword = "receiver.slow",
         .target = Target::Node,
         .icon = Icon::Slow,
@@ -373,7 +394,8 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .isPossibleIn = inAnyState,
         .apply = applyPartition,
         .eventKinds = {kind::linkChanged},
-        .undoKeyword = "heal"},
+        .undoKeyword = "heal",
+        .isBasic = true},
     {.keyword = "heal",
         .target = Target::Pair,
         .icon = Icon::Repair,
@@ -382,7 +404,9 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .tooltip = I18n::trNoop("Restores the link between two nodes."),
         .isPossibleIn = inAnyState,
         .apply = applyHeal,
-        .eventKinds = {kind::linkChanged}},
+        .eventKinds = {kind::linkChanged},
+        .isBasic = true,
+        .repairText = I18n::trNoop("Restore the link")},
     {.keyword = "block.udp",
         .target = Target::Pair,
         .icon = Icon::Cut,
@@ -540,11 +564,6 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .wouldHaveEffect = changesCutOff<Target::Zone, false>},
 });
 
-bool startsNodes(const FaultDefinition& fault)
-{
-    return std::ranges::find(fault.eventKinds, std::string_view(kind::nodeStarted)) != fault.eventKinds.end();
-}
-
 Error invalidParameterError(const FaultDefinition& fault)
 {
     const auto& value = fault.parameter;
@@ -573,6 +592,26 @@ bool changesConfiguration(const LabCommand& command)
     return fault && (fault->target == FaultDefinition::Target::File || fault->target == FaultDefinition::Target::Flags);
 }
 
+bool FaultDefinition::undoesAnother() const
+{
+    return std::ranges::count(faultTable, keyword, &FaultDefinition::undoKeyword) > 0;
+}
+
+FaultDefinition::Loads configurationLoadedBy(const LabCommand& command)
+{
+    const auto* fault = faultNamed(command.fault);
+    return fault != nullptr ? fault->loads : Loads::Nothing;
+}
+
+bool isAllowedMove(const MoveRules& rules, const LabCommand& command)
+{
+    const auto* fault = faultNamed(command.fault);
+    const bool isZone = fault != nullptr && fault->target == Target::Zone;
+    return (rules.allowedMoves.empty() || containsValue(rules.allowedMoves, command.fault)) &&
+        !containsValue(rules.protectedNodes, command.node) && !containsValue(rules.protectedNodes, command.otherNode) &&
+        !containsValue(isZone ? rules.protectedZones : rules.protectedMachines, command.machineOrZone);
+}
+
 bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabCommand& command)
 {
     if (fault.target == FaultDefinition::Target::Node || fault.target == FaultDefinition::Target::Clock) {
@@ -581,7 +620,7 @@ bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabComma
             (fault.requiredNodeKind && fault.requiredNodeKind != node->kind))
             return false;
         const auto machine = std::ranges::find(lab.site.machines, node->machine, &MachineView::name);
-        if (machine != lab.site.machines.end() && machine->isOff && startsNodes(fault))
+        if (machine != lab.site.machines.end() && machine->isOff && fault.records(kind::nodeStarted))
             return false;
     }
     return fault.wouldHaveEffect == nullptr || fault.wouldHaveEffect(lab, command);

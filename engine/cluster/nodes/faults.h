@@ -18,6 +18,7 @@ namespace halab::lab {
 
 class Fleet;
 class LinkFaultController;
+struct MoveRules;
 struct NodeSpec;
 struct Snapshot;
 
@@ -35,6 +36,9 @@ struct FaultDefinition {
     };
     /// The fault's icon in a menu.
     enum class Icon { Start, Stop, Pause, Kill, Restart, Reload, Wipe, Clock, Cut, Repair, Slow };
+
+    /// The parts of its configuration that a node reads again when the fault is applied.
+    enum class Loads { Nothing, Files, FilesAndFlags };
 
     /// Describes the fault's single parameter, which a LabCommand carries as a duration or as a number.
     struct Parameter {
@@ -70,10 +74,21 @@ struct FaultDefinition {
     /// Returns true if the command would change the lab's current state. Checked in addition to `isPossibleIn`. If this
     /// pointer is nullptr, the command is assumed to always have an effect.
     bool (*wouldHaveEffect)(const Snapshot& lab, const LabCommand& command) = nullptr;
+    Loads loads = Loads::Nothing;
+    bool isBasic = false; ///< True if the menu of a node or a link lists the fault before the rarer ones.
+    std::string_view podKeyword = {}; ///< The fault that a button offers instead if the node is a pod. May be empty.
+    /// The text of the guide's button that removes an obstacle with this command, marked for translation. %1 is the
+    /// node. If it is empty, the button shows the target and `label`.
+    std::string_view repairText = {};
 
     /// Returns true if the fault is recorded by trace events of its own, and so needs no generic `fault` event.
     bool hasDedicatedEvent() const { return pastTenseText.empty(); }
     bool targetsMachineOrZone() const { return target == Target::Machine || target == Target::Zone; }
+    bool records(std::string_view eventKind) const { return eventKinds[0] == eventKind || eventKinds[1] == eventKind; }
+    /// Returns true if the fault starts one node that is not running.
+    bool startsStoppedNode() const { return loads == Loads::FilesAndFlags && !isPossibleIn(NodeState::Running); }
+    /// Returns true if this is the `undoKeyword` of another fault.
+    bool undoesAnother() const;
 };
 
 /// Returns all faults in menu order.
@@ -82,6 +97,11 @@ std::span<const FaultDefinition> faults();
 const FaultDefinition* faultNamed(std::string_view keyword);
 /// Returns true if the command changes a node's files or flags.
 bool changesConfiguration(const LabCommand& command);
+
+/// Returns which of its files and flags a node loads when it gets `command`.
+FaultDefinition::Loads configurationLoadedBy(const LabCommand& command);
+/// Returns true if the rules of a challenge permit `command`.
+bool isAllowedMove(const MoveRules& rules, const LabCommand& command);
 
 /// Returns true if menus should offer the fault in the lab's current state.
 bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabCommand& command);

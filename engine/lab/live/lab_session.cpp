@@ -49,7 +49,8 @@ bool setsClockOfProgram(const Exercise& exercise)
 {
     const auto doesIt = [&](const Action& action) {
         const auto* node = exercise.node(action.command.node);
-        return action.command.fault == "skew" && node != nullptr && hasRealBinary(node->kind);
+        const auto* fault = faultNamed(action.command.fault);
+        return fault && fault->target == FaultDefinition::Target::Clock && node != nullptr && hasRealBinary(node->kind);
     };
     return std::ranges::any_of(exercise.steps, [&](const Step& step) { return std::ranges::any_of(step.solve, doesIt); });
 }

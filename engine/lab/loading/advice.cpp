@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/yaml.h"
 #include "check/lab_linter.h"
+#include "cluster/nodes/faults.h"
 #include "host/vocabulary.h"
 #include "lab/loading/readable.h"
 #include "lab/loading/theory.h"
@@ -126,13 +127,14 @@ bool isPrometheusNode(const Exercise& exercise, const std::string& name)
     return node && node->kind == NodeKind::Prometheus;
 }
 
-/// Returns the index of the first step whose solution uses one of `commands`, or std::nullopt.
+/// Returns the index of the first step whose solution has a basic fault that records `eventKind`, or std::nullopt.
 std::optional<std::size_t> findStepWithCommand(
-    const Exercise& exercise, std::initializer_list<std::string_view> commands, bool prometheusOnly)
+    const Exercise& exercise, std::string_view eventKind, bool prometheusOnly)
 {
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         for (const auto& action : exercise.steps[i].solve) {
-            const bool isListed = std::find(commands.begin(), commands.end(), action.command.fault) != commands.end();
+            const auto* fault = faultNamed(action.command.fault);
+            const bool isListed = fault != nullptr && fault->isBasic && fault->records(eventKind);
             if (isListed && (!prometheusOnly || isPrometheusNode(exercise, action.command.node)))
                 return i;
         }
@@ -143,7 +145,7 @@ std::optional<std::size_t> findStepWithCommand(
 /// Warns if restarting the only Prometheus takes so long that its alerts may be resolved falsely.
 void checkSinglePrometheusRestart(const AdviceContext& context)
 {
-    const auto restart = findStepWithCommand(context.exercise, {"start", "restart"}, true);
+    const auto restart = findStepWithCommand(context.exercise, kind::nodeStarted, true);
     const auto timeToRefire = std::max(context.intervals.holdDuration + context.intervals.evaluation, firstScrapeDelay);
     if (context.settings.prometheusCount == 1 && restart && timeToRefire >= 2 * context.settings.resendDelay)
         context.report("lone-restart", context.stepNode(*restart),
@@ -154,7 +156,7 @@ void checkSinglePrometheusRestart(const AdviceContext& context)
 
 void checkResendDelayWithPause(const AdviceContext& context)
 {
-    const auto pauseStep = findStepWithCommand(context.exercise, {"pause"}, false);
+    const auto pauseStep = findStepWithCommand(context.exercise, kind::nodePaused, false);
     if (pauseStep && context.settings.resendDelay < resendDelayMinWithPause)
         context.report("sleep-needs-resend", context.stepNode(*pauseStep),
             "a node is paused here, and alerts are repeated every " + goDurationText(context.settings.resendDelay) +

@@ -33,9 +33,10 @@ std::vector<Action> withOwnEdits(std::vector<Action> solution, const std::vector
     }
     for (const auto& node : needsRestart) {
         const auto loadsChanges = [&](const Action& action) {
-            const auto& fault = action.command.fault;
+            using enum FaultDefinition::Loads;
+            const auto loads = configurationLoadedBy(action.command);
             return action.when.empty() && action.command.node == node.first &&
-                (fault == "start" || fault == "restart" || (fault == "reload" && !node.second));
+                (loads == FilesAndFlags || (loads == Files && !node.second));
         };
         if (std::none_of(solution.begin() + position, solution.end(), loadsChanges))
             add({.fault = node.second ? "restart" : "reload", .node = node.first, .otherNode = {}});

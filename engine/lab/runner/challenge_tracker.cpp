@@ -156,7 +156,7 @@ void ChallengeTracker::noteSilence(const Event& event)
 
 void ChallengeTracker::addMove(const LabCommand& command, const std::string& name, bool counts)
 {
-    if (!m_moveRules.allows(command))
+    if (!isAllowedMove(m_moveRules, command))
         lose(formatText(I18n::tr("“%1” is against the rules of this challenge."), {name}));
     if (!counts)
         return;

@@ -43,7 +43,8 @@ bool matchesLinkCommand(const Event& event, const LabCommand& command, const Evi
             wasNamed(event.fieldText(to), command.otherNode, event, evidence);
     };
     const bool restoresLink = event.fieldText("state") == "healthy";
-    return (command.fault == "link" || restoresLink == (command.fault == "heal")) &&
+    const FaultDefinition& fault = *faultNamed(command.fault);
+    return (fault.target == FaultDefinition::Target::Link || restoresLink == fault.undoesAnother()) &&
         (matchesEnds("from", "to") || matchesEnds("to", "from"));
 }
 

@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/rfc3339.h"
 #include "base/i18n.h"
+#include "cluster/nodes/faults.h"
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
 #include "lab/loading/theory.h"
@@ -158,7 +159,7 @@ Status Solver::perform(const Action& action)
     if (!command.path.empty() && command.text.starts_with("{{"))
         command.text = m_resolve(command.text).value_or(command.text);
     auto status = m_session.perform(command, m_by);
-    if (!status && command.fault == "start" && m_runner.isReady() &&
+    if (const auto* fault = faultNamed(command.fault); !status && fault && fault->startsStoppedNode() && m_runner.isReady() &&
         solver_detail::isUp(m_session.snapshot(), command.node))
         return {}; // the student has started it already, and what follows is still to be done
     return status;

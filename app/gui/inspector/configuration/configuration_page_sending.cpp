@@ -1,5 +1,6 @@
 // The part of ConfigurationPage that sends edits to the nodes and reloads or restarts them.
 
+#include "cluster/nodes/faults.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
@@ -60,12 +61,12 @@ QString ConfigurationPage::nodeFlagsError(const std::string& node, lab::NodeKind
 void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
 {
     const auto name = QString::fromStdString(command.node);
-    const bool isStart = command.fault == "start" || command.fault.starts_with("restart"),
-               isReload = command.fault == "reload";
+    using enum lab::FaultDefinition::Loads;
+    const auto loads = lab::configurationLoadedBy(command);
     const auto draft = m_nodeStates.value(name).draft;
-    if (!(isStart || isReload) || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
+    if (loads == Nothing || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
         return m_controller.perform(command);
-    if (const auto error = isStart ? nodeFlagsError(command.node, m_nodeKinds.value(name)) : QString();
+    if (const auto error = loads == FilesAndFlags ? nodeFlagsError(command.node, m_nodeKinds.value(name)) : QString();
         !error.isEmpty())
         return Q_EMIT m_controller.refused(error);
     sendAndPerform(command);

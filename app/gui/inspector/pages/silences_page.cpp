@@ -1,5 +1,6 @@
 #include "gui/inspector/pages/silences_page.h"
 
+#include "cluster/nodes/faults.h"
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/inspector/pages/silence_tools.h"
 #include "gui/session/lab_access.h"
@@ -29,7 +30,7 @@ void SilencesPage::show(const InspectionTarget& inspected)
     m_tools->setDisabledReason(inspected.past ? tr("Go back to live first") : unavailableReason(inspected));
     if (const auto reason = readOnlyReason(*inspected.snapshot); !reason.isEmpty())
         m_tools->disableChanges(reason);
-    else if (!inspected.snapshot->guide.moveRules().allows(
+    else if (!lab::isAllowedMove(inspected.snapshot->guide.moveRules(),
                  {.fault = "silence", .node = inspected.node.toStdString(), .otherNode = {}}))
         m_tools->disableChanges(tr("This challenge does not allow that."));
     ApiCardPage::show(inspected);

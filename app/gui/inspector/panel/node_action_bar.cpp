@@ -85,7 +85,9 @@ void NodeActionBar::addSlot(std::string_view primary, std::string_view alternati
 
 void NodeActionBar::showNode(const QString& node, lab::NodeState state, bool isPod)
 {
-    const auto* restart = lab::faultNamed(isPod ? "pod.delete" : "restart");
+    const auto* restart = lab::faultNamed("restart");
+    if (isPod)
+        restart = lab::faultNamed(restart->podKeyword);
     if (std::exchange(m_slots.last().primary, restart) == restart && node == m_node && state == m_state)
         return;
     m_node = node;
@@ -202,8 +204,8 @@ void NodeActionBar::updateButtons()
     for (auto& slot : m_slots) {
         const bool usesAlternative = slot.alternative && slot.alternative->isPossibleIn(m_state);
         const auto* fault = usesAlternative ? slot.alternative : slot.primary;
-        const bool isAllowed =
-            m_rules.allows({.fault = std::string(fault->keyword), .node = m_node.toStdString(), .otherNode = {}});
+        const bool isAllowed = lab::isAllowedMove(
+            m_rules, {.fault = std::string(fault->keyword), .node = m_node.toStdString(), .otherNode = {}});
         const bool isPossible = !m_isPast && isAllowed && fault->isPossibleIn(m_state);
         if (window()->focusWidget() == slot.button && (fault != slot.current || !isPossible))
             m_menuButton->setFocus(Qt::OtherFocusReason);

@@ -104,16 +104,14 @@ void GuideNotices::show(const lab::GuideView& guide)
 
 QString GuideNotices::repairButtonText(const lab::Obstacle& obstacle)
 {
-    if (obstacle.repairAction == "heal")
-        return tr("Restore the link");
-    const auto node = QString::fromStdString(obstacle.node);
-    if (const auto* fault = lab::faultNamed(obstacle.repairAction); fault && !fault->hasDedicatedEvent())
-        return tr("%1: %2", "a machine, and what is done to it")
-            .arg(fault->targetsMachineOrZone() ? sanitizeLine(obstacle.machineOrZone) : node,
-                sanitizeText(I18n::tr(fault->label.data())));
-    if (obstacle.repairAction == "restart")
-        return tr("Restart %1").arg(node);
-    return (obstacle.repairAction == "resume" ? tr("Resume %1") : tr("Start %1")).arg(node);
+    const auto* fault = lab::faultNamed(obstacle.repairAction);
+    if (fault == nullptr)
+        return {};
+    if (!fault->repairText.empty())
+        return sanitizeText(formatText(I18n::tr(fault->repairText.data()), {obstacle.node}));
+    return tr("%1: %2", "a machine, and what is done to it")
+        .arg(sanitizeLine(fault->targetsMachineOrZone() ? obstacle.machineOrZone : obstacle.node),
+            sanitizeText(I18n::tr(fault->label.data())));
 }
 
 void GuideNotices::showObstacles(const lab::GuideView& guide)
