@@ -97,6 +97,7 @@ struct Feedback {
     PredicatePtr when; ///< none: in any case
     std::string say;
     bool isProgress = false; ///< True if `say` reports that the student is on the right way, and only has to wait.
+    bool advisesRetry = false; ///< True if `say` tells the student to try the step again.
 };
 
 struct Check {

@@ -113,6 +113,7 @@ struct CheckView {
     std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the time until the notification, once it has arrived.
     /// True if `text` is the lab's feedback on a mistake. The check need not have failed yet.
     bool reportsMistake = false;
+    bool advisesRetry = false; ///< True if `text` tells the student to try the step again.
 };
 
 /// One round of a step that repeats an experiment with a different failure each time.
@@ -214,6 +215,7 @@ struct StepView {
     std::vector<std::string> commands = {}; ///< What the lab did to solve the step, e.g. "Stopped prometheus-2."
     int earned = 0, points = 0;
     std::string retryInstructions = {}; ///< Tells the student how to try again after a failed check.
+    bool advisesRetry = false; ///< True if `retryInstructions` or a check names the button that restarts the step.
     TopologyDisplayOptions topologyOptions = {};
     /// The student's earlier predictions whose outcome this step revealed.
     std::vector<GuideQuestionView> predictions = {};

@@ -15,8 +15,10 @@ NoticeBar::NoticeBar(QWidget* parent)
 
 void NoticeBar::addNotice(const QString& notice)
 {
-    if (!text().contains(notice))
-        showText((text() + u'\n' + notice).trimmed());
+    if (!m_notices.contains(notice)) {
+        m_notices << notice;
+        showText(m_notices.join(u'\n').trimmed());
+    }
     announce();
 }
 
@@ -31,6 +33,7 @@ void NoticeBar::addNoticeWithAction(
 
 void NoticeBar::clear()
 {
+    m_notices.clear();
     showText({});
     m_actionButton->hide();
 }

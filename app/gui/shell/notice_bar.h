@@ -20,6 +20,7 @@ public:
     void clear();
 
 private:
+    QStringList m_notices;
     QPushButton* m_actionButton;
     std::function<void()> m_onActionClicked;
 };

@@ -118,14 +118,14 @@ void Judge::accept()
 {
     if (m_verdict != ExerciseVerdict::Pass) {
         m_elapsed = {}; // of this run there is no time to tell
-        m_text.clear();
+        m_text = {};
     }
     m_verdict = ExerciseVerdict::Pass;
     m_settled = true;
     m_running = false;
 }
 
-void Judge::refuse(const std::string& why)
+void Judge::refuse(const CheckMessage& why)
 {
     decide(ExerciseVerdict::Fail, {}, true);
     m_running = false;
@@ -149,7 +149,7 @@ void Judge::decide(ExerciseVerdict verdict, Duration elapsed, bool settled)
 {
     m_verdict = verdict;
     m_isRightSoFar = false;
-    m_ownWords.clear();
+    m_ownWords = {};
     m_elapsed = std::max(Duration::zero(), elapsed);
     m_settled = settled;
     m_facts["elapsed"] = formatHumanDuration(m_elapsed);
@@ -365,7 +365,7 @@ void Judge::noteLater(const Evidence& evidence)
     const auto& time = m_check->temporal;
     if (m_facts.contains(judge_detail::missedFact)) {
         const auto missed = judge_detail::whoIsMissed(m_check->predicate->evidenceSourceNodes(), evidence);
-        m_ownWords = missed.empty() ? I18n::tr("The cause is gone. Press “Try this step again”.") : missed;
+        m_ownWords = missed.empty() ? CheckMessage(I18n::tr("The cause is gone. Press “Try this step again”."), true) : missed;
     }
     const auto* occurrence = m_check->predicate->asOccurrence();
     if (!occurrence || (time.kind != T::Count && time.kind != T::Eventually))
@@ -409,7 +409,7 @@ bool Judge::isApart(const Now& now, Duration distance)
 void Judge::say(const EvidenceScope& scope, Evidence& evidence)
 {
     m_facts["elapsed"] = formatHumanDuration(m_elapsed);
-    m_text.clear();
+    m_text = {};
     m_reportsProgress = false;
     if (m_verdict == ExerciseVerdict::Pass) {
         m_text = fillText(m_check->pass, m_facts, evidence);
@@ -432,7 +432,7 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
         if (!entry.when && sayGeneralCause(evidence))
             return;
         if (!entry.when && m_wasExplained) {
-            m_text = I18n::tr("The cause is gone. Press “Try this step again”.");
+            m_text = CheckMessage(I18n::tr("The cause is gone. Press “Try this step again”."), true);
             return;
         }
         if (!entry.when && sayWhoIsAway(evidence))
@@ -442,7 +442,7 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
             return; // nothing has gone wrong that it could explain
         if (applies) {
             m_wasExplained = entry.when && isLasting() && m_verdict == ExerciseVerdict::Fail;
-            m_text = fillText(entry.say, m_facts, evidence);
+            m_text = {fillText(entry.say, m_facts, evidence), entry.advisesRetry};
             m_reportsProgress = entry.isProgress;
             return;
         }
@@ -451,19 +451,19 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
         m_text = m_ownWords;
 }
 
-std::string Judge::textNow(Evidence& evidence) const
+CheckMessage Judge::textNow(Evidence& evidence) const
 {
     using T = Temporal::Kind;
     const auto kind = m_check->temporal.kind;
     const auto& feedback = m_check->feedback;
     if (m_verdict != ExerciseVerdict::Fail || (kind != T::Eventually && kind != T::Always) || feedback.empty() ||
-        feedback.back().when || m_text != fillText(feedback.back().say, m_facts, evidence))
+        feedback.back().when || m_text.text != fillText(feedback.back().say, m_facts, evidence))
         return m_text;
     if (evidence.exercise().isChallenge() ||
         m_check->predicate->evaluate(judge_detail::scopeOf(m_check->temporal, m_anchor), evidence).truth != Truth::True)
         return m_text;
-    return kind == T::Always ? I18n::tr("This is true again, but it was not true all the time. Press “Try this step again”.")
-                             : I18n::tr("This is true now, but it came too late. Press “Try this step again”.");
+    return kind == T::Always ? CheckMessage(I18n::tr("This is true again, but it was not true all the time. Press “Try this step again”."), true)
+                             : CheckMessage(I18n::tr("This is true now, but it came too late. Press “Try this step again”."), true);
 }
 
 bool Judge::sayGeneralCause(const Evidence& evidence)

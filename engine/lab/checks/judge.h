@@ -4,6 +4,7 @@
 // can change it any more: “exactly one” passes when its window has closed. Where the machine was so
 // late that a failure may be its own, the check stays unknown for good and says so.
 
+#include "exercise/check_message.h"
 #include "lab/evidence/evidence.h"
 #include "exercise/verdict.h"
 
@@ -48,15 +49,15 @@ public:
     /// Returns true if the lab has marked text() as a report of progress, not of a mistake.
     bool reportsProgress() const { return m_reportsProgress; }
     /// It fails whatever has happened, and says only this: a challenge is lost.
-    void refuse(const std::string& why);
+    void refuse(const CheckMessage& why);
     /// It has passed at another time: nothing changes that now.
     void accept();
 
     const Check& check() const { return *m_check; }
     ExerciseVerdict verdict() const { return m_verdict; }
-    const std::string& text() const { return m_text; }
+    const std::string& text() const { return m_text.text; }
     /// The same for somebody who looks now: the lab's last explanation does not outlive what it describes.
-    std::string textNow(Evidence& evidence) const;
+    CheckMessage textNow(Evidence& evidence) const;
     /// When what it asks for came; else now. Since the anchor.
     Duration elapsed() const { return m_elapsed; }
     /// Nothing that comes can change the verdict any more.
@@ -129,12 +130,12 @@ private:
     double m_progress = 0;
     Duration m_apart{};
     ExerciseVerdict m_verdict = ExerciseVerdict::Unknown;
-    std::string m_text;
+    CheckMessage m_text;
     Duration m_elapsed{};
     std::map<std::string, std::string> m_facts;
     bool m_wasExplained = false; ///< what failed it had an explanation of its own, which may have been put right since
     bool m_reportsProgress = false;
-    std::string m_ownWords; ///< instead of the exercise's, which do not know about it
+    CheckMessage m_ownWords; ///< instead of the exercise's, which do not know about it
     std::string m_lastAnswer;
     Time m_lastAnswerAt = zeroTime;
     bool m_settled = false;

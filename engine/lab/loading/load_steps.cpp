@@ -96,6 +96,9 @@ void feedback(const yaml::Node& list, std::vector<Feedback>& out, Reading& readi
         fields.required("say");
         fields.text("say", entry.say);
         fields.boolean("progress", entry.isProgress);
+        // Labs of earlier releases lack the key, and name the button instead. `say` is not translated yet.
+        entry.advisesRetry = entry.say.find("Try this step again") != std::string::npos;
+        fields.boolean("retry", entry.advisesRetry);
         fields.finish();
     }
 }

@@ -93,7 +93,9 @@ CheckView checkView(const Judge& judge, const PredictionOutcomes& truths, Eviden
     out.id = check.id;
     out.title = fillText(check.title, {}, evidence);
     out.verdict = judge.verdict();
-    out.text = judge.textNow(evidence);
+    auto message = judge.textNow(evidence);
+    out.text = std::move(message.text);
+    out.advisesRetry = message.advisesRetry;
     out.points = check.points;
     out.elapsed = judge.elapsed();
     out.windowFrom = check.temporal.from;
@@ -118,14 +120,6 @@ CheckView checkView(const Judge& judge, const PredictionOutcomes& truths, Eviden
         truths.fill(out.questions.back());
     }
     return out;
-}
-
-/// Returns true if a text of the step tells the student to press “Try this step again”.
-bool advisesRetry(const StepView& step)
-{
-    const auto button = I18n::tr("Try this step again");
-    const auto namesButton = [&](const std::string& text) { return text.find(button) != std::string::npos; };
-    return namesButton(step.retryInstructions) || std::ranges::any_of(step.checks, namesButton, &CheckView::text);
 }
 
 /// Each prediction of the student goes to the step that has measured the last part of its truth.
@@ -202,6 +196,8 @@ StepView Runner::stepView(std::size_t index) const
             out.checks.back().text.clear(); // it would explain what nobody has tried
         if (judge.verdict() == ExerciseVerdict::Unknown && !judge.isSettled() && isRestarting)
             out.checks.back().text.clear(); // it would ask for the restart that is under way
+        out.checks.back().advisesRetry = out.checks.back().advisesRetry && !out.checks.back().text.empty();
+        out.advisesRetry = out.advisesRetry || out.checks.back().advisesRetry;
         out.checks.back().reportsMistake = judge.verdict() != ExerciseVerdict::Pass &&
             !out.checks.back().text.empty() && !judge.hasGenericText() && !judge.reportsProgress();
     }
@@ -213,16 +209,20 @@ StepView Runner::stepView(std::size_t index) const
             judge.check().temporal.kind != Temporal::Kind::Once;
     };
     if (progress.state == StepState::Current && progress.step->anchor && progress.step->play.empty() &&
-        std::ranges::any_of(progress.attempt.judges(), lacksAdvice) && !runner_view_detail::advisesRetry(out))
+        std::ranges::any_of(progress.attempt.judges(), lacksAdvice) && !out.advisesRetry) {
         out.retryInstructions = I18n::tr("Press “Try this step again”.");
+        out.advisesRetry = true;
+    }
     if (m_moves) {
         out.moves = m_moves->view();
         const auto& made = m_evidence.events().of(kind::move);
         const bool isTested = hasFailed() && !progress.attempt.isRetried(made.empty() ? 0 : made.back().id);
-        if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->isOutOfMoves())))
-            out.retryInstructions = out.moves->canUndo && !isLost()
-                ? I18n::tr("Press “Undo” to try another action.")
-                : I18n::tr("Press “Try this step again” to begin with a fresh cluster.");
+        if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->isOutOfMoves()))) {
+            out.advisesRetry = !out.moves->canUndo || isLost();
+            out.retryInstructions = out.advisesRetry
+                ? I18n::tr("Press “Try this step again” to begin with a fresh cluster.")
+                : I18n::tr("Press “Undo” to try another action.");
+        }
     }
     for (std::size_t i = 0; i < progress.hintsShown.size(); ++i) {
         const auto& hint = progress.step->hints[i];
@@ -251,7 +251,7 @@ GuideView Runner::view() const
     out.hintCost = m_hintCost;
     out.mode = m_isSolving ? LabMode::Solving : LabMode::Student;
     out.obstacles = obstacles();
-    if (m_current >= 0 && runner_view_detail::advisesRetry(out.steps[static_cast<std::size_t>(m_current)])) {
+    if (m_current >= 0 && out.steps[static_cast<std::size_t>(m_current)].advisesRetry) {
         for (auto& obstacle : out.obstacles) // the guide offers only one way back
             obstacle.repairAction.clear();
     }
