@@ -6,6 +6,7 @@
 #include "explain/formatting.h"
 #include "explain/logged_problems.h"
 #include "explain/peer_wait.h"
+#include "explain/send_error.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -133,7 +134,7 @@ Diagnosis checkUnconfirmed(const RepeatedNotification& repeat)
     auto summary = I18n::tr("%1 came because the one before it had failed for %2, although it arrived: %3");
     if (error.empty())
         summary = I18n::tr("%1 came because %2 was killed before it got the answer to the one before.");
-    else if (error.ends_with("context canceled"))
+    else if (isCancellation(error))
         summary = I18n::tr("%1 came because %2 was stopped or reloaded before it got the answer to the one before.");
     return {.applies = Certainty::Yes,
         .summary = formatText(summary, {notificationSubject(repeat), previous.member, error}),

@@ -1,6 +1,7 @@
 #include "explain/failed_groups.h"
 
 #include "explain/receiver_routes.h"
+#include "explain/send_error.h"
 
 #include <algorithm>
 #include <chrono>
@@ -101,7 +102,7 @@ public:
     {
         static constexpr Duration shutdownGrace = std::chrono::seconds{10};
         const auto found = m_stopTimes.find(failure.member);
-        return failure.text.ends_with("context canceled") ||
+        return isCancellation(failure.text) ||
             (found != m_stopTimes.end() && std::ranges::any_of(found->second, [&](Time at) {
                 return at <= failure.at + milliseconds{500} && at + shutdownGrace > failure.at;
             }));
@@ -119,7 +120,7 @@ private:
     static bool wasInProgress(const LinkedFlush& flush, const HistoryEvent& failure)
     {
         static constexpr Duration loggingDelayMax = std::chrono::seconds{1};
-        const bool isCanceled = failure.text.ends_with("context canceled");
+        const bool isCanceled = isCancellation(failure.text);
         return flush.next == nullptr || flush.next > &failure ||
             (isCanceled && flush.next->at + loggingDelayMax > failure.at);
     }

@@ -1,6 +1,7 @@
 #include "explain/history_event_parser.h"
 
 #include "explain/entry_text.h"
+#include "explain/send_error.h"
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
 
@@ -345,7 +346,8 @@ std::optional<HistoryEvent> parseHistoryEvent(const LogLine& line)
     event.source.message = message;
     found->readFields(line, event);
     const bool isTruncated = event.kind == HistoryEventKind::EntryReceived && !event.entry;
-    const bool isReload = event.kind == HistoryEventKind::GaveUp && event.text == "context canceled"; // or a shutdown
+    const bool isReload =
+        event.kind == HistoryEventKind::GaveUp && classifySendError(event.text) == SendErrorKind::CanceledBeforeAttempt;
     return isTruncated || isReload ? std::nullopt : std::optional(std::move(event));
 }
 

@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "explain/formatting.h"
 #include "explain/peer_wait.h"
+#include "explain/send_error.h"
 
 #include <algorithm>
 #include <chrono>
@@ -103,7 +104,7 @@ private:
 std::string describeInterruption(const ClusterHistory& clusterHistory, const HistoryEvent& gaveUp)
 {
     static constexpr Duration before = std::chrono::seconds{10}, after = std::chrono::seconds{1};
-    if (!gaveUp.text.ends_with("context canceled"))
+    if (!isCancellation(gaveUp.text))
         return {};
     const auto begin = std::ranges::lower_bound(clusterHistory.events, gaveUp.at - before, {}, &HistoryEvent::at);
     const auto end = std::ranges::upper_bound(clusterHistory.events, gaveUp.at + after, {}, &HistoryEvent::at);

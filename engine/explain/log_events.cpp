@@ -1,6 +1,7 @@
 #include "explain/log_events.h"
 
 #include "explain/evidence.h"
+#include "explain/send_error.h"
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
 
@@ -272,7 +273,7 @@ void LogEventConverter::addSkippedOrFailedDecision(const HistoryEvent& historyEv
 {
     if (historyEvent.kind == HistoryEventKind::Skipped)
         return addDecisionEvent(historyEvent, "skipped", reasonFromCauseText(historyEvent.text), out);
-    const bool isStopped = historyEvent.text.find("context canceled") != std::string::npos; // by a reload or a shutdown
+    const bool isStopped = isCancellation(historyEvent.text);
     addDecisionEvent(historyEvent, "failed", isStopped ? reason::canceled : reason::sendFailed, out);
     out.back().fields.emplace_back("error", historyEvent.text);
 }

@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "explain/attempts.h"
 #include "explain/formatting.h"
+#include "explain/send_error.h"
 
 #include <algorithm>
 #include <array>
@@ -144,8 +145,7 @@ bool isProblemEvent(const HistoryEvent& event)
     const bool isFailure = event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::AttemptFailed;
     return event.kind == HistoryEventKind::JoinFailed || event.kind == HistoryEventKind::ClusterLabelRejected ||
         event.kind == HistoryEventKind::SaveFailed ||
-        (isFailure && event.target.group.empty() && event.candidateGroups.empty() &&
-            !event.text.ends_with("context canceled"));
+        (isFailure && event.target.group.empty() && event.candidateGroups.empty() && !isCancellation(event.text));
 }
 
 } // namespace

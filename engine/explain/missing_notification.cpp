@@ -5,6 +5,7 @@
 #include "base/i18n.h"
 #include "explain/ambiguous_failures.h"
 #include "explain/formatting.h"
+#include "explain/send_error.h"
 #include "model/matcher.h"
 
 #include <algorithm>
@@ -40,9 +41,8 @@ Diagnosis expectedCause(std::string summary, std::string details = {})
 
 const HistoryEvent* lastUncancelledEvent(const GroupHistory& history, HistoryEventKind kind)
 {
-    const auto found = std::find_if(history.events.rbegin(), history.events.rend(), [&](const HistoryEvent* event) {
-        return event->kind == kind && !event->text.ends_with("context canceled"); // a reload or a shutdown
-    });
+    const auto found = std::find_if(history.events.rbegin(), history.events.rend(),
+        [&](const HistoryEvent* event) { return event->kind == kind && !isCancellation(event->text); });
     return found == history.events.rend() ? nullptr : *found;
 }
 
