@@ -109,6 +109,8 @@ enum class ServerSyntax { Other, Compose, Workload, Operator, StackChart, Promet
 struct DeployedServer {
     ServerKind kind = ServerKind::Other;
     std::string name; ///< The server's name within the deployment, such as "alertmanager-1".
+    /// `name` without the qualifiers that tell the server from others of its name. Empty if it has none.
+    std::string unqualifiedName;
     SourceLocation location;
     std::string image;
     std::optional<Version> version;
@@ -180,6 +182,14 @@ struct DeployedServer {
     const alertmanager::Traits& alertmanagerRelease() const;
     /// Sets `placement` to `machine` and to the zone in the server's environment.
     void setPlacementFromFiles();
+
+    const std::string& baseName() const { return unqualifiedName.empty() ? name : unqualifiedName; }
+    /// Appends `qualifier`, such as " on mon-1", to the name.
+    void qualifyName(const std::string& qualifier)
+    {
+        unqualifiedName = baseName();
+        name += qualifier;
+    }
 };
 
 /// Something that creates a number of equal servers: a StatefulSet, an operator resource or a service with replicas.

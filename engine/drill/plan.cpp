@@ -158,9 +158,8 @@ std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const Pro
         if (receiverNames.empty())
             continue;
         const NodeSpec& node = *nodeNamed(scenario.cluster, failure.names.back());
-        const bool hasInventedName = !node.plays.empty() && node.name.starts_with("webhook");
-        failure.displayName =
-            hasInventedName ? formatShortList(receiverNames) : node.name + " (" + formatShortList(receiverNames) + ")";
+        failure.displayName = node.hasGenericName ? formatShortList(receiverNames)
+                                                  : node.name + " (" + formatShortList(receiverNames) + ")";
     }
     return out;
 }

@@ -38,6 +38,7 @@ struct NodeSpec {
     std::vector<std::string> names = {};              ///< by which the others reach it, too: see nodes/names.h
     std::string machine = {};                         ///< with which it fails; empty = not said. See also localhostOf()
     std::string plays = {};                           ///< whom it stands in for: "hooks.slack.com"; empty = nobody
+    bool hasGenericName = false; ///< True for a stand-in whose name says nothing about the receivers that it serves.
     bool sharesDisk = false;                          ///< its data lie on one disk with those of all others that say so
     bool isWatched = false;                           ///< the linter wants an alert about its program
     std::map<std::string, Blocked> blocked = {};      ///< by the other node's name

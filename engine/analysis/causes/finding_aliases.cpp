@@ -28,7 +28,7 @@ FormerNames findFormerNames(const DrillInput& input, const Deployment& deploymen
             name == input.serverNameByNode.end() ? nullptr : input.source.deployment.server(name->second);
         const auto server = std::ranges::find_if(deployment.servers, [&](const DeployedServer& candidate) {
             return drilled != nullptr && candidate.site == drilled->site && candidate.location == drilled->location &&
-                (candidate.name + " ").starts_with(drilled->name + " ");
+                candidate.machine == drilled->machine && candidate.baseName() == drilled->baseName();
         });
         if (server == deployment.servers.end())
             continue;

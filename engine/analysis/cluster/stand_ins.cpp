@@ -93,6 +93,7 @@ void addNodeAlias(lab::NodeSpec& node, const std::string& name)
 std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
     std::set<std::string>& taken, std::vector<std::string>& notes)
 {
+    constexpr char genericName[] = "webhook";
     const auto hosts = distinctServiceHosts(services);
     // The remaining hosts share one node.
     const std::size_t dedicatedCount = hosts.size() > receiverNodesMax ? receiverNodesMax - 1 : hosts.size();
@@ -104,10 +105,11 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
         if (std::min(hostIndex, dedicatedCount) == out.size()) {
             const bool isShared = hostIndex == dedicatedCount;
             const auto baseName = isShared         ? std::string("other-services")
-                : service.integration == "webhook" ? simpleHostNameOr(host, "webhook")
+                : service.integration == "webhook" ? simpleHostNameOr(host, genericName)
                 : isMail(service)                  ? std::string("mail")
                                                    : service.integration;
             out.push_back(makeStandInNode(NodeKind::Receiver, baseName, taken));
+            out.back().hasGenericName = baseName == genericName;
             out.back().plays = isShared ? std::to_string(hosts.size() - dedicatedCount) + " other services" : host;
             const std::vector<std::string> sharedHosts(
                 hosts.begin() + static_cast<std::ptrdiff_t>(dedicatedCount), hosts.end());

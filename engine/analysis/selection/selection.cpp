@@ -110,10 +110,9 @@ Deployment withOnlyServers(const DeploymentInput& input, const DeploymentCandida
 /// Removes qualifiers such as " on compose.yaml" that only told a server from those of other deployments.
 void restoreServerNames(Deployment& deployment)
 {
-    const auto plainName = [](const DeployedServer& server) { return server.name.substr(0, server.name.find(' ')); };
     for (DeployedServer& server : deployment.servers) {
-        const std::string name = plainName(server);
-        if (name == server.name || std::ranges::count(deployment.servers, name, plainName) > 1)
+        const std::string name = server.baseName();
+        if (name == server.name || std::ranges::count(deployment.servers, name, &DeployedServer::baseName) > 1)
             continue;
         for (ServiceFrontend& frontend : deployment.frontends)
             std::ranges::replace(frontend.servers, server.name, name);

@@ -370,9 +370,11 @@ bool connectMachines(
         // If the machine has a name such as "alertmanager-1", use it for the machine's "alertmanager" service.
         const auto alias = std::ranges::find_if(machineNames,
             [&](const std::string& name) { return name.starts_with(server.name) && name != server.name; });
-        const std::string serverName = alias == machineNames.end() ? server.name + " on " + server.machine : *alias;
+        if (alias == machineNames.end())
+            server.qualifyName(" on " + server.machine);
+        else
+            server.name = *alias;
         server.names.insert(server.names.end(), machineNames.begin(), machineNames.end());
-        server.name = serverName;
         const bool usesHostNetwork = std::ranges::find(server.names, "localhost") != server.names.end();
         if (server.kind == ServerKind::Alertmanager && !usesHostNetwork) {
             server.gossipIngressPorts = findGossipPorts(server);

@@ -297,8 +297,9 @@ private:
         const std::string_view kind = server.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
         const auto preferredName =
             std::ranges::find_if(server.names, [&](const std::string& name) { return name.starts_with(kind); });
-        server.name =
-            preferredName == server.names.end() ? std::string(kind) + " on " + server.machine : *preferredName;
+        server.name = preferredName == server.names.end() ? std::string(kind) : *preferredName;
+        if (preferredName == server.names.end())
+            server.qualifyName(" on " + server.machine);
     }
 
     DeploymentInput& m_input;

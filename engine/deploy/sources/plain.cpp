@@ -25,20 +25,21 @@ bool mayBeConfiguration(const std::string& name, const std::string& text)
 
 std::string_view programName(ServerKind kind) { return kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"; }
 
-/// Derives a server name from its configuration path: "prometheus-1" for "prometheus-1.yml" or
+/// Names a server after its configuration path: "prometheus-1" for "prometheus-1.yml" or
 /// "prometheus-1/prometheus.yml", "prometheus on mon1" for "mon1/etc/prometheus/prometheus.yml". The folder is only
 /// used if there are several servers of that kind.
-std::string serverNameFromPath(const std::string& file, std::string_view program, bool isOnlyOfKind)
+void nameServerAfterPath(DeployedServer& server, const std::string& file, bool isOnlyOfKind)
 {
     const auto fileName = fileNameOf(file);
-    std::string stem(fileName.substr(0, fileName.rfind('.')));
-    if (stem != program && stem != "config")
-        return stem;
+    const std::string_view program = programName(server.kind);
+    server.name = fileName.substr(0, fileName.rfind('.'));
+    if (server.name != program && server.name != "config")
+        return;
     const std::string folder = isOnlyOfKind ? std::string() : stripGenericFolders(folderOf(file));
-    if (folder.empty())
-        return std::string(program);
     const std::string folderName(fileNameOf(folder));
-    return folder == folderOf(file) ? folderName : std::string(program) + " on " + folderName;
+    server.name = !folder.empty() && folder == folderOf(file) ? folderName : std::string(program);
+    if (!folder.empty() && folder != folderOf(file))
+        server.qualifyName(" on " + folderName);
 }
 
 /// Uses `file` as the content of unresolved mounts that have the same file name. Returns true if such a mount exists.
@@ -107,11 +108,13 @@ void addStandaloneServer(DeploymentInput& input, const std::string& file, Server
     const std::string configFolder = "/etc/" + std::string(program);
     DeployedServer server;
     server.kind = kind;
-    server.name = serverNameFromPath(file, program, isOnlyOfKind);
-    if (input.deployment.server(server.name) != nullptr && !folder.empty())
-        server.name = std::string(program) + " on " + std::string(fileNameOf(folder));
+    nameServerAfterPath(server, file, isOnlyOfKind);
+    if (input.deployment.server(server.name) != nullptr && !folder.empty()) {
+        server.name = server.unqualifiedName = program;
+        server.qualifyName(" on " + std::string(fileNameOf(folder)));
+    }
     if (input.deployment.server(server.name) != nullptr)
-        server.name = file;
+        server.name = server.unqualifiedName = file;
     server.location = {.file = file};
     server.flags.push_back({.name = "config.file",
         .value = {.value = resolvePath(configFolder, fileNameOf(file)), .location = server.location}});

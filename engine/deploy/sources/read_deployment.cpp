@@ -149,11 +149,10 @@ void disambiguateServerNames(DeploymentInput& input)
         if (servers.size() < 2 || qualifier == qualifiers.end())
             continue;
         for (DeployedServer* server : servers) {
-            const std::string qualifiedName = entry.first + " on " + (*qualifier)(*server);
+            server->qualifyName(" on " + (*qualifier)(*server));
             for (ServiceFrontend& frontend : input.deployment.frontends)
                 if (frontend.site == server->site)
-                    std::ranges::replace(frontend.servers, entry.first, qualifiedName);
-            server->name = qualifiedName;
+                    std::ranges::replace(frontend.servers, entry.first, server->name);
         }
     }
 }

@@ -49,9 +49,10 @@ struct ClusterContext {
 /// Returns the DNS names of a Service, shortest first: "alertmanager", "alertmanager.monitoring" and so on.
 std::vector<std::string> serviceDnsNames(const std::string& service, const std::string& nameSpace);
 
-/// Returns a unique server name based on `name`. If another server already has `name`, adds the Kubernetes namespace,
+/// Gives `server` a unique name based on `name`. If another server already has `name`, adds the Kubernetes namespace,
 /// the cluster's site name or a number.
-std::string uniqueServerName(const ClusterContext& site, const std::string& name, const std::string& nameSpace);
+void setUniqueName(
+    DeployedServer& server, const ClusterContext& site, const std::string& name, const std::string& nameSpace);
 
 /// Returns the port of --cluster.listen-address, or 9094 by default.
 std::uint16_t gossipPortOf(const DeployedServer& server);

@@ -329,7 +329,7 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         server.kind = kind;
         server.isOperatorManaged = true;
         server.syntax = syntaxOf(manifest);
-        server.name = uniqueServerName(site, name, manifest.nameSpace);
+        setUniqueName(server, site, name, manifest.nameSpace);
         server.site = site.cluster.site;
         server.resource = site.deployment.resources.back().name;
         server.shard = shards > 1 ? std::to_string(shard) : "";

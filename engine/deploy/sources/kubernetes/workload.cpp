@@ -162,7 +162,7 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     out.image = image.value;
     out.kind = detectServerKind(image.value, command.words);
     out.version = image.known ? versionOfImage(image.value) : std::nullopt;
-    out.name = uniqueServerName(site, identity.name, manifest.nameSpace);
+    setUniqueName(out, site, identity.name, manifest.nameSpace);
     out.location = nameLocation(manifest);
     out.site = site.cluster.site;
     out.flags = readFlags(command.words);
@@ -256,17 +256,20 @@ std::vector<std::string> serviceDnsNames(const std::string& service, const std::
     return {service, full, full + ".svc", full + ".svc.cluster.local"};
 }
 
-std::string uniqueServerName(const ClusterContext& site, const std::string& name, const std::string& nameSpace)
+void setUniqueName(
+    DeployedServer& server, const ClusterContext& site, const std::string& name, const std::string& nameSpace)
 {
-    const auto& deployment = site.deployment;
-    if (deployment.server(name) == nullptr)
-        return name;
-    std::string out = nameSpace.empty() ? name : name + "." + nameSpace;
-    if (deployment.server(out) != nullptr)
-        out += " (" + site.cluster.site.substr(site.cluster.site.find(':') + 1) + ")";
-    for (int i = 2; deployment.server(out) != nullptr; ++i)
-        out = name + " (" + std::to_string(i) + ")";
-    return out;
+    const auto isTaken = [&] { return site.deployment.server(server.name) != nullptr; };
+    server.name = name;
+    server.unqualifiedName.clear();
+    if (isTaken() && !nameSpace.empty())
+        server.name += "." + nameSpace;
+    if (isTaken())
+        server.qualifyName(" (" + site.cluster.site.substr(site.cluster.site.find(':') + 1) + ")");
+    for (int i = 2; isTaken(); ++i) {
+        server.name = server.unqualifiedName = name;
+        server.qualifyName(" (" + std::to_string(i) + ")");
+    }
 }
 
 std::uint16_t gossipPortOf(const DeployedServer& server)
