@@ -35,13 +35,13 @@ int reportDrawError(const std::string& message)
 Result<lab::Exercise> loadLabOrDeployment(
     const std::vector<std::string>& paths, const DeploymentFileOptions& fileOptions)
 {
-    std::vector<std::string> notes;
+    deploy::ClusterNotes notes;
     auto folder = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {});
     if (!folder && (paths.size() > 1 || isReadablePath(paths.front())))
         folder = openAsCluster(paths, &notes, fileOptions);
-    for (const std::string& note : notes)
-        if (note.find("--deployment=") != std::string::npos)
-            terminal::errorPage(note + "\n");
+    for (const deploy::ClusterNote& note : notes)
+        if (note.kind == deploy::ClusterNote::Kind::OtherDeployment)
+            terminal::errorPage(note.text + "\n");
     HALAB_TRY(folder);
     return lab::loadExercise(makeMachineHost()->host().disk(), *folder);
 }

@@ -43,7 +43,7 @@ int reportRunError(const std::string& message)
 /// Returns the folder of the lab to run. If `names` holds deployment files or server addresses instead of a lab, first
 /// generates a lab from them. `notes` then receives remarks about the generated lab.
 Result<std::string> resolveLabFolder(const std::vector<std::string>& names, const ServerQueryOptions& queryOptions,
-    const DeploymentFileOptions& fileOptions, std::vector<std::string>& notes)
+    const DeploymentFileOptions& fileOptions, deploy::ClusterNotes& notes)
 {
     if (running::hasHttpScheme(names.front()))
         return copyRunningCluster(names, queryOptions, notes);
@@ -220,7 +220,7 @@ int runLab(const Arguments& arguments)
     options.records = !recordingPath.empty();
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
-    std::vector<std::string> notes;
+    deploy::ClusterNotes notes;
     std::optional<QTemporaryDir> extractionFolder; // Created only if needed, because a killed process leaves it behind.
     if (*recorded &&
         !extractionFolder.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())
@@ -232,7 +232,7 @@ int runLab(const Arguments& arguments)
     if (!notes.empty())
         terminal::line(I18n::tr("What is different here, and which faults are kept:"));
     for (const auto& note : notes)
-        terminal::line("- " + note);
+        terminal::line("- " + note.text);
     options.labFolder = *folder;
     options.seed = static_cast<std::uint64_t>(seed);
     options.solveCounts = solve;

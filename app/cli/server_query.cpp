@@ -71,7 +71,7 @@ Result<ObservedCluster> queryServers(const std::vector<std::string>& addresses, 
 }
 
 Result<std::string> copyRunningCluster(
-    const std::vector<std::string>& addresses, const ServerQueryOptions& options, std::vector<std::string>& notes)
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, deploy::ClusterNotes& notes)
 {
     const auto cluster = queryServers(addresses, options);
     HALAB_TRY(cluster);
@@ -100,7 +100,7 @@ int openClusterCopyInWindow(const Arguments& arguments)
         else
             windowArguments.push_back(argument);
     }
-    std::vector<std::string> notes;
+    deploy::ClusterNotes notes;
     const auto folder = copyRunningCluster(addresses, options, notes);
     if (!folder) {
         terminal::error("halab", folder.error().toString());

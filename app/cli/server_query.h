@@ -3,6 +3,7 @@
 // Queries running servers for the subcommands that accept server addresses, and defines the flags for that. A server
 // may name further servers, such as its peers. Those are queried only with the user's permission.
 
+#include "analysis/cluster/cluster_note.h"
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "common/observe_cluster.h"
@@ -33,7 +34,7 @@ std::string formatDiscoveredServers(const std::vector<running::DiscoveredServer>
 /// Writes a copy of the running cluster as a lab and returns its folder. Lists the omitted servers on standard error.
 /// `notes` receives remarks about the copy.
 Result<std::string> copyRunningCluster(
-    const std::vector<std::string>& addresses, const ServerQueryOptions& options, std::vector<std::string>& notes);
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, deploy::ClusterNotes& notes);
 
 /// Runs `halab http://prometheus-1:9090 … [window flags]`: copies the running cluster and opens the copy in the GUI.
 /// Returns the exit code.

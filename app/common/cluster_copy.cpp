@@ -7,7 +7,7 @@
 
 namespace halab::app {
 
-Result<std::string> writeClusterCopy(const running::ClusterObservation& observation, std::vector<std::string>* notes)
+Result<std::string> writeClusterCopy(const running::ClusterObservation& observation, deploy::ClusterNotes* notes)
 {
     const auto& servers = observation.servers;
     if (servers.empty())

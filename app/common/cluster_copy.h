@@ -2,6 +2,7 @@
 
 // Copies a running cluster into a lab, for `halab http://prometheus-1:9090 …`.
 
+#include "analysis/cluster/cluster_note.h"
 #include "base/result.h"
 #include "running/observation.h"
 
@@ -14,6 +15,6 @@ namespace halab::app {
 /// server addresses always give the same folder. Fails if no server responded. `notes` receives messages about the
 /// parts that were filled in or simulated.
 Result<std::string> writeClusterCopy(
-    const running::ClusterObservation& observation, std::vector<std::string>* notes = nullptr);
+    const running::ClusterObservation& observation, deploy::ClusterNotes* notes = nullptr);
 
 } // namespace halab::app

@@ -118,7 +118,7 @@ Result<std::string> writeGeneratedCluster(
 }
 
 Result<std::string> openAsCluster(
-    const std::vector<std::string>& paths, std::vector<std::string>* notes, const DeploymentFileOptions& options)
+    const std::vector<std::string>& paths, deploy::ClusterNotes* notes, const DeploymentFileOptions& options)
 {
     if (paths.empty())
         return fail(ErrorKind::InvalidInput, "name a file or a folder");

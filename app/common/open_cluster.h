@@ -3,6 +3,7 @@
 // Converts any deployment that deploy/ can read into a lab folder, for `halab FILE|FOLDER`.
 
 #include "analysis/cluster/cluster.h"
+#include "analysis/cluster/cluster_note.h"
 #include "base/result.h"
 #include "common/deployment_files.h"
 
@@ -14,7 +15,7 @@ namespace halab::app {
 /// Returns a lab folder for `paths`: the lab itself if they name one, otherwise a folder generated in the user's data
 /// folder. The same paths give the same folder, and the input files are never changed. `notes` receives what was
 /// omitted or replaced by stand-ins. Errors name the user's file and line.
-Result<std::string> openAsCluster(const std::vector<std::string>& paths, std::vector<std::string>* notes = nullptr,
+Result<std::string> openAsCluster(const std::vector<std::string>& paths, deploy::ClusterNotes* notes = nullptr,
     const DeploymentFileOptions& options = {});
 
 /// Writes a cluster as a lab under clustersFolder() and returns the lab's folder. The same `title` and `key` reuse the

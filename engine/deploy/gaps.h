@@ -55,6 +55,9 @@ struct Gap {
     auto operator<=>(const Gap&) const = default;
 };
 
+/// The Gap::key of a deployment that was left out, because another one of the same files was selected.
+inline constexpr char otherDeploymentKey[] = "other-deployment";
+
 /// An unknown or assumed fact, together with all servers that it affects.
 struct GapWithServers {
     Gap gap;

@@ -67,7 +67,7 @@ private:
     std::set<std::string> m_downInstanceLabels;
     std::set<std::string> m_usedNames;
     /// Messages for the user about how the copy relates to the real cluster.
-    std::vector<std::string> m_notes;
+    deploy::ClusterNotes m_notes;
 };
 
 /// Returns a unique node name, such as "prometheus-1" for "prometheus-1.example.org". IP and loopback addresses get a

@@ -65,7 +65,7 @@ std::string withListedFile(const std::string& configuration, const std::string& 
 } // namespace
 
 std::string makeFiringAlertRules(
-    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes)
+    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes)
 {
     std::string out;
     std::size_t count = 0;

@@ -2,6 +2,7 @@
 
 // Adapts the configurations that running servers report, so that they work in a cluster copy.
 
+#include "analysis/cluster/cluster_note.h"
 #include "base/edit/yaml_editor.h"
 #include "running/facts.h"
 
@@ -19,7 +20,7 @@ std::string editConfiguration(const std::string& configuration, const std::funct
 /// Returns prometheus.yml with service discovery replaced by static lists of the discovered targets and Alertmanagers.
 /// An address that the real server cannot reach is made unreachable in the copy, too. Describes the changes in `notes`.
 std::string configWithStaticTargets(
-    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes);
+    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes);
 
 /// The name of the rule group that makeFiringAlertRules() generates.
 inline constexpr std::string_view firingRuleGroupName = "fired when this cluster was copied";
@@ -28,7 +29,7 @@ inline constexpr std::string_view firingRuleGroupName = "fired when this cluster
 /// immediately. At most 500 alerts are copied. Alerts with a constant expression are skipped, because their original
 /// rule fires anyway. Returns an empty string if there are no alerts to copy.
 std::string makeFiringAlertRules(
-    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes);
+    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes);
 /// Returns the configuration with `path` added to `rule_files`.
 std::string withRuleFile(const std::string& configuration, const std::string& path);
 

@@ -26,7 +26,7 @@ bool receivesGossipFrom(const CopiedAlertmanager& a, const CopiedAlertmanager& b
 }
 
 void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<CopiedAlertmanager>& members,
-    deploy::ClusterNodes& cluster, std::vector<std::string>& notes)
+    deploy::ClusterNodes& cluster, deploy::ClusterNotes& notes)
 {
     const bool isUdpBlocked = isUdpGossipBlocked(member.facts),
                isGossipDisabled = member.facts.clusterStatus == "disabled";
@@ -73,17 +73,17 @@ std::string copyReceiverFailure(
                                    "receiver fails for whom."),
             {kind, failing->name});
     deploy::setFlag(*node, "answer.status", {"503"});
-    std::erase_if(
-        // Removes the note that it accepts notifications.
-        cluster.notes, [&](const std::string& note) { return note.starts_with(node->name + " "); });
+    std::erase_if(cluster.notes, [&](const deploy::ClusterNote& note) {
+        return note.kind == deploy::ClusterNote::Kind::AcceptingStandIn && note.node == node->name;
+    });
     return formatText(I18n::tr("Notifications by %1 fail on your servers, so its stand-in refuses them."), {kind});
 }
 
 } // namespace
 
-std::vector<std::string> copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
+deploy::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
 {
-    std::vector<std::string> notes;
+    deploy::ClusterNotes notes;
     std::set<std::string> kinds;
     for (const CopiedAlertmanager& member : members) {
         copyGossipFaults(member, members, cluster, notes);

@@ -3,6 +3,7 @@
 // Copies the runtime state of real Alertmanagers, their faults and silences, into a cluster copy.
 
 #include "analysis/cluster/cluster_nodes.h"
+#include "analysis/cluster/cluster_note.h"
 #include "running/facts.h"
 
 #include <string>
@@ -18,7 +19,7 @@ struct CopiedAlertmanager {
 
 /// Reproduces the broken gossip links and failing receivers of the running Alertmanagers `members` in their lab copy,
 /// `cluster`. Returns notes for the user.
-std::vector<std::string> copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster);
+deploy::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster);
 
 /// Adds the active silences to `cluster`, each with the duration that remains at `now`.
 void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, deploy::ClusterNodes& cluster);

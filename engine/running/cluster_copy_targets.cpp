@@ -82,7 +82,7 @@ auto findTargetAddress(const std::string& value, const std::vector<ServerAddress
 
 /// Replaces Alertmanager discovery in `file` with the discovered addresses, and makes the failing ones unreachable.
 Status setAlertmanagers(
-    YamlEditor& file, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
+    YamlEditor& file, const PrometheusFacts& facts, const std::string& name, deploy::ClusterNotes& notes)
 {
     const edit::YamlPath list{"alerting", "alertmanagers"};
     std::vector<ServerAddress> found, failing;
@@ -197,7 +197,7 @@ Status setScrapeTargets(
 } // namespace
 
 std::string configWithStaticTargets(
-    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes)
+    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes)
 {
     JobRewriter jobs;
     auto configuration = editConfiguration(facts.configuration, [&](YamlEditor& file) -> Status {

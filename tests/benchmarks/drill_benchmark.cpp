@@ -121,7 +121,7 @@ Result<lab::drill::DrillCluster> makeDrillCluster(const DeploymentSize& size)
     HALAB_TRY(nodes);
     if (nodes->nodeNameByServer.size() != 4)
         return fail(ErrorKind::Internal, "the files were not read as two pairs");
-    return lab::drill::DrillCluster{.nodes = nodes->nodes, .site = nodes->site, .notes = nodes->notes};
+    return lab::drill::DrillCluster{.nodes = nodes->nodes, .site = nodes->site, .notes = deploy::textsOf(nodes->notes)};
 }
 
 /// Simulates twenty minutes in which a target and then an Alertmanager are killed.

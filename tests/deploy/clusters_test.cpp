@@ -35,7 +35,7 @@ Result<deploy::ClusterFiles> clusterFrom(const std::string& folder)
 std::string describeCluster(const deploy::ClusterFiles& cluster)
 {
     std::string out;
-    for (const auto& note : cluster.notes)
+    for (const auto& note : deploy::textsOf(cluster.notes))
         out += note + "\n";
     return out + cluster.files.at("lab.yaml");
 }

@@ -109,8 +109,8 @@ private Q_SLOTS:
         QVERIFY2(
             lab.find("like: 0.28") != std::string::npos && lab.find("like: 2.53") != std::string::npos, lab.c_str());
         const auto hasNote = [&](const char* part) {
-            return std::ranges::any_of(
-                cluster->notes, [&](const std::string& note) { return note.find(part) != std::string::npos; });
+            return std::ranges::any_of(cluster->notes,
+                [&](const deploy::ClusterNote& note) { return note.text.find(part) != std::string::npos; });
         };
         QVERIFY(hasNote("You run Alertmanager 0.27. Here it runs as 0.28"));
         QVERIFY(hasNote("You run Prometheus 2.45. Here it runs as 2.53"));

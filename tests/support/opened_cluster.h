@@ -24,7 +24,7 @@ public:
     {
         if (!cluster)
             qFatal("%s", cluster.error().toString().c_str());
-        for (const std::string& note : cluster->notes)
+        for (const std::string& note : deploy::textsOf(cluster->notes))
             m_notes += note + "\n";
         m_labYaml = cluster->files.at("lab.yaml");
         const auto machine = makeMachineHost();

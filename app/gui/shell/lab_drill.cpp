@@ -119,7 +119,7 @@ void LabDrill::fetchInput(const std::function<void(Result<deploy::DrillInput>)>&
     // so that findings refer to lines in the user's files
     if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
         return done(deploy::makeDrillInput(start.files->input()));
-    const auto notes = tools->isCluster() ? start.lab.notes : std::vector<std::string>();
+    const auto notes = tools->isCluster() ? deploy::textsOf(start.lab.notes) : std::vector<std::string>();
     m_controller.fetchLabFiles(this, [this, notes, done](const std::map<std::string, std::string>& files) {
         auto input = deploy::loadLabDrillInput(untimedLabFiles(m_controller.options(), files));
         if (const auto timed = deploy::loadLabDrillInput(files); input && timed) {

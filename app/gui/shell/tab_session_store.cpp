@@ -204,7 +204,7 @@ QCborMap TabSessionStore::clusterRecord() const
         files.insert(QString::fromStdString(path), QByteArray::fromStdString(text));
     QCborArray notes;
     for (const auto& note : start.lab.notes)
-        notes << QString::fromStdString(note);
+        notes << QString::fromStdString(note.text);
     const bool isFromUserFiles = start.files && !start.files->isLab();
     return {{filesField, files}, {titleField, start.title}, {aboutField, start.summary}, {notesField, notes},
         {sourceField, isFromUserFiles ? start.files->toCbor() : QCborMap()}, {isCopyField, start.isCopy},
@@ -258,7 +258,7 @@ bool TabSessionStore::reopenCluster()
     if (start.lab.files.empty())
         return false;
     for (const QCborValue note : record.value(notesField).toArray())
-        start.lab.notes.push_back(note.toString().toStdString());
+        start.lab.notes.emplace_back(note.toString().toStdString());
     start.title = record.value(titleField).toString();
     start.summary = record.value(aboutField).toString();
     start.isCopy = record.value(isCopyField).toBool();

@@ -141,16 +141,13 @@ std::vector<std::string> describeSelection(const SelectedDeployment& selected, c
 Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster)
 {
     HALAB_TRY(checkConfigsWereRead(deployment));
-    std::set<std::string> unread, seenNotes;
-    for (const GapWithServers& listed : gapsOf(deployment))
-        if (listed.gap.reason != Gap::Reason::Assumed)
-            unread.insert(formatGapLine(listed));
+    std::set<std::string> seenNotes;
     DrillInput out;
-    for (const std::string& note : cluster.notes)
-        if (seenNotes.insert(note).second) // Several nodes can produce the same note.
-            (unread.contains(note) ? out.untestedNotes : out.cluster.notes).push_back(note);
-    for (const std::string& guess : cluster.guesses)
-        lab::drill::appendUnique(out.cluster.caveats, guess);
+    for (const ClusterNote& note : cluster.notes)
+        if (seenNotes.insert(note.text).second) // Several nodes can produce the same note.
+            (note.isAboutUnreadInput() ? out.untestedNotes : out.cluster.notes).push_back(note.text);
+    for (const ClusterNote& guess : cluster.guesses)
+        lab::drill::appendUnique(out.cluster.caveats, guess.text);
     out.cluster.proxiedReceivers = std::move(cluster.proxiedReceivers);
     out.cluster.nodes = std::move(cluster.nodes);
     out.cluster.site = std::move(cluster.site);

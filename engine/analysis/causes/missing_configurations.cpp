@@ -185,7 +185,7 @@ void addMissingGlobalSecret(DeployedServer& server, std::set<std::string>& keys)
 bool canStart(const DeployedServer& server)
 {
     std::set<std::string> names;
-    std::vector<std::string> notes;
+    ClusterNotes notes;
     return makeServerNode(server, names, notes).has_value();
 }
 

@@ -3,6 +3,7 @@
 // Generates lab folders for the user's own clusters, either from node counts or from a deployment that was read. The
 // result is a lab.yaml without steps, plus the configuration files.
 
+#include "analysis/cluster/cluster_note.h"
 #include "base/result.h"
 #include "base/time.h"
 #include "deploy/deployment.h"
@@ -26,7 +27,7 @@ struct ClusterFiles {
     std::map<std::string, std::string> files;
     /// Notes for the user. They say which faults of the real deployment the lab reproduces, and how the lab differs
     /// from that deployment.
-    std::vector<std::string> notes;
+    ClusterNotes notes;
 };
 
 inline constexpr int clusterCountMax = 9; ///< Maximum number of nodes of each kind.

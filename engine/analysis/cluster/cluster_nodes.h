@@ -3,6 +3,7 @@
 // A deployment converted to lab nodes, for callers that extend or run them before they are written to a lab folder.
 
 #include "analysis/cluster/cluster.h"
+#include "analysis/cluster/cluster_note.h"
 #include "exercise/exercise.h"
 
 #include <functional>
@@ -40,8 +41,8 @@ struct ClusterNodes {
     std::vector<ClusterSilence> silences;
     /// Sentences for the user that describe which faults the lab reproduces, and how the lab differs from the real
     /// deployment.
-    std::vector<std::string> notes;
-    std::vector<std::string> guesses; ///< The notes about guesses that decide whether any alert arrives.
+    ClusterNotes notes;
+    ClusterNotes guesses; ///< The notes about guesses that decide whether any alert arrives.
     std::set<std::string> proxiedReceivers; ///< See lab::drill::DrillCluster::proxiedReceivers.
 
     /// Returns the node that represents `server`, or nullptr.

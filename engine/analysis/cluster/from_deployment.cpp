@@ -41,7 +41,7 @@ Duration settlingTimeOf(const Deployment& deployment)
 
 /// Adds notes about the lint findings whose faults do not occur in the simulated lab. There is one note per lint rule,
 /// which lists the locations of that rule's findings.
-void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, std::vector<std::string>& notes)
+void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, ClusterNotes& notes)
 {
     std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
     for (const lint::CheckFinding& finding : findings)
@@ -53,22 +53,28 @@ void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, 
             {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
 }
 
+ClusterNote::Kind noteKindOf(const Gap& gap)
+{
+    if (gap.key == otherDeploymentKey)
+        return ClusterNote::Kind::OtherDeployment;
+    return gap.reason == Gap::Reason::Assumed ? ClusterNote::Kind::General : ClusterNote::Kind::Unread;
+}
+
 /// Adds a note for each part of the deployment that could not be read or determined. Skips what does not matter to a
 /// lab: storage, releases, and flags that the lab sets itself.
-void addGapNotes(Deployment deployment, std::vector<std::string>& notes)
+void addGapNotes(Deployment deployment, ClusterNotes& notes)
 {
     for (DeployedServer& server : deployment.servers)
         std::erase_if(server.flags, [](const ServerFlag& flag) { return isLabManagedFlag(flag.name); });
     for (const GapWithServers& listed : gapsOf(deployment))
         if (const ServerAspect aspect = listed.gap.aspect;
             aspect != ServerAspect::Storage && aspect != ServerAspect::Release)
-            notes.push_back(formatGapLine(listed));
+            notes.emplace_back(formatGapLine(listed), noteKindOf(listed.gap));
 }
 
 } // namespace
 
-Result<ClusterNodes> DeploymentTranslator::run(
-    const std::vector<std::string>& earlierNotes, std::vector<std::string> guesses)
+Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes, ClusterNotes guesses)
 {
     m_guesses = std::move(guesses);
     HALAB_TRY(addServers());
@@ -126,10 +132,10 @@ Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
 {
     auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
                                          : lint::checkDeployment(translation::toDeploymentInput(deployment));
-    std::vector<std::string> notes;
+    ClusterNotes notes;
     translation::addUnreproducedFaultNotes(findings, notes);
     translation::addGapNotes(deployment, notes);
-    std::vector<std::string> guesses;
+    ClusterNotes guesses;
     auto withFiles = withOperatorFiles(deployment, notes, guesses);
     auto cluster =
         translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes, std::move(guesses));
@@ -139,18 +145,18 @@ Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
         return cluster;
     }
     for (auto* sentences : {&cluster->notes, &cluster->guesses})
-        for (std::string& note : *sentences)
-            note = redact::redactMessage(note, secrets);
+        for (ClusterNote& note : *sentences)
+            note.text = redact::redactMessage(note.text, secrets);
     return cluster;
 }
 
 ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
 {
-    std::vector<std::string> notes;
+    ClusterNotes notes;
     std::set<std::string> seenNotes; // Several nodes can produce the same note.
-    for (const std::string& note : cluster.notes)
-        if (seenNotes.insert(note).second)
-            notes.push_back(escapeLineForDisplay(note));
+    for (const ClusterNote& note : cluster.notes)
+        if (seenNotes.insert(note.text).second)
+            notes.emplace_back(escapeLineForDisplay(note.text), note.kind, note.node);
     std::string setup;
     for (const ClusterSilence& silence : cluster.silences)
         setup += "- silence.create:\n    at: " + silence.node +
@@ -159,7 +165,7 @@ ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
             "\n    comment: " + yaml::quoteScalar(silence.comment) + "\n";
     const lab::ClusterMetadata head{.title = title,
         .timingsYaml = {},
-        .notes = notes,
+        .notes = textsOf(notes),
         .setupYaml = setup.empty() ? setup : "setup:\n" + setup,
         .site = cluster.site};
     return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};

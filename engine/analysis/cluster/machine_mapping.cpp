@@ -62,7 +62,7 @@ std::set<std::string> knownHostNames(const DeployedServer& server)
 }
 
 /// Appends `sentence` to `notes` with `names` in place of %1, unless `names` is empty.
-void addNoteForNames(const std::set<std::string>& names, const std::string& sentence, std::vector<std::string>& notes)
+void addNoteForNames(const std::set<std::string>& names, const std::string& sentence, ClusterNotes& notes)
 {
     if (!names.empty())
         notes.push_back(formatText(sentence, {joinAbbreviated(names)}));
@@ -147,7 +147,7 @@ lab::Site MachineMapping::siteOf(const std::vector<lab::NodeSpec>& nodes) const
     return out.completedBy(nodes);
 }
 
-void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes) const
+void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes) const
 {
     const lab::Site site = siteOf(nodes);
     std::set<std::string> scheduledMachines, zones, declaredMachines, sources, unknownPersistence, withoutMachine,

@@ -3,6 +3,7 @@
 // Maps the machines and zones of a deployment to those of a lab. Gives them short names, and reports what had to be
 // assumed.
 
+#include "analysis/cluster/cluster_note.h"
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
 
@@ -28,7 +29,7 @@ public:
     /// Returns the lab's machines and zones, omitting the machines on which none of `nodes` runs.
     lab::Site siteOf(const std::vector<lab::NodeSpec>& nodes) const;
     /// Appends notes on what is unknown about the nodes' placement and storage, and what the lab assumes.
-    void addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes) const;
+    void addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes) const;
 
 private:
     std::string machineOf(const DeployedServer& server) const;

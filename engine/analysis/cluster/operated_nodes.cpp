@@ -73,8 +73,7 @@ std::string guessedTargetsNote(const AlertmanagerTargets& entry, const std::vect
 /// Replaces platform service discovery of Alertmanagers with a static list, because a lab has no platform to query.
 /// Applies only if `server` has a single `alertmanagers` entry that relies on such discovery alone. The list has the
 /// Alertmanagers of the same site, such as the same Compose project or Kubernetes cluster, or else all.
-void replaceAlertmanagerDiscovery(
-    const Deployment& deployment, DeployedServer& server, std::vector<std::string>& guesses)
+void replaceAlertmanagerDiscovery(const Deployment& deployment, DeployedServer& server, ClusterNotes& guesses)
 {
     const auto& entries = server.prometheus->alertmanagers;
     const auto isPlatformDiscovery = [](const SourceValue& discovery) {
@@ -113,8 +112,7 @@ void replaceAlertmanagerDiscovery(
     server.prometheus.reset();
 }
 
-std::string formatAlertingSection(
-    const Deployment& deployment, const DeployedServer& server, std::vector<std::string>& guesses)
+std::string formatAlertingSection(const Deployment& deployment, const DeployedServer& server, ClusterNotes& guesses)
 {
     const PrometheusSetup& setup = *server.prometheus;
     const bool hasStaticTargets = std::ranges::any_of(
@@ -165,8 +163,7 @@ std::string formatMonitorJob(const Deployment& deployment, const std::string& na
         (rules.empty() ? "" : "  metric_relabel_configs:\n" + rules) + "  static_configs:\n" + groups;
 }
 
-std::string formatScrapeConfigs(
-    const Deployment& deployment, const DeployedServer& server, std::vector<std::string>& notes)
+std::string formatScrapeConfigs(const Deployment& deployment, const DeployedServer& server, ClusterNotes& notes)
 {
     std::string out;
     std::set<std::string> omittedJobs;
@@ -227,8 +224,8 @@ std::string formatRemainingRules(const PrometheusSetup& setup, const PrometheusS
 
 /// Generates prometheus.yml and the rule files for a Prometheus that has no configuration file. Sets --config.file to
 /// the generated prometheus.yml.
-void generatePrometheusFiles(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes,
-    std::vector<std::string>& guesses)
+void generatePrometheusFiles(
+    const Deployment& deployment, DeployedServer& server, ClusterNotes& notes, ClusterNotes& guesses)
 {
     const auto add = [&](const std::string& name, const std::string& text) {
         server.files.push_back({.path = operatorConfigFolder + name,
@@ -274,8 +271,7 @@ void generatePrometheusFiles(const Deployment& deployment, DeployedServer& serve
 
 } // namespace
 
-Deployment withOperatorFiles(
-    const Deployment& deployment, std::vector<std::string>& notes, std::vector<std::string>& guesses)
+Deployment withOperatorFiles(const Deployment& deployment, ClusterNotes& notes, ClusterNotes& guesses)
 {
     Deployment out = deployment;
     // The pods of a Kubernetes Deployment have no DNS names, but the lists that replace service discovery need some.

@@ -3,6 +3,7 @@
 // Generates configuration files from prometheus-operator resources, which our Prometheus and Alertmanager cannot read
 // directly.
 
+#include "analysis/cluster/cluster_note.h"
 #include "deploy/deployment.h"
 
 #include <string>
@@ -14,7 +15,6 @@ namespace halab::deploy {
 /// Prometheus would discover the deployment's own servers, the files list them as static targets. Appends to `notes`
 /// how the result differs from the real deployment.
 /// `guesses` gets a sentence for each list of Alertmanagers that had to be guessed.
-Deployment withOperatorFiles(
-    const Deployment& deployment, std::vector<std::string>& notes, std::vector<std::string>& guesses);
+Deployment withOperatorFiles(const Deployment& deployment, ClusterNotes& notes, ClusterNotes& guesses);
 
 } // namespace halab::deploy

@@ -99,7 +99,7 @@ bool hasScrapeConfigs(const ServerFile& file)
 
 /// Adds a note that a configuration key is ignored. `key` has the form "FILE:3: name". The line number refers to the
 /// document's text, and is mapped to the user's file.
-void noteIgnoredKey(std::string_view key, const SourceDocument& document, std::vector<std::string>& notes)
+void noteIgnoredKey(std::string_view key, const SourceDocument& document, ClusterNotes& notes)
 {
     SourceLocation location{.file = document.location.file};
     key.remove_prefix(std::min(location.file.size() + 1, key.size()));
@@ -110,7 +110,7 @@ void noteIgnoredKey(std::string_view key, const SourceDocument& document, std::v
 }
 
 Status validatePrometheusFiles(
-    const DeployedServer& server, const ServerFile& main, const NodeSpec& node, std::vector<std::string>& notes)
+    const DeployedServer& server, const ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
 {
     const auto& traits = lab::prometheusReleaseOf(node);
     std::vector<std::string> ignoredKeys;
@@ -140,7 +140,7 @@ Status validatePrometheusFiles(
 }
 
 Status validateAlertmanagerConfig(
-    const std::string& text, const ServerFile& main, const NodeSpec& node, std::vector<std::string>& notes)
+    const std::string& text, const ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
 {
     const auto config = alertmanager::loadConfig(text, main.document.location.file, lab::alertmanagerReleaseOf(node));
     if (!config)
@@ -180,14 +180,14 @@ std::vector<std::string> candidateReleases(const DeployedServer& server)
 
 /// Chooses the release that `node` emulates, and sets its --like flag. Takes the first release from candidateReleases()
 /// that accepts the server's files and flags. If no release accepts them, returns the first release's error.
-Status chooseRelease(const DeployedServer& server, const ServerFile& main, const std::string& text, NodeSpec& node,
-    std::vector<std::string>& notes)
+Status chooseRelease(
+    const DeployedServer& server, const ServerFile& main, const std::string& text, NodeSpec& node, ClusterNotes& notes)
 {
     Status firstFailure;
     for (const std::string& like : candidateReleases(server)) {
         NodeSpec candidate = node;
         setFlag(candidate, "like", {like});
-        std::vector<std::string> candidateNotes;
+        ClusterNotes candidateNotes;
         auto checked = lab::kindOf(node.kind).validateArguments(candidate.arguments);
         if (checked)
             checked = server.kind == ServerKind::Prometheus
@@ -208,7 +208,7 @@ Status chooseRelease(const DeployedServer& server, const ServerFile& main, const
     return firstFailure;
 }
 
-void noteReleaseDifferences(const DeployedServer& server, const NodeSpec& node, std::vector<std::string>& notes)
+void noteReleaseDifferences(const DeployedServer& server, const NodeSpec& node, ClusterNotes& notes)
 {
     const std::string program = lint::kindName(server.kind, 1), labRelease = emulatedReleaseName(node);
     const auto version = server.version.value_or(Version{});
@@ -225,7 +225,7 @@ void noteReleaseDifferences(const DeployedServer& server, const NodeSpec& node, 
 
 /// Gives the lab node HA Lab's built-in workshop configuration, and says so in `notes`. Used if the configuration file
 /// of the user's `server` is not available.
-void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, std::vector<std::string>& notes)
+void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
 {
     auto workshop = lab::workshopNode(node.kind, {});
     // It scrapes itself, and a host name that does not resolve would make an alert fire.
@@ -240,7 +240,7 @@ void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, std::vector
 
 /// Copies the server's flags that the node accepts. Flags with unknown values are skipped; they are reported among the
 /// parts of the deployment that could not be read.
-void copySupportedFlags(const DeployedServer& server, NodeSpec& node, std::vector<std::string>& notes)
+void copySupportedFlags(const DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
 {
     const auto& kind = lab::kindOf(node.kind);
     const std::string like = "--like=" + candidateReleases(server).front();
@@ -282,7 +282,7 @@ void copyLabelEnvironment(const DeployedServer& server, NodeSpec& node)
 /// Replaces variables in receiver URLs, such as "api_url: ${SLACK_HOOK}". A real deployment expands them before
 /// Alertmanager reads the file. A variable with a default, as in "${HOOK:=https://…}", gets that default. Other
 /// variables get a stand-in's address. Variables in a URL's path are left unchanged.
-std::string expandUrlVariables(std::string text, std::vector<std::string>& notes)
+std::string expandUrlVariables(std::string text, ClusterNotes& notes)
 {
     constexpr std::string_view key = "url:";
     const auto isNameCharacter = [](char c) { return c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0; };
@@ -383,8 +383,7 @@ std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view 
     return out;
 }
 
-Result<lab::NodeSpec> makeServerNode(
-    const DeployedServer& server, std::set<std::string>& taken, std::vector<std::string>& notes)
+Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes)
 {
     NodeSpec node;
     node.name = claimNodeName(server.name, taken);

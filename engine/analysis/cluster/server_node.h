@@ -2,6 +2,7 @@
 
 // Converts a server of a user's deployment into a lab node, with its own files and the flags that apply in a lab.
 
+#include "analysis/cluster/cluster_note.h"
 #include "cluster/nodes/services.h"
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
@@ -24,8 +25,7 @@ bool isLabManagedFlag(std::string_view name);
 /// Builds the lab node that simulates `server`. The caller sets the node's aliases and peers. If HA Lab's Prometheus or
 /// Alertmanager rejects the configuration, returns that error with its location in the user's file. Appends notes about
 /// omitted settings to `notes`.
-Result<lab::NodeSpec> makeServerNode(
-    const DeployedServer& server, std::set<std::string>& taken, std::vector<std::string>& notes);
+Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes);
 
 /// Gives the node a harmless stand-in for each secret file that its configuration names (password_file, ca_file …).
 /// Returns the services that the stand-in URLs and the OAuth token URLs point to.

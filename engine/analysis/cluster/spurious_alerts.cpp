@@ -149,7 +149,7 @@ std::set<std::string> findAbsenceAlerts(const Deployment& deployment)
     return out;
 }
 
-void addExpectedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes)
+void addExpectedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes)
 {
     std::set<std::string> series, alerts;
     forEachAbsenceSelector(deployment, [&](const AlertRule& alert, const promql::VectorSelector& selector) {

@@ -3,6 +3,7 @@
 // Prevents spurious alerts in a lab. Rules that detect missing series would fire there, because stand-ins expose only a
 // few series.
 
+#include "analysis/cluster/cluster_note.h"
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
 
@@ -17,7 +18,6 @@ std::set<std::string> findAbsenceAlerts(const Deployment& deployment);
 
 /// Keeps absence alerts from firing: the stand-in targets are made to expose the series that those alerts expect. Adds
 /// a note about this.
-void addExpectedSeries(
-    const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes);
+void addExpectedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes);
 
 } // namespace halab::deploy

@@ -90,8 +90,8 @@ void addNodeAlias(lab::NodeSpec& node, const std::string& name)
         node.names.push_back(name);
 }
 
-std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
-    std::set<std::string>& taken, std::vector<std::string>& notes)
+std::vector<lab::NodeSpec> makeReceiverStandIns(
+    const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes)
 {
     constexpr char genericName[] = "webhook";
     const auto hosts = distinctServiceHosts(services);
@@ -113,10 +113,12 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
             out.back().plays = isShared ? std::to_string(hosts.size() - dedicatedCount) + " other services" : host;
             const std::vector<std::string> sharedHosts(
                 hosts.begin() + static_cast<std::ptrdiff_t>(dedicatedCount), hosts.end());
-            notes.push_back(formatText(I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
-                                                "machine."),
-                {isShared ? out.back().name : standInTitle(out.back().name, host, services),
-                    isShared ? joined(sharedHosts) : host}));
+            notes.emplace_back(
+                formatText(I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
+                                    "machine."),
+                    {isShared ? out.back().name : standInTitle(out.back().name, host, services),
+                        isShared ? joined(sharedHosts) : host}),
+                ClusterNote::Kind::AcceptingStandIn, out.back().name);
         }
         NodeSpec* const node = &out[std::min(hostIndex, dedicatedCount)];
         const auto nodePort = isMail(service) ? lab::kindOf(NodeKind::Receiver).secondaryPort : node->webPort;
@@ -129,8 +131,8 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
     return out;
 }
 
-std::vector<lab::NodeSpec> makeTargetStandIns(const std::map<std::string, std::vector<Endpoint>>& jobs,
-    std::set<std::string>& taken, std::vector<std::string>& notes)
+std::vector<lab::NodeSpec> makeTargetStandIns(
+    const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes)
 {
     std::vector<NodeSpec> out;
     std::size_t sharedTargetCount = 0;
@@ -159,7 +161,7 @@ std::vector<lab::NodeSpec> makeTargetStandIns(const std::map<std::string, std::v
     return out;
 }
 
-void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, std::vector<std::string>& notes)
+void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes)
 {
     const ServerFile* main = configurationFile(server);
     if (main == nullptr || lint::wereAllTemplatesRead(server))

@@ -2,6 +2,7 @@
 
 // Creates the nodes that stand in for what cannot run in a lab: notification services and scrape targets.
 
+#include "analysis/cluster/cluster_note.h"
 #include "cluster/nodes/services.h"
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
@@ -20,14 +21,14 @@ std::string formatNodeAlias(const lab::NodeSpec& node, const Endpoint& endpoint,
 void addNodeAlias(lab::NodeSpec& node, const std::string& name);
 
 /// Creates a receiver node for each host in `services`. If there are too many hosts, the remaining ones share one node.
-std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
-    std::set<std::string>& taken, std::vector<std::string>& notes);
+std::vector<lab::NodeSpec> makeReceiverStandIns(
+    const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes);
 
 /// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
-std::vector<lab::NodeSpec> makeTargetStandIns(const std::map<std::string, std::vector<Endpoint>>& jobs,
-    std::set<std::string>& taken, std::vector<std::string>& notes);
+std::vector<lab::NodeSpec> makeTargetStandIns(
+    const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes);
 
 /// Defines the templates that the receivers of `server` use and that may be in files which were not read.
-void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, std::vector<std::string>& notes);
+void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes);
 
 } // namespace halab::deploy

@@ -5,6 +5,7 @@
 // runs them.
 
 #include "analysis/cluster/cluster_nodes.h"
+#include "analysis/cluster/cluster_note.h"
 #include "analysis/cluster/machine_mapping.h"
 #include "check/deployment_view.h"
 #include "check/linter.h"
@@ -58,7 +59,7 @@ public:
 
     /// Converts the deployment into lab nodes. The result's notes are in this order: the deployment's faults,
     /// `earlierNotes`, `guesses`, and the ways in which the lab differs from the deployment.
-    Result<ClusterNodes> run(const std::vector<std::string>& earlierNotes, std::vector<std::string> guesses);
+    Result<ClusterNodes> run(const ClusterNotes& earlierNotes, ClusterNotes guesses);
 
 private:
     /// An address that a Prometheus uses but at which nothing listens.
@@ -160,8 +161,8 @@ private:
     std::set<std::pair<const DeployedServer*, std::string>> m_alertLinks;
     /// Notes for the user. m_faultNotes describes the deployment's faults. m_notes describes how the lab differs from
     /// the deployment.
-    std::vector<std::string> m_faultNotes, m_notes;
-    std::vector<std::string> m_guesses; ///< See ClusterNodes::guesses.
+    ClusterNotes m_faultNotes, m_notes;
+    ClusterNotes m_guesses; ///< See ClusterNodes::guesses.
     /// The machines of the proxies through which each notification host is reached. An empty name stands for a direct
     /// connection or an unknown machine.
     std::map<std::string, std::set<std::string>> m_proxyMachines;

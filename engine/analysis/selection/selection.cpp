@@ -150,7 +150,8 @@ Result<SelectedDeployment> selectDeployment(const DeploymentInput& input)
         out.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
             .location = {.file = entryFileOf(input, *other.servers.front())},
             .text = formatText(I18n::tr("This is another deployment than %1, so it is left out. To choose it: %2"),
-                {out.name, commandForDeployment(input.options, other.name)})});
+                {out.name, commandForDeployment(input.options, other.name)}),
+            .key = otherDeploymentKey});
     }
     return out;
 }

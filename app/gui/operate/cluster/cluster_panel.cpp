@@ -365,7 +365,7 @@ void ClusterPanel::addNotes()
     if (!m_current.lab.notes.empty())
         notes << sanitizeText(I18n::tr("What is different here, and which faults are kept:"));
     for (const auto& note : m_current.lab.notes)
-        notes << sanitizeText(note);
+        notes << sanitizeText(note.text);
     m_notes->setText(addBreakHints(notes.join(QStringLiteral("\n\n"))));
     m_notes->hide();
     m_showNotesButton->setChecked(false);

@@ -77,7 +77,8 @@ ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
     out.savedFolder = out.isCopy ? QString() : folder;
     const auto machine = makeMachineHost();
     if (const auto text = machine->host().disk().read(folder.toStdString() + "/lab.yaml"))
-        out.lab.notes = lab::parseHeaderNotes(*text);
+        for (auto& note : lab::parseHeaderNotes(*text))
+            out.lab.notes.emplace_back(std::move(note));
     return out;
 }
 

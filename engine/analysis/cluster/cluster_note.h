@@ -1,0 +1,45 @@
+#pragma once
+
+// Notes on how a lab differs from the deployment that it was made from, and on the faults that it keeps.
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace halab::deploy {
+
+struct ClusterNote {
+    enum class Kind {
+        General,
+        Unread, ///< A part of the deployment could not be read, so the lab lacks it.
+        OtherDeployment, ///< The files describe another deployment too, which was not read. The text has its command.
+        AcceptingStandIn, ///< `node` replaces a receiver, and accepts every notification.
+    };
+
+    /// Implicit, because most notes are general.
+    ClusterNote(std::string sentence, Kind noteKind = Kind::General, std::string subject = {})
+        : text(std::move(sentence))
+        , kind(noteKind)
+        , node(std::move(subject))
+    {
+    }
+
+    bool isAboutUnreadInput() const { return kind == Kind::Unread || kind == Kind::OtherDeployment; }
+
+    std::string text; ///< For display only.
+    Kind kind;
+    std::string node;
+};
+
+using ClusterNotes = std::vector<ClusterNote>;
+
+inline std::vector<std::string> textsOf(const ClusterNotes& notes)
+{
+    std::vector<std::string> out;
+    out.reserve(notes.size());
+    for (const ClusterNote& note : notes)
+        out.push_back(note.text);
+    return out;
+}
+
+} // namespace halab::deploy
