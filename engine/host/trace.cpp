@@ -2,72 +2,12 @@
 
 #include "base/gotext.h"
 #include "base/hash.h"
-#include "base/text.h"
+#include "host/trace_digest.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
-#include <bit>
 
 namespace halab {
-
-namespace {
-
-std::uint64_t digestNumber(std::uint64_t value, std::uint64_t state)
-{
-    char bytes[8];
-    for (int i = 0; i < 8; ++i)
-        bytes[i] = static_cast<char>(value >> (8 * i));
-    return fnv1a({bytes, sizeof bytes}, state);
-}
-
-std::uint64_t digestText(std::string_view text, std::uint64_t state)
-{
-    return fnv1a(text, digestNumber(text.size(), state));
-}
-
-std::uint64_t digestValue(const FieldValue& value, std::uint64_t state)
-{
-    state = digestNumber(value.index(), state);
-    if (const auto* text = std::get_if<std::string>(&value))
-        return digestText(*text, state);
-    if (const auto* integer = std::get_if<std::int64_t>(&value))
-        return digestNumber(static_cast<std::uint64_t>(*integer), state);
-    if (const auto* number = std::get_if<double>(&value))
-        return digestNumber(std::bit_cast<std::uint64_t>(*number), state);
-    return digestNumber(std::get<bool>(value), state);
-}
-
-/// Returns the version that a node logs at startup as release 1.1.0 logged it. Links store the digest, so it must not
-/// change with HA Lab's version number.
-std::string withPinnedVersion(std::string text)
-{
-    replaceAll(text, HALAB_VERSION ")", "1.1.0)");
-    return text;
-}
-
-std::uint64_t digestEvent(const Event& event, std::uint64_t state)
-{
-    state = digestNumber(event.id, state);
-    state = digestNumber(event.cause, state);
-    state = digestNumber(static_cast<std::uint64_t>(unixNanoseconds(event.at)), state);
-    state = digestText(event.node, state);
-    state = digestText(event.kind, state);
-    // Links store the digest, so it must ignore the fields that release 1.1 did not have.
-    const auto isCovered = [](const auto& field) {
-        return field.first != "timestamp_ms" && field.first != "oldest_ms" && field.first != "newest_ms" &&
-            field.first != "valid_for" && field.first != "fingerprints";
-    };
-    state = digestNumber(static_cast<std::uint64_t>(std::ranges::count_if(event.fields, isCovered)), state);
-    // The text is in the reader's language, and so are these fields.
-    for (const auto& field : event.fields)
-        if (const auto& [key, value] = field; isCovered(field) && key != "title" && key != "says" && !key.starts_with("finding"))
-            state = key == "version" && event.kind == kind::log
-                ? digestValue(withPinnedVersion(event.fieldText(key)), digestText(key, state))
-                : digestValue(value, digestText(key, state));
-    return digestText(event.reason, state);
-}
-
-} // namespace
 
 const FieldValue* Event::field(std::string_view key) const
 {

@@ -4,6 +4,7 @@
 // Replaying it in the simulated world reproduces the same run. docs/links.md describes the format.
 
 #include "drill/report.h"
+#include "host/trace_digest.h"
 #include "lab/journal/journal.h"
 
 #include <chrono>
@@ -36,6 +37,7 @@ struct ShareLink {
     lab::journal::JournalPosition until = {};
     /// A hash of the lab's event trace at the end of the replay. It was computed when the link was created.
     std::uint64_t traceDigest = 0;
+    int digestVersion = traceDigestVersion;
     /// The drill finding that the link shares. Only its headline and its story (the account of what happened) are set.
     /// They come from the link's creator, and are not verified.
     lab::drill::DrillFinding finding = {};

@@ -76,6 +76,8 @@ std::string describeLink(const ShareLink& link)
 
 std::string describeDigestMatch(const ShareLink& link, std::uint64_t digest)
 {
+    if (link.digestVersion != traceDigestVersion)
+        return I18n::tr("A newer HA Lab made this link, so the run cannot be compared with the original.");
     return formatText(digest == link.traceDigest
             ? I18n::tr("The run is the same as where the link was made (trace %1).")
             : I18n::tr("The run differs from the one in the link (trace %1). It was made with another version of "

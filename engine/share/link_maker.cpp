@@ -116,6 +116,7 @@ void LinkMaker::applyReplayResult(const LinkReplayResult& replay)
     };
     m_result.title = replay.lab.title;
     link.traceDigest = replay.traceDigest;
+    link.digestVersion = traceDigestVersion;
     if (link.kind == ShareLinkKind::Step)
         return;
     m_result.divergesFromDraft = m_result.divergesFromDraft || hasMoved(link.until, replay.position);

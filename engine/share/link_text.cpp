@@ -153,6 +153,7 @@ Status validateLink(const ShareLink& link)
 /// Parses and validates a decompressed link. It has two lines of JSON: the header and the journal.
 Result<ShareLink> parsePayload(std::string_view payload)
 {
+    constexpr int digestVersionMax = 1000;
     const auto lineEnd = std::min(payload.find('\n'), payload.size());
     const auto value = json::parse(payload.substr(0, lineEnd));
     auto journal = lab::journal::parseJournal(payload.substr(lineEnd));
@@ -165,6 +166,9 @@ Result<ShareLink> parsePayload(std::string_view payload)
         .at = Duration{header.integer("at")}, .step = static_cast<std::uint64_t>(header.integer("steps")), .event = 0};
     const auto digest = header.text("digest");
     std::from_chars(digest.data(), digest.data() + digest.size(), out.traceDigest, 16);
+    // Links of release 1.2 and earlier name no version.
+    out.digestVersion =
+        static_cast<int>(std::clamp<std::int64_t>(header.integer("digest_version"), 1, digestVersionMax));
     if (const auto* files = header.value("files").object()) {
         lab::recording_lines::FieldReader texts(header.value("files"));
         for (const auto& file : *files)
@@ -235,6 +239,7 @@ std::string encodeLink(const ShareLink& link)
     json::Writer out;
     out.beginObject().field("kind", kindNames.at(static_cast<std::size_t>(link.kind)));
     out.field("digest", formatDigest(link.traceDigest));
+    out.key("digest_version").integer(link.digestVersion);
     if (link.kind == ShareLinkKind::Step) {
         out.field("step", link.stepId);
     } else {

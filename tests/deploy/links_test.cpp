@@ -267,6 +267,19 @@ private Q_SLOTS:
         QCOMPARE(openLink(created.fragment).value().traceDigest, draft.traceDigest);
     }
 
+    static void comparesOnlyDigestsOfKnownVersion()
+    {
+        links::ShareLink link{
+            .journal = {.lab = "ghost", .runtime = "simulated"}, .stepId = "predict", .traceDigest = 1};
+        const auto describeReopened = [&] {
+            return QString::fromStdString(
+                links::describeDigestMatch(links::decodeLink(links::encodeLink(link)).value(), 2));
+        };
+        QVERIFY(describeReopened().startsWith("The run differs"));
+        ++link.digestVersion;
+        QVERIFY(describeReopened().contains("cannot be compared"));
+    }
+
     void stepLinkOpensNamedStep()
     {
         auto link =

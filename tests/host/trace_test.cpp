@@ -69,7 +69,7 @@ private Q_SLOTS:
     void everyPartIsInTheDigest()
     {
         const auto digest = [](const auto& change) {
-            Event event{.cause = 1, .node = "n", .kind = "k", .fields = {{"f", std::string("v")}}, .reason = "r", .text = "t"};
+            Event event{.cause = 1, .node = "n", .kind = "k", .fields = {{"to", std::string("v")}}, .reason = "r", .text = "t"};
             change(event);
             Trace trace([] { return zeroTime; });
             trace.append(event);
@@ -83,7 +83,8 @@ private Q_SLOTS:
         QVERIFY(digest([](Event& e) { e.reason = "s"; }) != plain);
         QCOMPARE(digest([](Event& e) { e.text = "in the reader's language"; }), plain);
         QVERIFY(digest([](Event& e) { e.fields[0].second = std::int64_t{1}; }) != plain);
-        QVERIFY(digest([](Event& e) { e.fields[0].first = "g"; }) != plain);
+        QVERIFY(digest([](Event& e) { e.fields[0].first = "from"; }) != plain);
+        QCOMPARE(digest([](Event& e) { e.fields.emplace_back("of_a_later_release", true); }), plain);
         // Where one field ends and the next begins matters too.
         QVERIFY(digest([](Event& e) { e.node = "nk", e.kind = ""; }) != plain);
     }
