@@ -30,7 +30,7 @@ halab_embed(halab_prometheus
     prometheus/ui/index.html prometheus/ui/style.css prometheus/ui/favicon.svg prometheus/ui/script.js
     prometheus/ui/api.js prometheus/ui/values.js prometheus/ui/panel.js prometheus/ui/completion.js prometheus/ui/chart.js prometheus/ui/axes.js
     prometheus/ui/alerting.js prometheus/ui/targets.js prometheus/ui/status.js)
-halab_module(alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist
+halab_module(alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist halab::redact
     HOT api/datetime api/models config/schema_read config/settings dispatch/ json/ notify/pipeline_run notify/stages/
         record_wire timeinterval/time_interval)
 halab_embed(halab_alertmanager
@@ -40,7 +40,7 @@ halab_protobuf(halab_alertmanager ${CMAKE_CURRENT_SOURCE_DIR}/alertmanager/state
 halab_embed(halab_alertmanager
     alertmanager/ui/index.html alertmanager/ui/script.js alertmanager/ui/style.css alertmanager/ui/favicon.svg)
 
-halab_module(explain PCH pch_labs DEPENDS halab::alertmanager)
+halab_module(explain PCH pch_labs DEPENDS halab::alertmanager halab::prometheus)
 halab_module(exercise PCH pch_labs DEPENDS halab::prometheus halab::alertmanager halab::redact)
 halab_module(routetest PCH pch_labs DEPENDS halab::exercise)
 halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes)

@@ -1,7 +1,7 @@
 #include "explain/notification_classifier.h"
 
 #include "host/vocabulary.h"
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
 
 #include <algorithm>
 #include <array>
@@ -81,7 +81,7 @@ std::optional<ClassifiedNotification> NotificationClassifier::onNotificationRece
     const auto name = event.fieldText("alertname");
     entry.facts = {.saysResolved = entry.notification.saysResolved,
         .isAlertStillActive = entry.notification.saysResolved && isStillActive(event),
-        .isHeartbeat = model::isHeartbeatName(name)};
+        .isHeartbeat = prometheus::isHeartbeatRule(name)};
     if (!name.empty()) // some services' payloads do not name the alert
         compareWithPrevious(entry, entries);
     entry.notification.kind = classify(entry.facts);

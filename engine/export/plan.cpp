@@ -8,7 +8,6 @@
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/versions.h"
-#include "model/heartbeat.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
 
@@ -252,7 +251,7 @@ std::optional<std::string> findHeartbeat(const ServerGroup& group)
     if (server == nullptr || !server->prometheus)
         return name;
     for (const AlertRule& alert : server->prometheus->alerts)
-        if (!(name && model::mentionsHeartbeat(*name)) &&
+        if (!(name && prometheus::mentionsHeartbeat(*name)) &&
             prometheus::isHeartbeatRule(alert.name.value, promql::parseOfAnyRelease(alert.expression.value).get()))
             name = alert.name.value;
     return name;

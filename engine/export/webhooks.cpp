@@ -8,7 +8,7 @@
 #include "export/plan.h"
 #include "export/reasons.h"
 #include "export/yaml_nodes.h"
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
 
 #include <algorithm>
 #include <memory>
@@ -165,7 +165,8 @@ bool isHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan, const Yaml
     return std::ranges::any_of(std::array{"matchers", "match", "match_re"}, [&](const char* key) {
         const yaml::Node* matchers = file.at(route / key);
         return matchers != nullptr &&
-            (yamlContainsText(*matchers, plan.heartbeatAlert) || model::mentionsHeartbeat(canonicalYaml(*matchers)));
+            (yamlContainsText(*matchers, plan.heartbeatAlert) ||
+                prometheus::mentionsHeartbeat(canonicalYaml(*matchers)));
     });
 }
 

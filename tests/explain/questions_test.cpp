@@ -5,7 +5,7 @@
 #include "explain/alertmanager_log.h"
 #include "explain/files.h"
 #include "explain/report.h"
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
 #include "support/registry.h"
 
 #include <random>
@@ -254,10 +254,10 @@ private Q_SLOTS:
     static void recognizesHeartbeatAlertNames()
     {
         for (const char* name : {"Watchdog", "DeadMansSwitch", "dead_man_switch", "heartbeat"})
-            QVERIFY2(halab::model::isHeartbeatName(name) && halab::model::mentionsHeartbeat(name), name);
-        QVERIFY(
-            !halab::model::isHeartbeatName("HeartbeatMissing") && halab::model::mentionsHeartbeat("HeartbeatMissing"));
-        QVERIFY(!halab::model::mentionsHeartbeat("DiskFull"));
+            QVERIFY2(halab::prometheus::isHeartbeatRule(name) && halab::prometheus::mentionsHeartbeat(name), name);
+        QVERIFY(!halab::prometheus::isHeartbeatRule("HeartbeatMissing") &&
+            halab::prometheus::mentionsHeartbeat("HeartbeatMissing"));
+        QVERIFY(!halab::prometheus::mentionsHeartbeat("DiskFull"));
     }
 
     static void packedEventRoundTrips()

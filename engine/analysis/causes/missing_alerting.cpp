@@ -10,7 +10,6 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_values.h"
-#include "model/heartbeat.h"
 #include "prometheus/rules/heartbeat.h"
 
 #include <algorithm>
@@ -73,7 +72,8 @@ void collectRouteLabels(
         const DeployedReceiver* receiver = setup.receiver(matched->receiver.value);
         return receiver != nullptr && !receiver->integrations.empty();
     };
-    if (out.size() < standInRulesMax && !containsValue(out, labels) && !model::isHeartbeatName(labels["alertname"]) &&
+    if (out.size() < standInRulesMax && !containsValue(out, labels) &&
+        !prometheus::isHeartbeatRule(labels["alertname"]) &&
         std::ranges::any_of(setup.matchingRoutes(labels), notifies))
         out.push_back(labels);
     for (const DeployedRoute& child : route.routes)

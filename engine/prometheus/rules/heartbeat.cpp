@@ -1,14 +1,25 @@
 #include "prometheus/rules/heartbeat.h"
 
-#include "model/heartbeat.h"
+#include "base/ascii.h"
 #include "promql/functions.h"
 
 #include <algorithm>
 #include <array>
+#include <string>
 
 namespace halab::prometheus {
 
 namespace {
+
+constexpr auto heartbeatNames =
+    std::to_array<std::string_view>({"watchdog", "deadmansswitch", "deadmanswitch", "deadman", "heartbeat"});
+
+std::string normalizeAlertName(std::string_view text)
+{
+    std::string out = lowerAscii(std::string(text));
+    std::erase_if(out, [](char c) { return c == '_' || c == '-'; });
+    return out;
+}
 
 /// Returns whether an alert expression looks like a heartbeat, which fires while the system is healthy. The recognized
 /// forms are a plain selector, `… == 1` and `… > 0`. The metric is not examined.
@@ -40,11 +51,18 @@ bool isConstant(const promql::Expr& expr)
         promql::childrenOf(expr), [](const promql::ExprPtr* child) { return isConstant(**child); });
 }
 
+bool mentionsHeartbeat(std::string_view text)
+{
+    return std::ranges::any_of(heartbeatNames, [normalized = normalizeAlertName(text)](std::string_view name) {
+        return normalized.find(name) != std::string::npos;
+    });
+}
+
 bool isHeartbeatRule(std::string_view alertName, const promql::Expr* expr)
 {
     if (expr == nullptr)
-        return model::isHeartbeatName(alertName);
-    return isConstant(*expr) || (model::mentionsHeartbeat(alertName) && firesWhileHealthy(*expr));
+        return std::ranges::find(heartbeatNames, normalizeAlertName(alertName)) != heartbeatNames.end();
+    return isConstant(*expr) || (mentionsHeartbeat(alertName) && firesWhileHealthy(*expr));
 }
 
 } // namespace halab::prometheus

@@ -1,7 +1,6 @@
 #pragma once
 
-// Recognizes heartbeat rules, which are meant to fire all the time. Used by the linter, the drill and the exports. Code
-// that has only alerts, and not their rules, uses model/heartbeat.h instead.
+// Recognizes heartbeat alerts, which always fire so that their absence signals a failure.
 
 #include "promql/ast.h"
 
@@ -13,8 +12,12 @@ namespace halab::prometheus {
 /// to time() is allowed.
 bool isConstant(const promql::Expr& expr);
 
-/// Guesses whether an alerting rule is meant to fire all the time. `expr` is nullptr if the expression could not be
-/// parsed. In that case only `alertName` decides.
-bool isHeartbeatRule(std::string_view alertName, const promql::Expr* expr);
+/// Returns true if `text` contains a typical name of a heartbeat alert, such as "Watchdog". `text` may be a longer name
+/// or a matcher. A match is only a hint, so combine it with other evidence.
+bool mentionsHeartbeat(std::string_view text);
+
+/// Guesses whether an alert is meant to fire all the time. Pass the expression of its rule wherever that is known.
+/// Without it, the name decides: "Watchdog" and "dead_mans_switch" are heartbeats, but "HeartbeatMissing" is not.
+bool isHeartbeatRule(std::string_view alertName, const promql::Expr* expr = nullptr);
 
 } // namespace halab::prometheus

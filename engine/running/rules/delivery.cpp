@@ -3,7 +3,8 @@
 #include "base/i18n.h"
 #include "check/finding_message.h"
 #include "check/rule_table.h"
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
+#include "promql/engine.h"
 #include "running/connection_health.h"
 #include "running/rules/live_rule.h"
 
@@ -206,7 +207,9 @@ void checkLostHeartbeat(const LiveCluster& cluster, RuleReporter& report)
     for (const LiveServer& member : cluster.prometheus)
         for (const AlertFact& alert : member.facts.prometheus->alerts) {
             const bool isNew = serverTimeAtPoll(member) - alert.startsAt < gracePeriod;
-            if (alert.state != "firing" || isNew || !model::isHeartbeatName(alert.labels.get("alertname")))
+            if (alert.state != "firing" || isNew ||
+                !prometheus::isHeartbeatRule(
+                    alert.labels.get("alertname"), promql::parseOfAnyRelease(alert.expression).get()))
                 continue;
             const auto mayHaveHeartbeat = [&](const LiveServer& candidate) {
                 const auto& alerts = candidate.facts.alertmanager->alerts;

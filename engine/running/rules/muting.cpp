@@ -8,7 +8,7 @@
 #include "check/finding_message.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
 #include "running/rules/live_rule.h"
 
 #include <algorithm>
@@ -60,6 +60,17 @@ struct PossibleAlerts {
     bool isComplete = true;
 };
 
+/// Returns the expression of the first alerting rule called `name`, or nullptr.
+const promql::Expr* findExpression(const LiveCluster& cluster, const std::string& name)
+{
+    for (const LiveServer& member : cluster.prometheus)
+        if (const auto& setup = member.server->prometheus)
+            for (const deploy::AlertRule& rule : setup->alerts)
+                if (rule.name.value == name)
+                    return cluster.view.expressionOf(rule);
+    return nullptr;
+}
+
 PossibleAlerts predictAlerts(const LiveCluster& cluster)
 {
     PossibleAlerts out;
@@ -67,8 +78,8 @@ PossibleAlerts predictAlerts(const LiveCluster& cluster)
         const auto& setup = member.server->prometheus;
         out.isComplete = out.isComplete && setup && setup->areRulesKnown;
         for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i)
-            if (auto labels = predictAlertLabels(*member.server, setup->alerts[i]);
-                labels && !model::isHeartbeatName(labels->get("alertname")))
+            if (auto labels = predictAlertLabels(*member.server, setup->alerts[i]); labels &&
+                !prometheus::isHeartbeatRule(labels->get("alertname"), cluster.view.expressionOf(setup->alerts[i])))
                 out.alerts.push_back(std::move(*labels));
     }
     if (out.alerts.empty() || !out.isComplete) {
@@ -197,8 +208,8 @@ std::vector<ParsedInhibitRule> parseInhibitRules(const LiveServer& member)
 
 /// Reports each firing alert on the Alertmanager `member` that inhibits every alert, or every urgent alert. `handled`
 /// collects the reported alert names, to prevent duplicate findings.
-void checkBroadInhibitions(
-    const LiveServer& member, const PossibleAlerts& possible, std::set<std::string>& handled, RuleReporter& report)
+void checkBroadInhibitions(const LiveCluster& cluster, const LiveServer& member, const PossibleAlerts& possible,
+    std::set<std::string>& handled, RuleReporter& report)
 {
     for (const ParsedInhibitRule& rule : parseInhibitRules(member))
         for (const auto& [fingerprint, alert] : *member.facts.alertmanager->alerts) {
@@ -214,7 +225,8 @@ void checkBroadInhibitions(
                 .add(member.pageLocation("/#/alerts"),
                     formatMessage(
                         I18n::tr("The alert %1 fires, and inhibits %2 on %3."), name, muted, asSubject(member.name())))
-                .severity = model::isHeartbeatName(name) ? Severity::Error : Severity::Warning;
+                .severity =
+                prometheus::isHeartbeatRule(name, findExpression(cluster, name)) ? Severity::Error : Severity::Warning;
         }
 }
 
@@ -228,7 +240,7 @@ void checkEverythingMuted(const LiveCluster& cluster, RuleReporter& report)
         if (member.facts.alertmanager->silences)
             checkBroadSilences(member, possible, handled, report);
         if (member.facts.alertmanager->alerts)
-            checkBroadInhibitions(member, possible, handled, report);
+            checkBroadInhibitions(cluster, member, possible, handled, report);
     }
 }
 

@@ -2,7 +2,6 @@
 
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/config/matcher_utf8.h"
-#include "model/heartbeat.h"
 #include "base/json.h"
 #include "base/rfc3339.h"
 #include "gui/kit/theme/theme.h"
@@ -10,6 +9,7 @@
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_access.h"
+#include "prometheus/rules/heartbeat.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -36,7 +36,7 @@ Result<std::vector<model::Matcher>> parseMatchers(const QString& text)
 /// Nobody wants to silence the heartbeat.
 void addMatcher(QStringList& matchers, const std::string& alert)
 {
-    if (!alert.empty() && !model::isHeartbeatName(alert) && alert.find_first_of("\"\\") == std::string::npos)
+    if (!alert.empty() && !prometheus::isHeartbeatRule(alert) && alert.find_first_of("\"\\") == std::string::npos)
         matchers << QStringLiteral("alertname=\"%1\"").arg(sanitizeLine(alert));
 }
 
