@@ -53,6 +53,21 @@ bool isWholeWord(std::string_view text, std::size_t begin, std::size_t end)
         (end == text.size() || !continuesWord(text[end]));
 }
 
+/// Replaces `value` where it is a whole JSON string, a whole element of a URL's path, or a parameter's value.
+void replaceWholeElements(std::string& text, const std::string& value, const std::string& replacement)
+{
+    replaceAll(text, json::quote(value), '"' + replacement + '"');
+    const bool isJson = text.starts_with('{') || text.starts_with('[');
+    const auto isAmong = [](char c, std::string_view delimiters) {
+        return delimiters.find(c) != std::string_view::npos;
+    };
+    for (auto at = text.find(value, 1); !isJson && at != std::string::npos; at = text.find(value, at + 1)) {
+        const auto end = at + value.size();
+        if (isAmong(text[at - 1], "/=:") && (end == text.size() || isAmong(text[end], "/?&@#")))
+            text.replace(at, value.size(), replacement);
+    }
+}
+
 /// Returns the forms in which `value` may appear: verbatim, escaped for YAML, JSON or a URL, and in Base64.
 std::vector<std::string> encodingsOf(std::string_view value)
 {
@@ -91,6 +106,17 @@ void SecretSet::add(std::string_view value, const std::string& replacement, cons
             isDistinctive(part) && value.find("{{") == std::string_view::npos)
             add(part, replacement, source);
     }
+}
+
+void SecretSet::addCredential(std::string_view value, const std::string& replacement)
+{
+    if (value.empty() || !m_values.emplace(value).second)
+        return;
+    if (value.size() < minPatternLength)
+        m_shortCredentials.emplace(value, replacement);
+    else
+        for (auto& encoding : encodingsOf(value))
+            addPattern(std::move(encoding), {.replacement = replacement, .source = {}, .isDistinctive = true});
 }
 
 void SecretSet::addPattern(std::string text, const Pattern& pattern)
@@ -146,7 +172,10 @@ std::string SecretSet::replace(std::string_view text, Search search) const
         out.append(text.substr(copied, match.offset - copied)).append(match.pattern->replacement);
         copied = match.offset + match.length;
     }
-    return out.append(text.substr(copied));
+    out.append(text.substr(copied));
+    for (const auto& [value, replacement] : m_shortCredentials)
+        replaceWholeElements(out, value, replacement);
+    return out;
 }
 
 std::string SecretSet::replaceInJson(std::string_view text) const

@@ -21,11 +21,15 @@ public:
     /// Registers the secret `value`, whose copies are to be replaced by `replacement`. `source` names its file or node
     /// for error messages.
     void add(std::string_view value, const std::string& replacement, const std::string& source);
+    /// Like add(), for a value that a program is about to send as a credential. It is found anywhere, even if it is an
+    /// ordinary word. If it is shorter than four bytes, it is found as a whole JSON string or a whole part of a URL.
+    void addCredential(std::string_view value, const std::string& replacement);
     /// Stops redacting a secret if it occurs in `publicText` and is not distinctive (it is short, or an ordinary word).
     /// Such a value is assumed to be in use as a name too.
     void ignoreNamesIn(std::string_view publicText);
 
     bool empty() const { return m_values.empty(); }
+    std::size_t size() const { return m_values.size(); }
     /// Returns whether any secret starts with `prefix`. Returns false for an empty prefix.
     bool anyStartsWith(std::string_view prefix) const;
 
@@ -66,6 +70,7 @@ private:
     /// The search patterns for finding secrets, keyed by the text to search for. Each secret has one pattern per
     /// encoding.
     std::map<std::string, Pattern, std::less<>> m_patterns;
+    std::map<std::string, std::string> m_shortCredentials; ///< Maps each to its replacement.
     std::set<std::size_t, std::greater<>> m_lengths; ///< The lengths of the keys of m_patterns, longest first.
     /// Has a bit set for the hash of each pattern's first four bytes. Rules out most offsets of a text without a map
     /// lookup.

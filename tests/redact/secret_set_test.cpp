@@ -7,6 +7,38 @@ class SecretSetTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    static void masksCredentials_data()
+    {
+        QTest::addColumn<QString>("credential");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("masked");
+        QTest::newRow("ordinary word inside another") << "token"
+                                                      << "/bottoken/send"
+                                                      << "/bot*/send";
+        QTest::newRow("escaped for a URL") << "a b&c"
+                                           << "?key=a+b%26c"
+                                           << "?key=*";
+        QTest::newRow("short, in a path") << "ab"
+                                          << "http://h/ab/abc?k=ab"
+                                          << "http://h/*/abc?k=*";
+        QTest::newRow("short, in JSON") << "ab"
+                                        << R"({"k":"ab","t":"/ab/ ab"})"
+                                        << R"({"k":"*","t":"/ab/ ab"})";
+        QTest::newRow("empty") << ""
+                               << "a=&b"
+                               << "a=&b";
+    }
+
+    static void masksCredentials()
+    {
+        QFETCH(const QString, credential);
+        QFETCH(const QString, text);
+        QFETCH(const QString, masked);
+        halab::redact::SecretSet secrets;
+        secrets.addCredential(credential.toStdString(), "*");
+        QCOMPARE(QString::fromStdString(secrets.replaceIn(text.toStdString())), masked);
+    }
+
     void replacesCopies_data()
     {
         QTest::addColumn<QString>("text");

@@ -62,7 +62,7 @@ public:
         add("html", rendering.html(settings.text("html")));
         if (rendering.error())
             return tl::unexpected(*rendering.error());
-        return Draft{.text = text, .shown = maskSecrets(text, secretsOf(settings))};
+        return Draft{.text = text, .shown = credentialsOf(settings).replaceIn(text)};
     }
 
     std::string target() const override { return m_smarthost.host; }

@@ -80,7 +80,7 @@ HttpNotifier::HttpNotifier(const NotifierParts& parts, const IntegrationConfig& 
     , m_http(parts.host, parts.client, clientConfig(config.settings.block("http_config")),
           {.proxies = parts.proxies, .isEarly = !parts.traits.isAtLeast(v0_28), .trustsRedirects = parts.traits.forwardsCredentialsOnRedirect})
     , m_tokenComplaint(oauth2SecretRefError(config.settings.block("http_config")))
-    , m_secrets(secretsOf(config.settings))
+    , m_secrets(credentialsOf(config.settings))
 {
     const auto* http = config.settings.block("http_config");
     if (auto grant = signedGrant(http))
@@ -106,10 +106,8 @@ std::string HttpNotifier::abortText(const std::string& contextError) const
 
 void HttpNotifier::hide(const std::string& text)
 {
-    if (text.empty() || m_secrets.size() >= http_notifier::hiddenMax || std::ranges::find(m_secrets, text) != m_secrets.end())
-        return;
-    const auto longer = [&](const std::string& other) { return other.size() > text.size(); };
-    m_secrets.insert(std::ranges::find_if_not(m_secrets, longer), text);
+    if (m_secrets.size() < http_notifier::hiddenMax)
+        m_secrets.addCredential(text, credentialMask);
 }
 
 Result<std::string> HttpNotifier::secret(std::string_view key, std::string_view fileKey)
@@ -270,7 +268,7 @@ Result<Notifier::Draft> HttpNotifier::draft(const MessageContext& context, const
     }
     const auto answer = beginDraft(attempt);
     if (const auto& error = answer && answer->error ? answer->error : attempt.rendering.error())
-        return fail(error->kind, maskSecrets(error->message, m_secrets));
+        return fail(error->kind, m_secrets.replaceIn(error->message));
     Draft draft;
     for (const auto& message : attempt.toSend) {
         auto body = message.writeBody ? message.writeBody() : message.body;
@@ -278,7 +276,7 @@ Result<Notifier::Draft> HttpNotifier::draft(const MessageContext& context, const
         if (const auto query = message.url.find('?'); body.empty() && query != std::string::npos)
             body = message.url.substr(query + 1); // Pushover's
         draft.text += http_notifier::fieldLines(body, isForm);
-        draft.shown += http_notifier::fieldLines(maskSecrets(body, m_secrets, isForm), isForm);
+        draft.shown += http_notifier::fieldLines(m_secrets.replaceIn(body), isForm);
     }
     return draft;
 }

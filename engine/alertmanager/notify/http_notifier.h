@@ -8,6 +8,7 @@
 #include "alertmanager/notify/setting_values.h"
 #include "host/outbound/client.h"
 #include "host/outbound/jwt_bearer_client.h"
+#include "redact/secret_set.h"
 
 #include <any>
 #include <deque>
@@ -92,7 +93,7 @@ private:
     outbound::Client m_http;
     std::optional<outbound::JwtBearerClient> m_signed; ///< instead, where a signed statement is asked for a token
     std::string m_tokenComplaint; ///< why no token can be asked for, whatever is sent
-    std::vector<std::string> m_secrets;
+    redact::SecretSet m_secrets;
     std::string m_lastMethod = "POST", m_lastUrl; ///< of the latest request
 };
 

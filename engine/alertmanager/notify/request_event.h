@@ -4,6 +4,7 @@
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/notify/notifier.h"
+#include "redact/secret_set.h"
 
 #include <string>
 #include <string_view>
@@ -21,12 +22,13 @@ struct SentRequest {
     std::string_view body;
 };
 
-/// Records `notification.request`. Each of `secrets` (longest first) stands as <secret>.
-void recordRequest(Host& host, const MessageContext& context, const IntegrationConfig& config,
-    const SentRequest& request, const std::vector<std::string>& secrets);
+inline constexpr char credentialMask[] = "<secret>";
 
-/// `text` without the secrets: wherever one of four characters or more stands, and a shorter one where it is a whole
-/// JSON string or, in a URL (`isUrl`), a whole element of the path or a parameter's value. An empty one never stands.
-std::string maskSecrets(std::string text, const std::vector<std::string>& secrets, bool isUrl = false);
+/// Returns the secrets among an integration's settings, each to be replaced by credentialMask.
+redact::SecretSet credentialsOf(const Settings& settings);
+
+/// Records `notification.request`, without `secrets`.
+void recordRequest(Host& host, const MessageContext& context, const IntegrationConfig& config,
+    const SentRequest& request, const redact::SecretSet& secrets);
 
 } // namespace halab::alertmanager

@@ -68,7 +68,6 @@ std::vector<std::string> secretsOf(const Settings& settings)
 {
     std::vector<std::string> secrets;
     setting_values::collect(settings, secrets);
-    std::ranges::stable_sort(secrets, [](const auto& a, const auto& b) { return a.size() > b.size(); });
     return secrets;
 }
 

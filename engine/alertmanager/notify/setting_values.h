@@ -23,7 +23,7 @@ const std::vector<std::string>& strings(const Settings& settings, std::string_vi
 Result<std::string> inlineOrFile(
     const Disk& disk, const Settings& settings, std::string_view key, std::string_view fileKey);
 
-/// Every secret that stands in these settings, nested ones included; longest first.
+/// Every secret that stands in these settings, nested ones included.
 std::vector<std::string> secretsOf(const Settings& settings);
 
 } // namespace halab::alertmanager

@@ -15,6 +15,7 @@
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
+#include "redact/patterns.h"
 
 #include <algorithm>
 #include <fnmatch.h>
@@ -122,13 +123,12 @@ std::optional<std::string> standInValueFor(const std::string& key, const yaml::N
     static const Regex wellFormed =
         *Regex::compile(R"(^(\w*url=https?://[\w.:@-]+(/\S*)?|\w*smarthost=[\w.-]+:\d+|chat_id=-?[1-9]\d*)$)");
     static const Regex schemeless = *Regex::compile(R"(^[\w.-]+:\d+(/|$))"); // a mistake, and no placeholder
-    static const Regex secretKey = *Regex::compile("(token|_key|password|secret|^to|from)$");
     if (!value.items.empty() || (!value.members.empty() && !isUnquotedPlaceholder(value)))
         return std::nullopt;
     if (auto dummy = lint::dummyValueFor(key))
         return wellFormed.matches(key + "=" + value.scalar) || schemeless.matches(value.scalar) ? std::nullopt : dummy;
-    if (isUnquotedPlaceholder(value) || isMailPlaceholder(key, value) ||
-        (secretKey.matches(key) && value.text().empty()))
+    const bool isRequired = redact::isSecretName(key) || key == "to" || key.ends_with("from");
+    if (isUnquotedPlaceholder(value) || isMailPlaceholder(key, value) || (isRequired && value.text().empty()))
         return "stand-in@placeholder.example";
     return std::nullopt;
 }

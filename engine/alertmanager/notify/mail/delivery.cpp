@@ -333,7 +333,7 @@ void Delivery::sendMessage()
                 .url = "smtp://" + m_settings.text("smarthost"),
                 .contentType = "multipart/alternative",
                 .body = message.bytes},
-            secretsOf(m_settings));
+            credentialsOf(m_settings));
     Notifier::Answer answer{false, std::move(message.error)};
     // What the server says to the message did not count until 0.28.
     const bool counts = m_parts.templates.traits().isAtLeast(v0_28);
