@@ -4,6 +4,7 @@
 #include "drill/exemptions.h"
 #include "drill/failure_effects.h"
 #include "drill/texts.h"
+#include "explain/notification_count.h"
 #include "explain/notification_kind.h"
 
 #include <algorithm>
@@ -39,24 +40,21 @@ bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
 std::optional<PromiseViolation> findDuplicates(
     std::vector<DrillNotification> deliveries, Duration repeatInterval, Duration from, Duration to)
 {
-    const auto isDuplicate = [&](const DrillNotification& later, const DrillNotification& earlier) {
-        return explain::classify({.repeatsPrevious = true,
-                   .sincePrevious = later.at - earlier.at,
-                   .repeatInterval = repeatInterval}) == explain::NotificationKind::Duplicate;
-    };
     // Ignore "resolved" notifications. A test alert never ends, so a firing notification after a "resolved" is also a
     // copy.
     std::erase_if(deliveries, [](const DrillNotification& notification) { return notification.firing == 0; });
     std::optional<PromiseViolation> out;
-    for (std::size_t first = 0, last = 0; last < deliveries.size(); ++last) {
-        while (first < last && !isDuplicate(deliveries[last], deliveries[first]))
-            ++first;
-        const int copies = std::max(static_cast<int>(last - first) + 1, deliveries[last].firing);
-        if (copies < 2 || deliveries[last].at < from || deliveries[last].at >= to)
+    std::vector<Duration> arrivals;
+    arrivals.reserve(deliveries.size());
+    for (const DrillNotification& delivery : deliveries) {
+        arrivals.push_back(delivery.at);
+        const auto counted = explain::countCopiesOfLast(arrivals, repeatInterval);
+        const int copies = std::max(counted.count, delivery.firing);
+        if (copies < 2 || delivery.at < from || delivery.at >= to)
             continue;
         if (!out)
-            out = PromiseViolation{.offending = deliveries[last], .reference = deliveries[first]};
-        out->notificationCount = std::max(out->notificationCount, static_cast<int>(last - first) + 1);
+            out = PromiseViolation{.offending = delivery, .reference = deliveries[counted.firstIndex]};
+        out->notificationCount = std::max(out->notificationCount, counted.count);
         out->copies = std::max(out->copies, copies);
     }
     return out;

@@ -1,6 +1,7 @@
 #include "lab/runner/round_tracker.h"
 
 #include "exercise/vocabulary.h"
+#include "explain/notification_count.h"
 #include "lab/predicates/occurrence_predicate.h"
 
 #include <algorithm>
@@ -16,15 +17,14 @@ void countRoundNotifications(const Judge& judge, const Evidence& evidence, Round
 {
     const auto& anchor = judge.anchor();
     const auto& window = judge.check().temporal;
-    out.notificationCount = 0;
+    std::vector<Duration> arrivals;
     for (const auto* event : judge.check().predicate->asOccurrence()->matchingEvents(
-             {.since = anchor.event, .notBefore = anchor.at}, evidence)) {
-        const auto after = event->at - anchor.at;
-        if (after > window.to + window.tolerance)
-            break;
-        if (out.notificationCount++ == 0)
-            out.timeToFirstNotification = after;
-    }
+             {.since = anchor.event, .notBefore = anchor.at}, evidence))
+        arrivals.push_back(event->at - anchor.at);
+    const auto counted = explain::countNotifications(arrivals, Duration::zero(), window.to + window.tolerance);
+    out.notificationCount = counted.count;
+    if (counted.count > 0)
+        out.timeToFirstNotification = arrivals[counted.firstIndex];
 }
 
 } // namespace
