@@ -51,6 +51,21 @@ public:
     QSize minimumSize() const override { return isEmpty() ? QSize(0, 0) : QHBoxLayout::minimumSize(); }
 };
 
+GuideProgress progressOf(const lab::GuideView& guide)
+{
+    const int stepCount = int(guide.steps.size());
+    const bool hasStep = guide.ready && guide.currentStep >= 0 && guide.currentStep < stepCount;
+    GuideProgress out{.stepCount = stepCount,
+        .currentStep = guide.currentStep,
+        .isFinished = guide.finished,
+        .hasMistake = hasStep && hasMistakeOrFailedCheck(guide.steps[std::size_t(guide.currentStep)]),
+        .isChallenge = stepCount > 0 && guide.steps.front().moves};
+    if (guide.isCatchingUp())
+        out.replayTarget =
+            guide.mode == lab::LabMode::Replaying ? stepCount : std::max(0, guide.currentStep) + guide.stepsToResume;
+    return out;
+}
+
 } // namespace
 
 GuidePanel::GuidePanel(QWidget* parent)
@@ -93,9 +108,7 @@ void GuidePanel::clear()
     m_stepBar->clear();
     qDeleteAll(m_cards);
     m_cards.clear();
-    m_currentStep = -2;
-    m_heldStep = m_reviewedStep = -1;
-    m_isResuming = m_isFinished = false;
+    m_navigation = {};
     m_nextStepButton->hide();
     m_finishCard->hide();
     m_finalCountdown->hide();
@@ -121,8 +134,7 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
     m_stepBar->clear();
     qDeleteAll(m_cards);
     m_cards.clear();
-    m_currentStep = -2;
-    m_heldStep = m_reviewedStep = -1;
+    m_navigation = {};
     int number = 1;
     QSet<int> explained;
     for (const auto& step : guide.steps) {
@@ -165,7 +177,7 @@ void GuidePanel::resizeEvent(QResizeEvent* event)
 /// Shows the help buttons until the exercise is finished.
 void GuidePanel::updateFooter()
 {
-    const bool isNeeded = !m_cards.isEmpty() && !m_isFinished;
+    const bool isNeeded = !m_cards.isEmpty() && !m_navigation.progress().isFinished;
     if (!isNeeded && m_footer->isAncestorOf(QApplication::focusWidget()))
         focusCurrent(); // before hiding, or Qt would pick the next focus widget
     m_footer->setVisible(isNeeded);
@@ -173,7 +185,7 @@ void GuidePanel::updateFooter()
 
 StepCard* GuidePanel::currentCard() const
 {
-    return m_currentStep >= 0 && m_currentStep < m_cards.size() ? m_cards[m_currentStep] : nullptr;
+    return currentStep() >= 0 && currentStep() < m_cards.size() ? m_cards[currentStep()] : nullptr;
 }
 
 bool GuidePanel::focusCurrent()
@@ -212,13 +224,8 @@ void GuidePanel::show(const lab::GuideView& guide)
     }
     for (qsizetype i = 0; i < m_cards.size(); ++i)
         m_cards[i]->show(guide.steps[std::size_t(i)], guide);
-    const bool wasResuming = std::exchange(m_isResuming, guide.isCatchingUp());
-    // A replay may end before the next update. Record where it stops, so that replayed steps are not treated as new.
-    if (m_isResuming)
-        m_resumeTargetStep = guide.mode == lab::LabMode::Replaying
-            ? int(m_cards.size())
-            : std::max(0, guide.currentStep) + guide.stepsToResume;
-    m_isFinished = guide.finished;
+    const int previousStep = currentStep();
+    m_navigation.onProgress(progressOf(guide));
     m_notices->show(guide);
     const bool hadCountdown = !m_finalCountdown->isHidden(), wasFinished = !m_finishCard->isHidden();
     m_finalCountdown->show(guide);
@@ -226,16 +233,8 @@ void GuidePanel::show(const lab::GuideView& guide)
     const bool hasStep = guide.ready && guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
     m_translationCredit->setText(sanitizeText(guide.translationNote));
     m_translationCredit->setVisible(!guide.translationNote.empty());
-    if (const int previousStep = m_currentStep; guide.currentStep != previousStep) {
-        m_currentStep = guide.currentStep;
-        // Replayed steps aren't new to the student. The exception is the target step, if the lab has solved it
-        // meanwhile.
-        onCurrentStepChanged(!wasResuming            ? previousStep
-                : m_resumeTargetStep < m_currentStep ? m_resumeTargetStep
-                                                     : -1);
-    } else if (hasStep && hasMistakeOrFailedCheck(guide.steps[std::size_t(m_currentStep)])) {
-        m_heldStep = -1; // the finished step would hide the feedback
-    }
+    if (auto* card = currentCard(); card != nullptr && currentStep() != previousStep)
+        keepInView(card);
     if (hasStep)
         m_helpButtons->show(guide.steps[std::size_t(guide.currentStep)], guide.mode != lab::LabMode::Student);
     m_stepBar->show(guide);
@@ -245,7 +244,7 @@ void GuidePanel::show(const lab::GuideView& guide)
         keepInView(m_finishCard);
     else if (!hadCountdown && !m_finalCountdown->isHidden())
         keepInView(m_finalCountdown);
-    const bool offersCommands = hasStep && !m_isResuming && shownStep() == m_currentStep && !isEmbedded();
+    const bool offersCommands = hasStep && m_navigation.shownStep() == currentStep() && !isEmbedded();
     const auto* current = offersCommands ? &guide.steps[std::size_t(guide.currentStep)] : nullptr;
     m_tryCard->show(current ? current->tryCommand : std::string());
     m_productionCard->show(current ? current->productionCommand : std::string());
@@ -266,19 +265,6 @@ void GuidePanel::showDraftFindings(const std::optional<std::vector<lab::LintFind
 {
     if (auto* card = currentCard())
         card->showDraftFindings(findings);
-}
-
-void GuidePanel::onCurrentStepChanged(int previousStep)
-{
-    if (m_isResuming || m_reviewedStep >= reachedStep())
-        m_reviewedStep = -1;
-    const bool hasAdvanced = !m_isResuming && previousStep >= 0 && previousStep < completedStepCount();
-    const bool isReading = m_heldStep >= 0 && m_heldStep < completedStepCount();
-    const bool isWin = hasAdvanced && m_cards[previousStep]->isChallenge(); // its result is shown at once
-    if (hasAdvanced && !isReading && !isWin) // keep its times and explanations on screen until the student moves on
-        m_heldStep = previousStep;
-    if (auto* card = currentCard())
-        keepInView(card);
 }
 
 /// Scrolls to `widget` and keeps it visible while it grows or the content above it collapses.

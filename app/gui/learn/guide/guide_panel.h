@@ -6,6 +6,7 @@
 
 #include "exercise/guide_view.h"
 #include "exercise/lab_command.h"
+#include "gui/learn/guide/guide_navigation.h"
 
 #include <QFrame>
 #include <QPointer>
@@ -92,7 +93,6 @@ protected:
 private:
     void rebuild(const lab::GuideView& guide);
     QWidget* makeStepsArea();
-    void onCurrentStepChanged(int previousStep);
     void keepInView(QWidget* widget);
     void scheduleScrollToTarget();
     void scrollToTarget();
@@ -104,23 +104,12 @@ private:
     void updateNextStepButton();
     void focusAfterAdvance();
     void advanceShownStep();
-    int shownStep() const;
-    int reachedStep() const;
-    /// Returns the number of completed exercise steps. Only valid once the first step has begun. The count can include
-    /// all steps even before the exercise's final result is known.
-    int completedStepCount() const { return m_currentStep < 0 ? int(m_cards.size()) : m_currentStep; }
+    int currentStep() const { return m_navigation.progress().currentStep; }
 
     /// The IDs of the displayed lab and its steps, joined into one string. The step cards are rebuilt when this string
     /// changes.
     QString m_structureKey;
-    /// Index of the current step. -1 if there is none, and -2 before the first update.
-    int m_currentStep = -2;
-    int m_heldStep = -1; ///< a just-finished step that stays open until the student moves on, or -1
-    int m_resumeTargetStep = -1; ///< the step at which the replay of a saved run will stop
-    int m_reviewedStep = -1; ///< The finished step that the student reopened, or -1.
-    /// Whether the lab is replaying earlier progress, and whether the exercise is finished. Both come from the last
-    /// GuideView.
-    bool m_isResuming = false, m_isFinished = false;
+    GuideNavigation m_navigation;
     QList<StepCard*> m_cards;
     StepBar* m_stepBar = nullptr;
     QScrollArea* m_scroll = nullptr;

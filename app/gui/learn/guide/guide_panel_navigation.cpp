@@ -1,5 +1,4 @@
-// The part of GuidePanel that decides which step is on screen. The result counts as an extra step. A finished step
-// stays on screen until the student continues or makes a mistake in the next step.
+// The part of GuidePanel that shows the step which GuideNavigation has chosen, and the button that leaves it.
 
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
@@ -15,8 +14,6 @@
 #include <QRadioButton>
 #include <QVBoxLayout>
 
-#include <utility>
-
 namespace halab::app {
 
 QWidget* GuidePanel::makeNextStepButton()
@@ -31,27 +28,18 @@ QWidget* GuidePanel::makeNextStepButton()
     return m_nextStepButton;
 }
 
-/// Returns the index of the current step. If the exercise is finished, returns the number of steps.
-int GuidePanel::reachedStep() const { return m_isFinished ? int(m_cards.size()) : m_currentStep; }
-
-int GuidePanel::shownStep() const
-{
-    return m_reviewedStep >= 0 ? m_reviewedStep : m_heldStep >= 0 ? m_heldStep : m_currentStep;
-}
-
 void GuidePanel::updateStepVisibility()
 {
-    if (m_isResuming || (m_currentStep >= 0 && m_heldStep >= m_currentStep))
-        m_heldStep = -1; // don't hold a step that is being replayed or retried
-    const int shown = m_isResuming ? -1 : shownStep();
+    const int shown = m_navigation.shownStep();
+    const bool isFinished = m_navigation.progress().isFinished;
     for (int i = 0; i < int(m_cards.size()); ++i) {
         m_cards[i]->setExpanded(i == shown && m_cards[i]->isDone());
         m_cards[i]->setVisible(i == shown);
     }
-    m_finishCard->setVisible(m_isFinished && shown < 0);
-    m_stepBar->setShown(shown, m_heldStep >= 0 ? m_heldStep + 1 : -1);
-    Q_EMIT finishedStepShown(shown == m_currentStep ? -1 : shown);
-    Q_EMIT stepShown(shown < 0 && m_isFinished ? int(m_cards.size()) : shown);
+    m_finishCard->setVisible(isFinished && shown < 0);
+    m_stepBar->setShown(shown, m_navigation.firstUnseenStep());
+    Q_EMIT finishedStepShown(shown == currentStep() ? -1 : shown);
+    Q_EMIT stepShown(shown < 0 && isFinished ? int(m_cards.size()) : shown);
     updateNextStepButton();
 }
 
@@ -59,15 +47,15 @@ void GuidePanel::updateStepVisibility()
 /// shown, because they apply to the current step.
 void GuidePanel::updateNextStepButton()
 {
-    const bool isReviewing = m_reviewedStep >= 0;
-    const bool isNeeded =
-        isReviewing || (m_heldStep >= 0 && (reachedStep() >= 0 || m_heldStep + 1 < completedStepCount()));
-    const int next = !isReviewing ? m_heldStep + 1 : m_heldStep >= 0 ? m_heldStep : completedStepCount();
-    const bool isResult = next == int(m_cards.size());
-    m_nextStepButton->setText(!isReviewing ? (isResult ? tr("Show the result") : tr("Next step"))
-            : isResult                     ? tr("Back to the result")
-                                           : tr("Back to step %1").arg(next + 1));
-    m_helpButtons->setSuspended(isNeeded || m_isResuming || m_currentStep < 0);
+    const auto destination = m_navigation.destination();
+    const bool isNeeded = destination.has_value();
+    const bool isResult = isNeeded && destination->step == int(m_cards.size());
+    if (isNeeded && destination->isReturn)
+        m_nextStepButton->setText(
+            isResult ? tr("Back to the result") : tr("Back to step %1").arg(destination->step + 1));
+    else
+        m_nextStepButton->setText(isResult ? tr("Show the result") : tr("Next step"));
+    m_helpButtons->setSuspended(isNeeded || m_navigation.isReplaying() || currentStep() < 0);
     if (isNeeded == !m_nextStepButton->isHidden())
         return;
     const bool hadFocus = m_nextStepButton->hasFocus();
@@ -94,26 +82,19 @@ void GuidePanel::focusAfterAdvance()
 
 void GuidePanel::reviewStep(int step)
 {
-    if (step < 0 || step >= int(m_cards.size()) || (step != m_currentStep && !m_cards[step]->isDone()))
+    if (step < 0 || step >= int(m_cards.size()) || (step != currentStep() && !m_cards[step]->isDone()))
         return;
-    m_reviewedStep = step == m_currentStep || step == m_heldStep ? -1 : step;
-    // When the student reviews an earlier step, keep m_heldStep, so that they can return to that unread step.
-    if (step > m_heldStep)
-        m_heldStep = -1;
+    m_navigation.onStepOpened(step);
     updateStepVisibility();
-    if (m_reviewedStep >= 0)
-        keepInView(m_cards[m_reviewedStep]);
+    if (m_navigation.isReviewing())
+        keepInView(m_cards[step]);
 }
 
-/// Handles the "Next step" button. If the student is reviewing an earlier step, returns to the step shown before.
-/// Otherwise shows the next unread step. That step may already be finished, because steps can complete while the
-/// student is reading.
 void GuidePanel::advanceShownStep()
 {
-    if (std::exchange(m_reviewedStep, -1) < 0)
-        m_heldStep = m_heldStep >= 0 && m_heldStep + 1 < completedStepCount() ? m_heldStep + 1 : -1;
+    m_navigation.onNext();
     updateStepVisibility();
-    if (const int shown = shownStep(); shown >= 0)
+    if (const int shown = m_navigation.shownStep(); shown >= 0)
         keepInView(m_cards[shown]);
     else
         keepInView(m_finishCard);

@@ -43,7 +43,6 @@ public:
     /// is shown.
     void setExpanded(bool expanded);
     bool isDone() const;
-    bool isChallenge() const { return m_step.moves.has_value(); }
     SliderBox* slider() const { return m_slider; } ///< Returns the step's slider, or nullptr if the step has no slider.
     StepHelp* help() const { return m_help; }
     /// Returns the control that F6 should focus, or nullptr if there is none.
