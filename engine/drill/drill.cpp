@@ -11,6 +11,7 @@
 #include "host/branches.h"
 
 #include <algorithm>
+#include <cassert>
 #include <numeric>
 #include <ranges>
 
@@ -44,6 +45,8 @@ public:
 
     void advanceToBranch(std::size_t branch) override
     {
+        assert(branch < m_branchTimes.size());
+        assert(branch == 0 || m_branchTimes[branch - 1] <= m_branchTimes[branch]);
         const Duration at = m_branchTimes[branch];
         m_player.runUntil({.failures = {}, .failureStart = at, .failureEnd = at, .end = at}, at);
     }
@@ -138,6 +141,7 @@ bool Drill::State::isOver()
 
 void Drill::State::prepare()
 {
+    assert(phase == Phase::Prepare && rows.empty() && trials.empty());
     startTime = steadyTime();
     auto built = buildScenario(cluster, options.seed);
     if (!built) {
@@ -153,6 +157,7 @@ void Drill::State::prepare()
 
 void Drill::State::addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises)
 {
+    assert(scenario && evaluator && !failures.empty());
     for (DrillRun& run : planRuns(*scenario, *evaluator, failures, options.isBrief))
         trials.push_back({.row = rows.size(), .run = std::move(run), .promisesToCheck = rowPromises});
     if (const auto truthful = rowPromises & DrillPromiseSet().set(indexOf(DrillPromise::Truthful));
@@ -164,6 +169,7 @@ void Drill::State::addRow(const std::vector<DrillFailure>& failures, RequestedPr
 
 void Drill::State::planSingles()
 {
+    assert(phase == Phase::Baseline && rows.size() == 1);
     for (const std::vector<DrillFailure>& failures : options.explicitFailures) {
         const auto isInCluster = [&](const DrillFailure& failure) { return isApplicable(scenario->cluster, failure); };
         if (!std::ranges::all_of(failures, isInCluster))
@@ -211,6 +217,7 @@ std::vector<PlannedRow> Drill::State::candidatePairs() const
 
 void Drill::State::planPairs()
 {
+    assert(phase == Phase::SingleFailures && nextTrial == trials.size());
     const auto candidates = candidatePairs();
     const std::size_t count = std::min(candidates.size(), pairsMax);
     for (std::size_t i = 0; i < count; ++i)
@@ -249,6 +256,8 @@ RunSimulator::ShouldExtend Drill::State::makeExtendCallback(const PlannedRun& tr
 
 void Drill::State::recordResult(PlannedRun& trial, const RunResult& result)
 {
+    assert(!trial.results && trial.row < rows.size());
+    assert(evaluator || trial.run.failures.empty());
     if (!evaluator)
         evaluator.emplace(*scenario, result, options.allowedDelay);
     trial.run.failureEnd = result.failureEnd;
@@ -264,6 +273,7 @@ void Drill::State::playStep()
 {
     if (phase == Phase::Prepare)
         return prepare();
+    assert(nextTrial < trials.size());
     if (!player)
         player = std::make_unique<RunSimulator>(*scenario);
     if (!player->startStatus()) {
@@ -280,6 +290,7 @@ void Drill::State::playStep()
 
 void Drill::State::playRemaining(const std::function<void()>& progress, const std::function<bool()>& shouldStop)
 {
+    assert(evaluator && !player && nextTrial <= trials.size());
     std::vector<PlannedRun> batch(trials.begin() + static_cast<std::ptrdiff_t>(nextTrial), trials.end());
     std::vector<std::size_t> order(batch.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
@@ -344,6 +355,7 @@ void Drill::State::reportUntried(DrillReport& report) const
 Drill::Drill(DrillCluster cluster, DrillOptions options)
     : m_state(std::make_unique<State>(State{.cluster = std::move(cluster), .options = std::move(options)}))
 {
+    assert(m_state->options.shard >= 1 && m_state->options.shard <= m_state->options.shards);
 }
 
 Drill::~Drill() = default;

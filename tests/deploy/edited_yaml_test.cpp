@@ -20,6 +20,16 @@ class EditedYamlTest : public QObject {
     static std::string editedText(const YamlEditor& file) { return textOf(file.lines()); }
 
 private Q_SLOTS:
+    /// YAML counts these characters as line breaks, so every later edit would land on a wrong line.
+    static void refusesLineBreaksInsideLines()
+    {
+        for (const std::string lineBreak : {"\u0085", "\u2028", "\u2029"}) {
+            const auto editor = YamlEditor::open("a: 1\n# one" + lineBreak + "# two\nb: 2\n", "a.yml");
+            QVERIFY(!editor);
+            QCOMPARE(editor.error().message, std::string("a.yml:2: the lines of the file do not end with line feeds"));
+        }
+    }
+
     void addsMapMembers_data()
     {
         QTest::addColumn<std::string>("before");

@@ -5,6 +5,7 @@
 #include "base/text_file.h"
 
 #include <algorithm>
+#include <cassert>
 #include <optional>
 #include <utility>
 
@@ -38,6 +39,15 @@ std::string formatFlowStyle(const yaml::Node& node)
     for (const yaml::Member& member : node.members)
         out.append(out.empty() ? "" : ", ").append(member.key.scalar + ": ").append(formatFlowStyle(member.value));
     return node.kind == yaml::Node::Kind::Map ? "{" + out + "}" : "[" + out + "]";
+}
+
+/// Returns true if YAML 1.1 sees a line break inside `line`: https://yaml.org/spec/1.1/#id871136
+bool hasInnerLineBreak(const AnnotatedLine& line)
+{
+    std::string_view text = line.text;
+    text.remove_suffix(text.ends_with('\r') ? 1 : 0);
+    const auto contains = [&](std::string_view lineBreak) { return text.find(lineBreak) != std::string_view::npos; };
+    return contains("\r") || contains("\u0085") || contains("\u2028") || contains("\u2029");
 }
 
 std::string joinWithoutTrailingSpace(const std::vector<std::string>& lines)
@@ -74,6 +84,11 @@ Result<YamlEditor> YamlEditor::open(std::string_view text, std::string file)
 
 Status YamlEditor::reparse()
 {
+    // The line numbers of the nodes must be indices into m_lines.
+    if (const auto line = std::ranges::find_if(m_lines, hasInnerLineBreak); line != m_lines.end())
+        return fail(ErrorKind::Unsupported,
+            m_file + ":" + std::to_string(line - m_lines.begin() + 1) +
+                ": the lines of the file do not end with line feeds");
     auto root = yaml::load(textOf(m_lines), m_file, yaml::Dialect::GoV2);
     HALAB_TRY(root);
     m_root = std::move(*root);
@@ -134,6 +149,7 @@ std::vector<std::string> YamlEditor::reindent(std::string_view block, std::size_
 
 void YamlEditor::insertLines(std::size_t line, const std::vector<std::string>& texts, const EditReason& reason)
 {
+    assert(line <= m_lines.size());
     AnnotatedLines added;
     for (const std::string& text : texts)
         added.push_back({.text = text, .origin = AnnotatedLine::Origin::Added, .reason = reason, .originalText = {}});
@@ -142,6 +158,7 @@ void YamlEditor::insertLines(std::size_t line, const std::vector<std::string>& t
 
 void YamlEditor::replaceRange(TextPosition from, TextPosition to, std::string_view text, const EditReason& reason)
 {
+    assert(from.line <= to.line && to.line < m_lines.size());
     AnnotatedLine& line = m_lines[from.line];
     const std::string before = line.text;
     line.text = before.substr(0, from.byte).append(text).append(m_lines[to.line].text.substr(to.byte));
@@ -157,6 +174,7 @@ void YamlEditor::replaceRange(TextPosition from, TextPosition to, std::string_vi
 Status YamlEditor::addToFlowCollection(
     const yaml::Node& node, std::string_view block, const EditReason& reason, InsertAt where)
 {
+    assert(isFlowStyle(node));
     const auto added = yaml::load(block, m_file, yaml::Dialect::GoV2);
     HALAB_TRY(added);
     auto text = formatFlowStyle(*added);
@@ -254,6 +272,7 @@ Status YamlEditor::addItem(const YamlPath& list, std::string_view block, const E
 
 Status YamlEditor::removeItem(const YamlPath& item, const EditReason& reason)
 {
+    assert(!item.empty());
     const PathMatch found = find(item), list = find(YamlPath(item.begin(), item.end() - 1));
     if (found.value == nullptr || list.value == nullptr || list.value->kind != yaml::Node::Kind::Sequence ||
         (found.value->kind != yaml::Node::Kind::Scalar && isFlowStyle(*list.value)))
@@ -445,6 +464,7 @@ void YamlEditor::removeCommentAfter(const YamlPath& scalar, const EditReason& re
 
 void YamlEditor::addHeaderComment(std::string_view text, const EditReason& reason)
 {
+    assert(!text.empty());
     std::vector<std::string> comments;
     for (const std::string& textLine : splitLines(text))
         comments.emplace_back("# ").append(textLine);
@@ -523,6 +543,7 @@ Status YamlEditor::set(const YamlPath& path, std::string_view value, const EditR
 
 void YamlEditor::replaceBlock(const PathMatch& found, const std::string& text, const EditReason& reason)
 {
+    assert(found.key != nullptr && found.value != nullptr);
     const TextPosition key = positionOf(*found.key);
     const auto afterColon = [&] { return m_lines[key.line].text.find(':', key.byte + found.key->scalar.size()) + 1; };
     if (!found.value->isNull()) {

@@ -3,6 +3,7 @@
 #include "base/edit/yaml_editor.h"
 
 #include <algorithm>
+#include <cassert>
 #include <charconv>
 
 namespace halab::edit {
@@ -113,6 +114,7 @@ bool YamlEditor::isPathInFlow(const YamlPath& path) const
 
 std::size_t YamlEditor::firstLineOf(const PathMatch& found) const
 {
+    assert(found.key != nullptr || found.value != nullptr);
     const TextPosition position = positionOf(found.key != nullptr ? *found.key : *found.value);
     std::size_t line = position.line;
     const auto isDash = [&](std::size_t i) {
@@ -128,6 +130,7 @@ std::size_t YamlEditor::firstLineOf(const PathMatch& found) const
 
 std::size_t YamlEditor::endLineOf(const yaml::Node& node) const
 {
+    assert(!node.items.empty() || !node.members.empty());
     const bool isList = node.kind == yaml::Node::Kind::Sequence;
     const PathMatch first{
         .key = isList ? nullptr : &node.members.front().key, .value = isList ? &node.items.front() : nullptr};

@@ -4,6 +4,7 @@
 #include "host/loopback/descriptor.h"
 
 #include <atomic>
+#include <cassert>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
@@ -38,6 +39,7 @@ private:
         static int instances = 0;
         const std::lock_guard lock(mutex);
         instances += change;
+        assert(instances >= 0);
         if (instances > 0)
             return replaceHandler(SIG_DFL, delaySignal);
         replaceHandler(delaySignal, SIG_DFL);
@@ -81,6 +83,7 @@ public:
     /// Writes the new content to a temporary file, or records a removal. `target` is `path` on the real file system.
     std::optional<FileError> stage(const std::string& path, const std::string& target, const FileChange& change)
     {
+        assert(!m_isCommitting);
         Entry& entry = m_entries.emplace_back(Entry{.path = path, .target = target});
         struct stat previous { };
         entry.exists = ::lstat(entry.target.c_str(), &previous) == 0;
@@ -107,8 +110,11 @@ public:
         return delayedSignal == 0 ? std::nullopt : std::optional(FileError{"write", path, EINTR});
     }
 
+    /// Must be called at most once, and only if every stage() has succeeded.
     std::optional<FileError> commit()
     {
+        assert(!m_isCommitting);
+        m_isCommitting = true;
         for (Entry& entry : m_entries) {
             const bool isRemoval = entry.temporary.empty();
             const bool needsBackup = entry.exists && &entry != &m_entries.back(); // nothing can fail after the last one
@@ -152,6 +158,7 @@ private:
     /// Backs up the entry's target. Prefers a hard link, so that the target never disappears.
     static bool backUp(Entry& entry)
     {
+        assert(entry.exists && !entry.isApplied && entry.backup.empty());
         const auto backup = unusedName(entry.target + ".old.");
         if (::link(entry.target.c_str(), backup.c_str()) != 0 && std::rename(entry.target.c_str(), backup.c_str()) != 0)
             return false;
@@ -171,6 +178,7 @@ private:
 
     /// Whether to fsync() the files and their folders.
     bool m_syncs;
+    bool m_isCommitting = false;
     std::vector<Entry> m_entries;
     std::vector<std::string> m_newFolders;
 };
@@ -180,6 +188,7 @@ private:
 std::optional<FileError> applyFileChanges(
     const FileChanges& changes, const std::function<std::string(const std::string&)>& resolve)
 {
+    assert(resolve);
     const SignalDelay delay;
     FileTransaction transaction(changes.syncs);
     for (const auto& [path, change] : changes.files)

@@ -5,6 +5,8 @@
 #include "host/vocabulary.h"
 #include "lab/runner/runner.h"
 
+#include <cassert>
+
 namespace halab::lab::journal {
 
 namespace {
@@ -34,7 +36,11 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
         m_session->world().trace().subscribe([this](const Event& event) { onStepStarted(event); }, kind::stepStarted);
 }
 
-JournaledSession::~JournaledSession() { m_session->world().trace().unsubscribe(m_subscription); }
+JournaledSession::~JournaledSession()
+{
+    assert(m_activeInputs == 0); // an input must not destroy its own session
+    m_session->world().trace().unsubscribe(m_subscription);
+}
 
 /// Records the journal position at which an exercise step started. The position includes the number of completed
 /// simulator iterations (`JournalPosition::step`). If no user input is being executed, the exercise step started in the
@@ -54,6 +60,8 @@ JournalPosition JournaledSession::position() const
 
 JournaledSession::InputScope JournaledSession::recordInput(JournalInput input)
 {
+    assert(m_journal.entries.empty() || m_journal.entries.back().position.step <= position().step);
+    assert(m_isComplete || m_journal.entries.size() == journalEntriesMax);
     if (m_journal.entries.size() < journalEntriesMax)
         m_journal.entries.push_back(
             {.position = position(), .input = std::move(input), .exerciseStep = runner().currentStep()});

@@ -5,6 +5,7 @@
 #include "lab/checks/judge.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace halab::lab::journal {
 
@@ -27,6 +28,7 @@ public:
 
     Status advanceTo(const JournalPosition& position)
     {
+        assert(m_run.journal().runtime == "simulated");
         const auto end = m_run.startedAt() + position.at;
         const auto isReached = [&] { return executedSteps(m_world) >= position.step; };
         const auto never = [] { return false; };
