@@ -54,7 +54,12 @@ set_tests_properties(oracle.two_notifications oracle.two_notifications_0.28 orac
 set_tests_properties(oracle.real_programs PROPERTIES PROCESSORS 6)
 set_tests_properties(oracle.machine_faults PROPERTIES PROCESSORS 3) # eight small labs at once
 halab_tests(installed DEPENDS Qt6::Network)
-add_dependencies(test_installed product)
+add_executable(halab_nonsense halab_nonsense/language.cpp ${CMAKE_SOURCE_DIR}/app/main.cpp)
+target_include_directories(halab_nonsense PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_BINARY_DIR}/commit)
+target_link_libraries(halab_nonsense PRIVATE halab_commands)
+halab_use_shared_pch(halab_nonsense pch_labs)
+add_dependencies(halab_nonsense commit)
+add_dependencies(test_installed product halab_nonsense)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
 add_test(NAME scripts.manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/own_network.sh

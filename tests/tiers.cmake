@@ -22,7 +22,7 @@ halab_exclude_from_quick_tier(slow
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo app.drawing
     deploy.drill_fidelity deploy.drill_mutants deploy.export_meaning deploy.export_trial deploy.secret_outputs
-    deploy.unreadable installed.programs
+    deploy.unreadable installed.nonsense installed.programs
     lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed

@@ -1,8 +1,10 @@
 // Tests that in each lab the same seed gives the same trace. The solution must also pass with each tested seed, by
 // default 5 and 6. The first run is recorded, which must not change its trace, and its recording is regraded.
+// The second run has nonsense for every translated text, which must not change its trace either.
 
 #include "recording_helpers.h"
 #include "solved_labs.h"
+#include "support/nonsense_language.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;
@@ -12,6 +14,8 @@ class SameSeedTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    static void cleanup() { halab::test::useNonsenseLanguage(false); }
+
     void sameSeedGivesSameTrace_data() { lt::addLabAndTimingRows(); }
 
     /// Verifies that two runs of a lab with the same seed produce the same trace. Uses the seeds 5 and 6. With
@@ -26,6 +30,7 @@ private Q_SLOTS:
         for (int extraSeed = 7; extraSeed < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++extraSeed)
             seeds.push_back(std::uint64_t(extraSeed));
         for (const auto seed : seeds) {
+            halab::test::useNonsenseLanguage(digests.size() == 1);
             const auto session = lt::openSimulated(lab, timing, seed, digests.empty());
             QVERIFY(session);
             QVERIFY2(lt::playSolved(*session, 60min), lt::describe(*session).constData());
