@@ -48,16 +48,18 @@ halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availa
     conf/high_availability/alertmanager.yml)
 halab_module(drill PCH pch_labs DEPENDS halab::cluster)
 halab_module(deploy PCH pch_labs DEPENDS halab::cluster)
-halab_module(check PCH pch_labs DEPENDS halab::deploy)
-halab_module(export PCH pch_labs DEPENDS halab::check)
-halab_module(lab PCH pch_labs DEPENDS halab::check halab::drill
+halab_module(lint PCH pch_labs DEPENDS halab::deploy)
+halab_module(export PCH pch_labs DEPENDS halab::lint)
+halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
         runner/runner_attempts runner/runner_view)
 halab_module(share PCH pch_labs DEPENDS halab::lab)
-halab_module(analysis PCH pch_labs DEPENDS halab::lab halab::export)
-halab_module(running PCH pch_labs DEPENDS halab::analysis)
+halab_module(convert PCH pch_labs DEPENDS halab::lab halab::export)
+halab_module(rootcause PCH pch_labs DEPENDS halab::convert)
+halab_module(export_trial PCH pch_labs DEPENDS halab::rootcause)
+halab_module(observe PCH pch_labs DEPENDS halab::rootcause)
 
 # All modules that the command line uses.
 add_library(halab_engine INTERFACE)
 add_library(halab::engine ALIAS halab_engine)
-target_link_libraries(halab_engine INTERFACE halab::running halab::share halab::routetest)
+target_link_libraries(halab_engine INTERFACE halab::observe halab::export_trial halab::share halab::routetest)

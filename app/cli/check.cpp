@@ -1,16 +1,9 @@
 // halab check PATH…: reports the high-availability problems of a deployment as compiler-style diagnostics.
 
-#include "running/check.h"
+#include "observe/check.h"
 
-#include "analysis/lab_folder.h"
 #include "base/flags.h"
 #include "base/word_wrap.h"
-#include "check/accepted.h"
-#include "check/formats.h"
-#include "check/linter.h"
-#include "check/rule.h"
-#include "check/server_facts.h"
-#include "check/tried_repairs.h"
 #include "cli/check_output.h"
 #include "cli/check_running.h"
 #include "cli/commands.h"
@@ -19,13 +12,20 @@
 #include "common/data_folder.h"
 #include "common/deployment_files.h"
 #include "common/terminal.h"
+#include "convert/lab_folder.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "drill/promise.h"
 #include "explain/cause_catalog.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "running/address.h"
+#include "lint/accepted.h"
+#include "lint/formats.h"
+#include "lint/linter.h"
+#include "lint/rule.h"
+#include "lint/server_facts.h"
+#include "lint/tried_repairs.h"
+#include "observe/address.h"
 
 #include <algorithm>
 #include <optional>

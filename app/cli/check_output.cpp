@@ -3,11 +3,11 @@
 #include "base/text.h"
 #include "base/text_file.h"
 #include "base/unzip.h"
-#include "check/formats.h"
-#include "check/server_facts.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
-#include "running/address.h"
+#include "lint/formats.h"
+#include "lint/server_facts.h"
+#include "observe/address.h"
 
 #include <algorithm>
 #include <array>

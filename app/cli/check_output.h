@@ -3,9 +3,9 @@
 // Filters and prints the findings of `halab check`, whether they come from files or from running servers.
 
 #include "base/result.h"
-#include "check/accepted.h"
-#include "check/finding.h"
 #include "deploy/sources/source.h"
+#include "lint/accepted.h"
+#include "lint/finding.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "cli/check_running.h"
 
 #include "host/world.h"
-#include "running/check.h"
+#include "observe/check.h"
 
 #include <algorithm>
 

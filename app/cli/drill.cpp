@@ -1,10 +1,7 @@
 // halab drill PATH…: tries each failure on a simulated copy of a deployment, and reports which promises break.
 
-#include "analysis/causes/finding_aliases.h"
-#include "analysis/selection/selection.h"
 #include "base/flags.h"
 #include "base/text.h"
-#include "check/formats.h"
 #include "cli/check_output.h"
 #include "cli/commands.h"
 #include "cli/drill_output.h"
@@ -16,11 +13,14 @@
 #include "common/lab_names.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
+#include "convert/selection.h"
 #include "deploy/paths.h"
 #include "host/branches.h"
 #include "host/world.h"
 #include "lab/live/drill_recording.h"
-#include "running/cluster_copy.h"
+#include "lint/formats.h"
+#include "observe/cluster_copy.h"
+#include "rootcause/finding_aliases.h"
 
 #include <QDir>
 

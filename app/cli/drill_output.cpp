@@ -6,9 +6,9 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "base/word_wrap.h"
-#include "check/formats.h"
 #include "cli/lab_play.h"
 #include "explain/cause_catalog.h"
+#include "lint/formats.h"
 
 #include <algorithm>
 #include <array>

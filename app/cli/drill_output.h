@@ -3,7 +3,7 @@
 // Formats the result of `halab drill` in the output formats of `halab check`. The output does not depend on the machine
 // or its clock, and user-supplied text is escaped.
 
-#include "analysis/causes/deployment_drill.h"
+#include "rootcause/deployment_drill.h"
 
 #include <map>
 #include <string>

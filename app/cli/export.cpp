@@ -1,11 +1,5 @@
 // halab export LAB|FOLDER: writes a lab or an existing deployment as files for real servers.
 
-#include "analysis/cluster/export_with_diagram.h"
-#include "analysis/cluster/server_node.h"
-#include "analysis/imported_cluster.h"
-#include "analysis/lab_folder.h"
-#include "analysis/selection/selection.h"
-#include "analysis/trial/export_trial.h"
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
@@ -15,8 +9,14 @@
 #include "common/export_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
+#include "convert/export_with_diagram.h"
+#include "convert/imported_cluster.h"
+#include "convert/lab_folder.h"
+#include "convert/selection.h"
+#include "convert/server_node.h"
 #include "export/summary.h"
 #include "export/writers.h"
+#include "export_trial/export_trial.h"
 #include "host/world.h"
 
 #include <QFileInfo>

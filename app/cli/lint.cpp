@@ -6,7 +6,6 @@
 #include "base/flags.h"
 #include "base/text.h"
 #include "base/yaml.h"
-#include "check/linter.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "cli/translation_lint.h"
@@ -22,6 +21,7 @@
 #include "lab/loading/advice.h"
 #include "lab/loading/event_kinds.h"
 #include "lab/loading/loader.h"
+#include "lint/linter.h"
 
 #include <algorithm>
 #include <set>

@@ -3,10 +3,10 @@
 // Queries running servers for the subcommands that accept server addresses, and defines the flags for that. A server
 // may name further servers, such as its peers. Those are queried only with the user's permission.
 
-#include "analysis/cluster/cluster_note.h"
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "common/observe_cluster.h"
+#include "convert/cluster_note.h"
 
 #include <string>
 #include <vector>

@@ -8,8 +8,8 @@
 #include "explain/report.h"
 #include "host/world.h"
 #include "lab/words/event_text.h"
-#include "running/watch_loop.h"
-#include "running/watch_text.h"
+#include "observe/watch_loop.h"
+#include "observe/watch_text.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>

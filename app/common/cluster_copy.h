@@ -2,9 +2,9 @@
 
 // Copies a running cluster into a lab, for `halab http://prometheus-1:9090 …`.
 
-#include "analysis/cluster/cluster_note.h"
 #include "base/result.h"
-#include "running/observation.h"
+#include "convert/cluster_note.h"
+#include "observe/observation.h"
 
 #include <string>
 #include <vector>

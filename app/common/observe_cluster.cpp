@@ -1,7 +1,7 @@
 #include "common/observe_cluster.h"
 
 #include "host/world.h"
-#include "running/observer.h"
+#include "observe/observer.h"
 
 #include <QEventLoop>
 #include <QProcessEnvironment>

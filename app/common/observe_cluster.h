@@ -3,9 +3,9 @@
 // Takes a one-time observation of a running cluster, for `halab check` and for copying the cluster into a lab.
 
 #include "base/result.h"
-#include "running/cluster_api_client.h"
-#include "running/discovery.h"
-#include "running/observation.h"
+#include "observe/cluster_api_client.h"
+#include "observe/discovery.h"
+#include "observe/observation.h"
 
 #include <functional>
 #include <string>

@@ -1,10 +1,10 @@
 #include "common/open_cluster.h"
 
-#include "analysis/imported_cluster.h"
-#include "analysis/selection/selection.h"
 #include "base/hash.h"
 #include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
+#include "convert/imported_cluster.h"
+#include "convert/selection.h"
 #include "deploy/paths.h"
 #include "host/world.h"
 

@@ -2,10 +2,10 @@
 
 // Converts any deployment that deploy/ can read into a lab folder, for `halab FILE|FOLDER`.
 
-#include "analysis/cluster/cluster.h"
-#include "analysis/cluster/cluster_note.h"
 #include "base/result.h"
 #include "common/deployment_files.h"
+#include "convert/cluster.h"
+#include "convert/cluster_note.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #pragma once
 
 // Converts Alertmanager logs to the trace events that HA Lab's own nodes emit, so that the topology view, lanes and
-// checks also work for real servers. Used for watched clusters (running/) and labs with real programs (cluster/nodes/).
+// checks also work for real servers. Used for watched clusters (observe/) and labs with real programs (cluster/nodes/).
 
 #include "explain/cluster_history.h"
 #include "host/trace.h"

@@ -2,7 +2,6 @@
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
-#include "check/server_facts.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
 #include "deploy/yaml_values.h"
 #include "export/disabled_settings.h"
@@ -10,6 +9,7 @@
 #include "export/plan.h"
 #include "export/reasons.h"
 #include "export/yaml_nodes.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

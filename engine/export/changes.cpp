@@ -1,9 +1,9 @@
 #include "export/changes.h"
 
 #include "base/text.h"
-#include "check/server_facts.h"
 #include "export/effective_settings.h"
 #include "export/markdown.h"
+#include "lint/server_facts.h"
 #include "redact/messages.h"
 
 #include <algorithm>

@@ -2,12 +2,12 @@
 
 #include "base/ranges.h"
 #include "base/url.h"
-#include "check/server_facts.h"
 #include "export/markdown.h"
 #include "export/missing_values.h"
 #include "export/plan.h"
 #include "export/reasons.h"
 #include "export/yaml_nodes.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 // headless Service do not resolve outside their original platform.
 
 #include "base/url.h"
-#include "check/server_facts.h"
 #include "export/plan.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 

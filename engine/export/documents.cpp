@@ -3,10 +3,10 @@
 
 #include "base/display_escape.h"
 #include "base/text.h"
-#include "check/server_facts.h"
 #include "export/markdown.h"
 #include "export/summary.h"
 #include "export/target.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <map>

@@ -3,10 +3,10 @@
 #include "base/durations.h"
 #include "base/ranges.h"
 #include "base/text.h"
-#include "check/server_facts.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "export/plan.h"
 #include "export/yaml_nodes.h"
+#include "lint/server_facts.h"
 #include "redact/field.h"
 
 #include <algorithm>

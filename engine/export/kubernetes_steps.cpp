@@ -1,10 +1,10 @@
 // Writes the prerequisites and the commands that the three targets for Kubernetes share.
 
 #include "base/text.h"
-#include "check/server_facts.h"
 #include "export/markdown.h"
 #include "export/operator_translator.h"
 #include "export/writers.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 #include "export/lost_alerts.h"
 
 #include "base/i18n.h"
-#include "check/expressions.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "export/series_sources.h"
 #include "export/yaml_nodes.h"
+#include "lint/expressions.h"
 #include "promql/engine.h"
 
 #include <algorithm>

@@ -2,12 +2,12 @@
 
 #include "base/ranges.h"
 #include "base/url.h"
-#include "check/releases.h"
-#include "check/server_facts.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/versions.h"
+#include "lint/releases.h"
+#include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
 

@@ -5,10 +5,10 @@
 
 #include "base/result.h"
 #include "base/time.h"
-#include "check/address_book.h"
 #include "deploy/yaml_editor.h"
 #include "export/selected_resources.h"
 #include "export/target.h"
+#include "lint/address_book.h"
 #include "redact/redactor.h"
 
 #include <array>

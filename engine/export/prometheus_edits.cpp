@@ -4,11 +4,11 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "export/reasons.h"
 #include "export/writers.h"
 #include "export/yaml_nodes.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <iterator>

@@ -3,9 +3,9 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
-#include "check/server_facts.h"
 #include "export/missing_values.h"
 #include "export/yaml_nodes.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 // Implements the helpers in writers.h that several export targets share.
 
 #include "base/url.h"
-#include "check/server_facts.h"
 #include "export/reasons.h"
 #include "export/writers.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

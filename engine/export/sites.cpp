@@ -2,9 +2,9 @@
 // same targets, and must be dropped from alerts to avoid duplicates. Site labels identify an alert's origin, and are
 // kept.
 
-#include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "export/plan.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

@@ -3,9 +3,6 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
-#include "check/linter.h"
-#include "check/rule_table.h"
-#include "check/server_facts.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
 #include "export/changes.h"
@@ -13,6 +10,9 @@
 #include "export/missing_values.h"
 #include "export/plan.h"
 #include "export/writers.h"
+#include "lint/linter.h"
+#include "lint/rule_table.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

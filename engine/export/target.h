@@ -4,12 +4,12 @@
 // its own source file and an entry in the table in target.cpp. Their shared input is defined in plan.h.
 
 #include "base/result.h"
-#include "check/finding.h"
 #include "deploy/annotated_line.h"
 #include "deploy/deployment.h"
 #include "export/alert_fate.h"
 #include "export/promise.h"
 #include "export/runbook.h"
+#include "lint/finding.h"
 
 #include <span>
 #include <string>

@@ -1,10 +1,10 @@
 // Carries the servers' TLS settings and passwords over to an export, with the settings that their clients need.
 
 #include "base/ranges.h"
-#include "check/server_facts.h"
 #include "export/plan.h"
 #include "export/writers.h"
 #include "export/yaml_nodes.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // Tests the output formats and exit codes of `halab drill`, using a synthetic report.
 
-#include "check/formats.h"
 #include "cli/drill_output.h"
+#include "lint/formats.h"
 #include "support/registry.h"
 
 #include <QJsonArray>

@@ -4,7 +4,7 @@
 #include "common/language.h"
 #include "host/world.h"
 #include "lab/loading/translation_check.h"
-#include "running/watched_server.h"
+#include "observe/watched_server.h"
 #include "support/registry.h"
 
 #include <QDir>

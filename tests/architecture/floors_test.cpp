@@ -72,7 +72,7 @@ private Q_SLOTS:
         row("app/unheard_of/x.cpp", "int i;\n#include \"gui/kit/theme/theme.h\"");
         row("engine/exercise/x.cpp", "#include \"cluster/nodes/fleet.h\"");
         row("engine/lab/session.h", "#include \"lab/live/lab_session.h\"");
-        row("engine/deploy/sources/x.cpp", "#include \"check/deployment_view.h\"");
+        row("engine/deploy/sources/x.cpp", "#include \"lint/deployment_view.h\"");
         row("engine/alertmanager/config/x.cpp", "#include \"alertmanager/server.h\"");
         row("engine/prometheus/scrape/x.cpp", "#include \"prometheus/api/api.h\"");
     }

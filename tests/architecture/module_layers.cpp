@@ -42,8 +42,6 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"alertmanager_setup", "prometheus_setup", "placeholders", "platform_settings"}, {"deployment"},
                 {"sources"},
                 {"setups", "referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}}},
-        {"engine/analysis/", "analysis/",
-            {{"lab_folder", "selection"}, {"running_lab", "cluster"}, {"causes", "imported_cluster"}, {"trial"}}},
         {"engine/alertmanager/", "alertmanager/",
             {
                 {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},

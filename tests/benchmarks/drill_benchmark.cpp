@@ -2,13 +2,13 @@
 //
 //     benchmark_drill [run] [small] [large] [builder] [pairs]     default: all
 
-#include "analysis/causes/deployment_drill.h"
-#include "analysis/cluster/cluster.h"
-#include "analysis/cluster/cluster_nodes.h"
 #include "benchmarks/usage.h"
 #include "cluster/nodes/headless_cluster.h"
+#include "convert/cluster.h"
+#include "convert/cluster_nodes.h"
 #include "deploy/sources/source.h"
 #include "drill/drill.h"
+#include "rootcause/deployment_drill.h"
 
 #include <algorithm>
 #include <cstdio>

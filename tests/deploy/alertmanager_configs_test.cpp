@@ -2,8 +2,8 @@
 // that clusters and exports include them.
 
 #include "alertmanager/config/config.h"
-#include "analysis/cluster/cluster.h"
 #include "base/text.h"
+#include "convert/cluster.h"
 #include "export/target.h"
 #include "kubernetes_texts.h"
 #include "support/registry.h"

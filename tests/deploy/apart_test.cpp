@@ -1,8 +1,8 @@
 // Tests linting and exporting a deployment that has one folder per machine. The linter must find each planted mistake,
 // whether Podman, Compose or a script starts the containers.
 
-#include "check/linter.h"
 #include "deploy/export_support.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <array>

@@ -2,7 +2,7 @@
 // two Alertmanagers.
 
 #include "base/text.h"
-#include "check/linter.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 class AvailabilityTest : public QObject {

@@ -1,6 +1,6 @@
 // Runs the linter on the exports in examples/, both unmodified and with one planted mistake at a time.
 
-#include "check/linter.h"
+#include "lint/linter.h"
 #include "support/examples.h"
 #include "support/registry.h"
 

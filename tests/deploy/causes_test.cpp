@@ -1,13 +1,13 @@
 // Tests the root cause analysis of drills. Each planted flaw must be reported with its location. A repair may be marked
 // as effective only if it was verified.
 
-#include "analysis/causes/deployment_drill.h"
 #include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "explain/cause_catalog.h"
 #include "explain/trace.h"
 #include "host/world.h"
 #include "redact/messages.h"
+#include "rootcause/deployment_drill.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -1,15 +1,15 @@
 // Tests converting a deployment into a lab cluster: every server runs, an alert reaches the stand-in exactly once, and
 // the generated folder can be checked and exported.
 
-#include "analysis/cluster/cluster.h"
-#include "analysis/lab_folder.h"
-#include "check/linter.h"
+#include "convert/cluster.h"
+#include "convert/lab_folder.h"
 #include "exercise/snapshot.h"
 #include "export/target.h"
 #include "host/vocabulary.h"
 #include "lab/loading/loader.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <QDir>

@@ -2,9 +2,9 @@
 
 // A test fixture: a correct HA pair as a Compose file with three config files, and helpers to modify and lint it.
 
-#include "check/coverage.h"
-#include "check/linter.h"
 #include "deploy/sources/source.h"
+#include "lint/coverage.h"
+#include "lint/linter.h"
 
 #include <QtGlobal>
 

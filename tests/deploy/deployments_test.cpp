@@ -1,7 +1,7 @@
 // Runs the linter on the realistic deployments in tests/deploy/deployments and expects exactly the listed rules.
 
-#include "check/linter.h"
 #include "host/world.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

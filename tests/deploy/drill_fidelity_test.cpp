@@ -1,6 +1,6 @@
 // Tests that a drill starts from what should arrive, and that its copy is as broken as the deployment.
 
-#include "analysis/running_lab.h"
+#include "convert/running_lab.h"
 #include "deploy/ferry_deployments.h"
 #include "drill/idle_rules.h"
 #include "support/registry.h"

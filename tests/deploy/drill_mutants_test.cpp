@@ -1,10 +1,10 @@
 // Plants one-line flaws that lose a notification, at once or after one failure, and counts how many the drill finds.
 // HALAB_SEED chooses the typing mistakes, the machine, and the deployment for flaws that fit both.
 
-#include "analysis/causes/baseline_findings.h"
-#include "check/linter.h"
 #include "deploy/ferry_deployments.h"
 #include "drill/delivery_survey.h"
+#include "lint/linter.h"
+#include "rootcause/baseline_findings.h"
 #include "support/registry.h"
 
 #include <QTest>

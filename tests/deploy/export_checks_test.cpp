@@ -1,7 +1,7 @@
 // Validates exports with third-party tools such as promtool. Also validates them strictly against the Kubernetes and
 // Compose schemas.
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "deploy/production_pair.h"
 #include "deploy/strict_schema.h"
 #include "oracle/processes.h"

@@ -1,10 +1,10 @@
 // Tests that an export keeps the alerts and values of its input, or says that it does not. The limits of
 // prometheus-operator in here were seen with the real one: see export_operator_test.cpp.
 
-#include "check/linter.h"
 #include "deploy/operator_inputs.h"
 #include "export/operator_translator.h"
 #include "export/summary.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -1,12 +1,12 @@
 // Tests that an export keeps the meaning of its input or lists the change, and that it harms nothing else.
 
-#include "analysis/cluster/cluster.h"
-#include "analysis/imported_cluster.h"
-#include "analysis/running_lab.h"
-#include "analysis/trial/export_trial.h"
 #include "cluster/design/lab_text.h"
+#include "convert/cluster.h"
+#include "convert/imported_cluster.h"
+#include "convert/running_lab.h"
 #include "deploy/production_pair.h"
 #include "export/markdown.h"
+#include "export_trial/export_trial.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
 

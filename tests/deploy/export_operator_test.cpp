@@ -1,8 +1,8 @@
 // Gives exports to the real prometheus-operator, and compares what it generates with their input. See
 // export_operator.sh. export_losses_test.cpp keeps what this has taught, and needs no other program.
 
-#include "analysis/selection/selection.h"
 #include "base/json.h"
+#include "convert/selection.h"
 #include "deploy/operator_inputs.h"
 #include "export/plan.h"
 #include "export/yaml_nodes.h"

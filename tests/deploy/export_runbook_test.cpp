@@ -1,9 +1,9 @@
 // Tests what an export tells its reader: the values to fill in, the commands for each machine, and the promises that it
 // must not make before those values are there.
 
-#include "analysis/cluster/cluster.h"
-#include "analysis/trial/export_trial.h"
+#include "convert/cluster.h"
 #include "deploy/production_pair.h"
+#include "export_trial/export_trial.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 
 // Helpers for the export tests: reading and exporting labs, comparing texts and writing files.
 
-#include "analysis/lab_folder.h"
+#include "convert/lab_folder.h"
 #include "deploy/sources/source.h"
 #include "export/target.h"
 #include "host/world.h"

@@ -1,9 +1,9 @@
 // Tests the simulated trial that verifies an export before the files are written. Also tests that an export keeps the
 // meaning of the user's configuration.
 
-#include "analysis/trial/export_trial.h"
 #include "base/text.h"
 #include "deploy/export_support.h"
+#include "export_trial/export_trial.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -2,8 +2,8 @@
 
 // Two sound deployments for drill tests, one for Compose on two machines and one for prometheus-operator.
 
-#include "analysis/causes/deployment_drill.h"
 #include "base/text.h"
+#include "rootcause/deployment_drill.h"
 
 #include <QtGlobal>
 

@@ -1,7 +1,7 @@
 // Tests the output formats for lint findings. Each format must escape text from the user's files.
 
 #include "base/json.h"
-#include "check/formats.h"
+#include "lint/formats.h"
 #include "support/registry.h"
 
 #include <QXmlStreamReader>

@@ -1,8 +1,8 @@
 // Tests the severity and order of lint findings. A server that cannot start must be reported first. An error may be
 // based only on input that was actually read. Anything uncertain must be listed as a gap (deploy::Gap).
 
-#include "check/rule.h"
 #include "composed_pair.h"
+#include "lint/rule.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

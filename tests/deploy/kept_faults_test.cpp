@@ -2,8 +2,8 @@
 // no others. The cluster's notes must list the differences from the deployment.
 
 #include "base/text.h"
-#include "check/linter.h"
 #include "deploy/sources/source.h"
+#include "lint/linter.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
 

@@ -1,6 +1,6 @@
 // Tests that the user's settings are preserved in a generated cluster and in an export, or that the change is reported.
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "deploy/export_support.h"
 #include "support/registry.h"
 

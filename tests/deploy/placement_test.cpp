@@ -1,14 +1,14 @@
 // Tests that failure domains (machines, zones and volumes) are preserved. They must carry over from each deployment
 // format into a lab. They must also survive exporting a lab and reading the export back.
 
-#include "analysis/cluster/cluster_nodes.h"
-#include "analysis/cluster/export_with_diagram.h"
 #include "base/text.h"
-#include "check/linter.h"
 #include "cluster/design/design.h"
 #include "cluster/nodes/wiring.h"
+#include "convert/cluster_nodes.h"
+#include "convert/export_with_diagram.h"
 #include "deploy/export_support.h"
 #include "lab/loading/loader.h"
+#include "lint/linter.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
 

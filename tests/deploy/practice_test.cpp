@@ -1,6 +1,6 @@
 // Tests that the linter reports exactly the expected rules for small, realistic deployments, without false positives.
 
-#include "check/linter.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

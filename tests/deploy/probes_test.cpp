@@ -1,7 +1,7 @@
 // Tests the lint rule killed-while-replaying on the probes in manifests, operator resources and Helm values.
 
-#include "check/linter.h"
 #include "kubernetes_texts.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 class ProbesTest : public QObject {

@@ -2,8 +2,8 @@
 // truncated input, assumed a value, or could not parse a file.
 
 #include "base/text.h"
-#include "check/linter.h"
 #include "deploy/sources/source.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

@@ -1,14 +1,14 @@
 // Tests how whole repositories are read: the choice among deployments, stand-ins, gaps, advice and repairs.
 
-#include "analysis/causes/drill_input.h"
-#include "analysis/selection/selection.h"
 #include "base/text.h"
-#include "check/formats.h"
-#include "check/linter.h"
-#include "check/tried_repairs.h"
+#include "convert/selection.h"
 #include "deploy/export_support.h"
 #include "drill/scenario.h"
+#include "lint/formats.h"
+#include "lint/linter.h"
+#include "lint/tried_repairs.h"
 #include "oracle/processes.h"
+#include "rootcause/drill_input.h"
 #include "support/registry.h"
 
 #include <QtTest>

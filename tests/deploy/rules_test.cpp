@@ -1,6 +1,6 @@
 // Tests that each lint rule reports its mistake and accepts similar, correct configurations.
 
-#include "check/rule.h"
+#include "lint/rule.h"
 #include "rule_cases.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Tests the export of a running lab. The export must include the user's changes. Intervals that the lab's timing
 // profile shortened must get their original values back.
 
-#include "analysis/running_lab.h"
+#include "convert/running_lab.h"
 #include "deploy/export_support.h"
 #include "exercise/exercise.h"
 #include "lab/session.h"

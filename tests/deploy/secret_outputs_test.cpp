@@ -1,7 +1,7 @@
 // Tests that no secret of secret_table.h leaks into exports, links, recordings, findings or error messages.
 
-#include "analysis/cluster/cluster.h"
 #include "base/gzip_stream.h"
+#include "convert/cluster.h"
 #include "deploy/secret_table.h"
 #include "export/target.h"
 #include "oracle/processes.h"

@@ -3,8 +3,8 @@
 // A deployment without lint findings (two Prometheus servers and two Alertmanagers on two machines), and helpers to
 // modify and lint it. The model is built directly, because the deployment readers have their own tests.
 
-#include "check/linter.h"
 #include "deploy/sources/source.h"
+#include "lint/linter.h"
 
 #include <QtGlobal>
 

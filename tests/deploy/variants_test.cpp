@@ -1,9 +1,9 @@
 // Tests that alternative definitions of one stack are not merged, and that a deploy script selects among them.
 
-#include "analysis/cluster/server_node.h"
-#include "analysis/selection/selection.h"
 #include "base/text.h"
-#include "check/linter.h"
+#include "convert/selection.h"
+#include "convert/server_node.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

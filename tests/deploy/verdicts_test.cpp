@@ -1,7 +1,7 @@
 // Tests lint rules on small deployments that differ in one detail, which decides whether a rule reports a finding. A
 // rule must stay silent if flags, labels or targets may come from a source that the linter cannot read.
 
-#include "check/linter.h"
+#include "lint/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

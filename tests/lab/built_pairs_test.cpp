@@ -1,7 +1,7 @@
 // Tests the exercise "Build a highly available pair". Four differently written correct solutions must pass the linter
 // and the trial without losing points. The linter must report the mistakes in incorrect configurations.
 
-#include "check/lab_linter.h"
+#include "lint/lab_linter.h"
 #include "support.h"
 #include "support/registry.h"
 

@@ -1,8 +1,6 @@
 // Tests the gestures of the cluster editor in the engine: links, renaming, replicas, undo and weak spots.
 // HALAB_SEEDS=50 applies random gestures with 50 seeds, from HALAB_SEED on.
 
-#include "analysis/causes/drill_input.h"
-#include "analysis/running_lab.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/link_edits.h"
@@ -10,9 +8,11 @@
 #include "cluster/design/node_rename.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/wiring.h"
+#include "convert/running_lab.h"
 #include "drill/weak_spots.h"
 #include "exercise/snapshot.h"
 #include "export/target.h"
+#include "rootcause/drill_input.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
 #include "support/registry.h"

@@ -1,8 +1,8 @@
 // Tests that a lab's Alertmanager loses data as the real Alertmanager does. A kill loses unsaved state, and gossip
 // occasionally misses a member. Labs, clusters and recordings in format version 1 keep their old, lossless defaults.
 
-#include "analysis/cluster/cluster.h"
 #include "base/rfc3339.h"
+#include "convert/cluster.h"
 #include "deploy/sources/source.h"
 #include "explain/delivery_tracker.h"
 #include "host/vocabulary.h"

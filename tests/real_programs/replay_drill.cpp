@@ -16,22 +16,22 @@
 // Exit code: 0 if every finding also breaks its promise with the real programs, 1 if not, 2 on an error or if there was
 // nothing to replay.
 
-#include "analysis/causes/drill_input.h"
-#include "analysis/cluster/server_node.h"
 #include "base/durations.h"
 #include "base/edit/yaml_editor.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "check/server_facts.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/link_fault_controller.h"
 #include "cluster/nodes/names.h"
+#include "convert/server_node.h"
 #include "drill/drill.h"
 #include "drill/promise_evaluator.h"
 #include "drill/scheduled_actions.h"
 #include "host/http/client.h"
 #include "host/vocabulary.h"
+#include "lint/server_facts.h"
+#include "rootcause/drill_input.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

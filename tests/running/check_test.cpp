@@ -2,9 +2,9 @@
 // must add findings of exactly the expected rule, with a server URL as their location.
 
 #include "base/text.h"
-#include "check/accepted.h"
-#include "check/rule.h"
-#include "running/check.h"
+#include "lint/accepted.h"
+#include "lint/rule.h"
+#include "observe/check.h"
 #include "running_cluster.h"
 #include "support/registry.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "running/check.h"
+#include "observe/check.h"
 #include "running_cluster.h"
 
 #include <string>

@@ -1,11 +1,11 @@
 // Tests which requests are sent to running servers, and how their responses are interpreted.
 
-#include "check/linter.h"
+#include "lint/linter.h"
+#include "observe/as_deployment.h"
+#include "observe/discovery.h"
+#include "observe/facts_reading.h"
+#include "observe/watch_loop.h"
 #include "redact/messages.h"
-#include "running/as_deployment.h"
-#include "running/discovery.h"
-#include "running/facts_reading.h"
-#include "running/watch_loop.h"
 #include "running_cluster.h"
 #include "support/registry.h"
 

@@ -1,10 +1,10 @@
 // Tests that `halab check` reports common production problems on a running pair, and does not report harmless states
 // that resemble them.
 
-#include "check/coverage.h"
-#include "check/rule.h"
 #include "editable_pair.h"
-#include "running/rules/live_rule.h"
+#include "lint/coverage.h"
+#include "lint/rule.h"
+#include "observe/rules/live_rule.h"
 #include "support/registry.h"
 
 #include <QtTest>

@@ -5,7 +5,7 @@
 
 #include "host/http/server.h"
 #include "host/world.h"
-#include "running/observer.h"
+#include "observe/observer.h"
 
 #include <map>
 #include <memory>

@@ -4,8 +4,8 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "host/vocabulary.h"
+#include "observe/watch_text.h"
 #include "running/canned_cluster.h"
-#include "running/watch_text.h"
 #include "support/registry.h"
 
 using namespace halab;

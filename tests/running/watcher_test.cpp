@@ -5,8 +5,8 @@
 #include "explain/evidence.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "observe/watch_text.h"
 #include "running/canned_cluster.h"
-#include "running/watch_text.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -3,8 +3,8 @@
 // A test fixture that opens generated cluster files as a lab and runs it in the simulated world. It records selected
 // alert, notification, target and silence events; see `recordedKinds` in the constructor.
 
-#include "analysis/cluster/cluster.h"
 #include "base/json.h"
+#include "convert/cluster.h"
 #include "host/vocabulary.h"
 #include "lab/session.h"
 

@@ -2,8 +2,8 @@
 
 // Chooses random gestures of the cluster editor, and the clusters to try them on.
 
-#include "analysis/cluster/cluster.h"
 #include "cluster/design/design_links.h"
+#include "convert/cluster.h"
 #include "deploy/sources/source.h"
 #include "support/examples.h"
 

@@ -2,10 +2,10 @@
 
 // Creates share links as the desktop app does, for tests of the engine, the GUI and the web page.
 
-#include "analysis/causes/drill_input.h"
 #include "deploy/sources/source.h"
 #include "drill/drill.h"
 #include "lab/pilot/lesson_controller.h"
+#include "rootcause/drill_input.h"
 #include "share/link_lab.h"
 #include "share/link_maker.h"
 #include "support/drilled_pair.h"

@@ -1,7 +1,7 @@
 // Tests that share links created on the desktop reproduce the same trace in Chromium and Firefox. The page shows the
 // digest of its own run, which must equal the desktop's.
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "share/link_text.h"
 #include "support/real_time.h"
 #include "support/sample_links.h"

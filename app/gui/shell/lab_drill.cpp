@@ -1,7 +1,6 @@
 #include "gui/shell/lab_drill.h"
 
-#include "analysis/causes/deployment_drill.h"
-#include "analysis/running_lab.h"
+#include "convert/running_lab.h"
 #include "drill/failure_effects.h"
 #include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/elided_label.h"
@@ -24,6 +23,7 @@
 #include "gui/workspace/recordings/recording_page.h"
 #include "host/world.h"
 #include "lab/runner/drill_action_runner.h"
+#include "rootcause/deployment_drill.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "analysis/causes/deployment_drill.h"
-#include "analysis/causes/drill_input.h"
 #include "drill/report.h"
 #include "lab/live/drill_recording.h"
+#include "rootcause/deployment_drill.h"
+#include "rootcause/drill_input.h"
 
 #include <QObject>
 

@@ -1,8 +1,8 @@
 #include "gui/shell/lab_export.h"
 
-#include "analysis/imported_cluster.h"
-#include "analysis/running_lab.h"
-#include "analysis/selection/selection.h"
+#include "convert/imported_cluster.h"
+#include "convert/running_lab.h"
+#include "convert/selection.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/learn/course/lab_info.h"

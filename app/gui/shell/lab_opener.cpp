@@ -1,7 +1,7 @@
 #include "gui/shell/lab_opener.h"
 
-#include "analysis/imported_cluster.h"
 #include "common/open_cluster.h"
+#include "convert/imported_cluster.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/platform/capabilities.h"

@@ -1,6 +1,6 @@
 #include "gui/shell/own_clusters.h"
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/storage.h"

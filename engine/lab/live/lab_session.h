@@ -6,7 +6,7 @@
 #include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
-#include "check/lab_linter.h"
+#include "lint/lab_linter.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/poller.h"

@@ -2,11 +2,11 @@
 
 #include "base/durations.h"
 #include "base/yaml.h"
-#include "check/lab_linter.h"
 #include "cluster/nodes/faults.h"
 #include "host/vocabulary.h"
 #include "lab/loading/readable.h"
 #include "lab/loading/theory.h"
+#include "lint/lab_linter.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,13 +1,13 @@
 #include "base/durations.h"
 #include "base/text.h"
-#include "check/lab_linter.h"
-#include "check/rule.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
 #include "exercise/scripted_trial.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
+#include "lint/lab_linter.h"
+#include "lint/rule.h"
 
 #include <algorithm>
 #include <array>

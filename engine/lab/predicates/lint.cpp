@@ -2,11 +2,11 @@
 // current files and flags. With `in_use`, the nodes must also have loaded them. It is never true while a node cannot
 // load its file.
 
-#include "check/lab_linter.h"
 #include "exercise/map_reader.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/table.h"
+#include "lint/lab_linter.h"
 
 #include <algorithm>
 #include <iterator>

@@ -3,10 +3,10 @@
 // Grades a recorded run again from the file alone, without starting any node. The checks are evaluated at the recorded
 // moments with the recorded inputs, so the verdict is that of the original run on any computer and runtime.
 
-#include "check/lab_linter.h"
 #include "lab/evidence/evidence.h"
 #include "lab/recording/recording.h"
 #include "lab/runner/runner.h"
+#include "lint/lab_linter.h"
 
 #include <deque>
 #include <map>

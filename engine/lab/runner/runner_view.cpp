@@ -7,7 +7,7 @@
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
 #include "exercise/vocabulary.h"
-#include "check/lab_linter.h"
+#include "lint/lab_linter.h"
 #include "lab/runner/step_forms.h"
 #include "lab/runner/step_stage.h"
 

@@ -1,12 +1,12 @@
 #include "gui/inspector/configuration/draft_lint.h"
 
-#include "check/lab_linter.h"
-#include "check/linter.h"
-#include "check/tried_repairs.h"
 #include "cluster/nodes/kinds.h"
 #include "deploy/sources/lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
+#include "lint/lab_linter.h"
+#include "lint/linter.h"
+#include "lint/tried_repairs.h"
 
 #include <QCoreApplication>
 

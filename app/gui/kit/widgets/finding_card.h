@@ -3,7 +3,7 @@
 // A card that shows one lint finding: its severity, location, message and suggested fix, with buttons to apply the fix
 // and to open the file.
 
-#include "check/finding.h"
+#include "lint/finding.h"
 
 #include <QFrame>
 

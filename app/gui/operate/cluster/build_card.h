@@ -1,6 +1,6 @@
 #pragma once
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "exercise/node_state.h"
 
 #include <QFrame>

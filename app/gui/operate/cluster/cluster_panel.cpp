@@ -1,7 +1,6 @@
 #include "gui/operate/cluster/cluster_panel.h"
 
 #include "base/i18n.h"
-#include "check/rule_table.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/display_text.h"
@@ -16,6 +15,7 @@
 #include "gui/operate/cluster/source_file_dialog.h"
 #include "gui/session/lab_controller.h"
 #include "host/vocabulary.h"
+#include "lint/rule_table.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

@@ -1,9 +1,9 @@
 #include "gui/operate/cluster/cluster_start.h"
 
-#include "analysis/running_lab.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/picture/plan.h"
 #include "common/open_cluster.h"
+#include "convert/running_lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "share/link_lab.h"

@@ -2,7 +2,7 @@
 
 // Describes a user's cluster before it runs: its source, the lab files generated for it, and a preview.
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/own_files.h"

@@ -1,8 +1,8 @@
 #include "gui/operate/cluster/finding_highlights.h"
 
 #include "base/i18n.h"
-#include "check/finding_message.h"
-#include "check/rule.h"
+#include "lint/finding_message.h"
+#include "lint/rule.h"
 
 #include <algorithm>
 

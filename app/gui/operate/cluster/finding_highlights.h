@@ -2,9 +2,9 @@
 
 // Determines which nodes and links to highlight in the topology view for a finding of `check` or the drill.
 
-#include "check/finding.h"
 #include "exercise/snapshot.h"
 #include "gui/session/node_mark.h"
+#include "lint/finding.h"
 
 #include <vector>
 

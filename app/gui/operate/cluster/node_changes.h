@@ -2,8 +2,8 @@
 
 // Translates a change to the user's files into updates for the nodes that are already running.
 
-#include "analysis/cluster/cluster.h"
 #include "cluster/nodes/faults.h"
+#include "convert/cluster.h"
 #include "exercise/exercise.h"
 
 #include <optional>

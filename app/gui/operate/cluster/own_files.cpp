@@ -1,17 +1,17 @@
 #include "gui/operate/cluster/own_files.h"
 
-#include "analysis/imported_cluster.h"
-#include "analysis/lab_folder.h"
-#include "analysis/selection/selection.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
-#include "check/linter.h"
-#include "check/tried_repairs.h"
+#include "convert/imported_cluster.h"
+#include "convert/lab_folder.h"
+#include "convert/selection.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/display_text.h"
 #include "host/world.h"
+#include "lint/linter.h"
+#include "lint/tried_repairs.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -3,10 +3,10 @@
 // An in-memory copy of the user's Prometheus and Alertmanager deployment files, with the parsed deployment and its lint
 // findings. Repairs change only this copy; the originals are never written.
 
-#include "analysis/cluster/cluster.h"
-#include "check/coverage.h"
-#include "check/finding.h"
+#include "convert/cluster.h"
 #include "deploy/sources/source.h"
+#include "lint/coverage.h"
+#include "lint/finding.h"
 
 #include <QString>
 #include <QStringList>

@@ -2,7 +2,7 @@
 
 // The list of recently started clusters, stored in the settings so that one click can start them again.
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 
 #include <QDateTime>
 #include <QList>

@@ -3,8 +3,8 @@
 // Runs drills and recordings on a worker thread, or in time slices if there are no threads, and reports their progress
 // on the GUI thread.
 
-#include "analysis/causes/deployment_drill.h"
 #include "lab/live/drill_recording.h"
+#include "rootcause/deployment_drill.h"
 
 #include <QObject>
 

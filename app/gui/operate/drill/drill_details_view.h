@@ -3,7 +3,7 @@
 // The details pane next to the drill table. For a finding, it shows the timeline and the cause. For a table row without
 // findings, it shows the verdicts. It can also list what the drill assumed or did not try.
 
-#include "analysis/causes/deployment_drill.h"
+#include "rootcause/deployment_drill.h"
 
 #include <QList>
 #include <QScrollArea>

@@ -1,7 +1,7 @@
 #include "gui/operate/export/export_page.h"
 
-#include "analysis/cluster/export_with_diagram.h"
 #include "common/export_folder.h"
+#include "convert/export_with_diagram.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"

@@ -1,6 +1,6 @@
 #include "gui/operate/export/export_trial.h"
 
-#include "analysis/trial/export_trial.h"
+#include "export_trial/export_trial.h"
 #include "gui/kit/platform/async.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/widgets/display_text.h"

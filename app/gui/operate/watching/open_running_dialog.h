@@ -1,6 +1,6 @@
 #pragma once
 
-#include "running/watch_loop.h"
+#include "observe/watch_loop.h"
 
 #include <QDialog>
 

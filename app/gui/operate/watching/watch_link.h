@@ -4,9 +4,9 @@
 // immutable snapshots and events as a lab does. Views may send GET requests and PromQL queries; all other requests are
 // rejected.
 
-#include "analysis/causes/drill_input.h"
 #include "gui/session/lab_access.h"
-#include "running/watch_loop.h"
+#include "observe/watch_loop.h"
+#include "rootcause/drill_input.h"
 
 #include <QThread>
 

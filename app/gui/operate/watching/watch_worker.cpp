@@ -1,8 +1,8 @@
 #include "gui/operate/watching/watch_worker.h"
 
 #include "common/cluster_copy.h"
-#include "running/cluster_copy.h"
-#include "running/discovery.h"
+#include "observe/cluster_copy.h"
+#include "observe/discovery.h"
 
 #include <utility>
 

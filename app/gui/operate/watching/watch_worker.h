@@ -3,11 +3,11 @@
 // Polls the watched servers on WatchLink's worker thread. Every signal carries the `generation` passed to open(), so
 // that WatchLink can drop stale results.
 
-#include "analysis/causes/drill_input.h"
 #include "gui/session/lab_access.h"
 #include "host/world.h"
-#include "running/observer.h"
-#include "running/watch_loop.h"
+#include "observe/observer.h"
+#include "observe/watch_loop.h"
+#include "rootcause/drill_input.h"
 
 #include <QObject>
 #include <QTimer>

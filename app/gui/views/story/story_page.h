@@ -4,7 +4,7 @@
 // source of each mark. It analyzes the logs and snapshots of external Alertmanagers, or the events of the lab's own
 // nodes.
 
-#include "analysis/cluster/cluster.h"
+#include "convert/cluster.h"
 #include "explain/story.h"
 #include "host/trace.h"
 

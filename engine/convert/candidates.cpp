@@ -1,0 +1,211 @@
+#include "convert/candidates.h"
+
+#include "base/ranges.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "deploy/sources/folders.h"
+#include "lint/disjoint_sets.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+/// The servers of one site, such as a Compose project, or the server of one standalone configuration.
+struct DeploymentPart {
+    DeploymentCandidate servers;
+    std::string file, variantFamily;
+    std::string machinePattern; ///< `file` without the number of its machine. Empty if it has no such number.
+    bool isSample = false;
+    bool hasRemotePartner = false; ///< True if it names an Alertmanager that must be on another machine.
+
+    const DeployedServer& first() const { return *servers.front(); }
+    bool isKubernetes() const { return variantFamily == "kubernetes"; }
+};
+
+bool namesRemoteAlertmanager(const lint::DeploymentView& view, const DeploymentCandidate& servers)
+{
+    const auto ownCount = std::ranges::count(servers, ServerKind::Alertmanager, &DeployedServer::kind);
+    return std::ranges::any_of(servers, [&](const DeployedServer* server) {
+        const auto isRemote = [&](const SourceValue* address) {
+            const auto resolved = view.resolveAddress(*server, *address, ServerKind::Alertmanager);
+            const std::string host = lint::parseHostAndPort(address->value).host;
+            return resolved.isOutsideSiteOf(*server) && host.find('.') != std::string::npos && !lint::isLoopback(host);
+        };
+        std::vector<const SourceValue*> targets;
+        if (server->prometheus)
+            for (const AlertmanagerTargets& entry : server->prometheus->alertmanagers)
+                for (const SourceValue& target : entry.targets.staticTargets)
+                    targets.push_back(&target);
+        // As many targets as own Alertmanagers may be those, at the address of their machine.
+        return std::ranges::any_of(server->flagsNamed("cluster.peer"), isRemote) ||
+            (std::ssize(targets) > ownCount && std::ranges::any_of(targets, isRemote));
+    });
+}
+
+std::vector<DeploymentPart> findDeploymentParts(const DeploymentInput& input, const lint::DeploymentView& view)
+{
+    static const Regex machineNumber = *Regex::compile(
+        R"((?i)\b(machine|host|node|vm|server|mon|monitor|site|dc|zone|replica|compose|prom|prometheus|alertmanager))"
+        R"((?:[-_.]?\d+|[-_.][a-c])\b)");
+    std::map<std::string, DeploymentCandidate> bySite;
+    for (const DeployedServer& server : input.deployment.servers)
+        if (server.kind != ServerKind::Other)
+            bySite[server.site == standaloneSite ? server.location.file : server.site].push_back(&server);
+    const std::string root = rootFolderOf(input.files);
+    std::vector<DeploymentPart> out;
+    for (auto& [site, servers] : bySite) {
+        DeploymentPart& part = out.emplace_back();
+        part.servers = std::move(servers);
+        part.file = entryFileOf(input, part.first());
+        part.isSample = isSamplePath(input.files, part.file);
+        if (const auto variant = input.variants.find(site); variant != input.variants.end())
+            part.variantFamily = variant->second.family;
+        if (part.isKubernetes())
+            continue;
+        if (const auto path = part.file.substr(commonFolder(root, part.file).size()); machineNumber.matches(path))
+            part.machinePattern = machineNumber.replaceAll(path, "$1");
+        part.hasRemotePartner = part.first().site != standaloneSite && namesRemoteAlertmanager(view, part.servers);
+    }
+    return out;
+}
+
+/// Returns true if both parts deploy a server of the same name or definition, so that only one of them can run.
+bool areAlternatives(const DeploymentPart& a, const DeploymentPart& b)
+{
+    if (a.variantFamily.empty() || a.variantFamily != b.variantFamily || (a.hasRemotePartner && b.hasRemotePartner))
+        return false;
+    const auto hostOf = [](const DeployedServer* server) {
+        return server->names.empty() ? server->name : server->names.front().substr(0, server->names.front().find('.'));
+    };
+    return std::ranges::find_first_of(a.servers, b.servers, [&](const DeployedServer* x, const DeployedServer* y) {
+        return x->kind == y->kind && (x->location == y->location || hostOf(x) == hostOf(y));
+    }) != a.servers.end();
+}
+
+/// Joins the parts that the user named together, that refer to each other, or that are numbered like machines.
+std::vector<DeploymentCandidate> joinConnectedParts(const DeploymentInput& input, const lint::DeploymentView& view)
+{
+    const lint::AddressBook addresses(input.deployment);
+    const auto areConnected = [&](const DeploymentPart& a, const DeploymentPart& b) {
+        if (input.individualFiles.contains(a.file) && input.individualFiles.contains(b.file))
+            return true;
+        // An annotated or unfinished copy of a configuration resembles a replica, but does not load.
+        const bool isSameGroup = a.first().site == standaloneSite
+            ? &view.groupOf(a.first()) == &view.groupOf(b.first()) &&
+                hasRejectedFile(view, a.servers) == hasRejectedFile(view, b.servers)
+            : addresses.siteGroupOf(a.first()) == addresses.siteGroupOf(b.first());
+        return a.isSample == b.isSample &&
+            (isSameGroup || (a.hasRemotePartner && b.hasRemotePartner) ||
+                (!a.machinePattern.empty() && a.machinePattern == b.machinePattern));
+    };
+    const auto parts = findDeploymentParts(input, view);
+    lint::DisjointSets sets(parts.size());
+    for (std::size_t a = 0; a < parts.size(); ++a)
+        for (std::size_t b = 0; b < a; ++b)
+            if (areConnected(parts[a], parts[b]) && !areAlternatives(parts[a], parts[b]))
+                sets.join(a, b);
+    std::vector<DeploymentCandidate> out(parts.size());
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        auto& servers = out[sets.rootOf(i)];
+        servers.insert(servers.end(), parts[i].servers.begin(), parts[i].servers.end());
+    }
+    std::erase(out, DeploymentCandidate());
+    return out;
+}
+
+/// Returns the group of Alertmanagers without a Prometheus that best fits `prometheus`, or nullptr.
+const DeploymentCandidate* findPartnerAlertmanagers(const DeploymentInput& input, const lint::DeploymentView& view,
+    const std::vector<DeploymentCandidate>& groups, const DeployedServer& prometheus)
+{
+    const std::string& file = entryFileOf(input, prometheus);
+    const auto fitOf = [&](const DeploymentCandidate& group) {
+        const std::string& other = entryFileOf(input, *group.front());
+        return std::tuple(isSamplePath(input.files, file) == isSamplePath(input.files, other),
+            commonFolder(file, other).size(), group.front()->site != standaloneSite, !hasRejectedFile(view, group),
+            -std::ssize(other));
+    };
+    // Such a file is often meant for another program, such as vmagent.
+    const bool onlyScrapes = prometheus.site == standaloneSite && prometheus.prometheus &&
+        prometheus.prometheus->alertmanagers.empty() && prometheus.prometheus->ruleFiles.empty();
+    const DeploymentCandidate* best = nullptr;
+    for (const DeploymentCandidate& group : groups)
+        if (!hasServerOfKind(group, ServerKind::Prometheus) &&
+            (!onlyScrapes || group.front()->site == standaloneSite) && (best == nullptr || fitOf(group) > fitOf(*best)))
+            best = &group;
+    return best;
+}
+
+/// Removes and returns the operator's Alertmanager clusters that get no alerts, if another cluster gets all of them.
+DeploymentCandidate takeUnusedAlertmanagers(const lint::DeploymentView& view, DeploymentCandidate& servers)
+{
+    std::set<const lint::ReplicaGroup*> used;
+    for (const DeployedServer* server : servers) {
+        if (!server->prometheus)
+            continue;
+        for (const AlertmanagerTargets& entry : server->prometheus->alertmanagers) {
+            if (!entry.targets.discoveryKeys.empty())
+                return {};
+            for (const SourceValue& target : entry.targets.staticTargets)
+                for (const DeployedServer* member :
+                    view.resolveAddress(*server, target, ServerKind::Alertmanager).servers)
+                    if (member->kind == ServerKind::Alertmanager)
+                        used.insert(&view.groupOf(*member));
+        }
+    }
+    const auto unused = std::ranges::stable_partition(servers, [&](const DeployedServer* server) {
+        return used.empty() || server->kind != ServerKind::Alertmanager || !server->isOperatorManaged ||
+            used.contains(&view.groupOf(*server));
+    }).begin();
+    DeploymentCandidate out(unused, servers.end());
+    servers.erase(unused, servers.end());
+    return out;
+}
+
+} // namespace
+
+std::vector<DeploymentCandidate> findDeploymentCandidates(
+    const DeploymentInput& input, const lint::DeploymentView& view)
+{
+    const auto groups = joinConnectedParts(input, view);
+    std::vector<DeploymentCandidate> out;
+    std::set<const DeploymentCandidate*> partners;
+    for (DeploymentCandidate servers : groups) {
+        if (!hasServerOfKind(servers, ServerKind::Prometheus))
+            continue;
+        if (!hasServerOfKind(servers, ServerKind::Alertmanager))
+            if (const auto* partner = findPartnerAlertmanagers(input, view, groups, *servers.front())) {
+                partners.insert(partner);
+                servers.insert(servers.end(), partner->begin(), partner->end());
+            }
+        auto unused = takeUnusedAlertmanagers(view, servers);
+        out.push_back(std::move(servers));
+        if (!unused.empty())
+            out.push_back(std::move(unused));
+    }
+    for (const DeploymentCandidate& group : groups)
+        if (!hasServerOfKind(group, ServerKind::Prometheus) && !partners.contains(&group))
+            out.push_back(group);
+    return out;
+}
+
+bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate& servers)
+{
+    return std::ranges::any_of(view.fileRejections(), [&](const lint::FileRejection& rejection) {
+        return rejection.uncertainty == lint::FileRejection::Uncertainty::None && !rejection.isInRuleResource &&
+            containsValue(servers, rejection.server);
+    });
+}
+
+bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind)
+{
+    return std::ranges::find(servers, kind, &DeployedServer::kind) != servers.end();
+}
+
+} // namespace halab::deploy

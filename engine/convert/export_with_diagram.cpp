@@ -1,0 +1,53 @@
+#include "convert/export_with_diagram.h"
+
+#include "cluster/picture/svg.h"
+#include "convert/cluster_nodes.h"
+#include "deploy/sources/source.h"
+#include "export/markdown.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+Result<std::string> renderExportDiagram(const ExportResult& exported)
+{
+    auto cluster = makeClusterNodes(readExportBack(exported).deployment);
+    HALAB_TRY(cluster);
+    // Remove the filler nodes, which a lab adds only to generate some activity.
+    std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
+        return node.plays.empty() && std::ranges::none_of(cluster->nodeNameByServer, [&](const auto& entry) {
+            return entry.second == node.name;
+        });
+    });
+    lab::Exercise exercise;
+    exercise.nodes = std::move(cluster->nodes);
+    exercise.site = std::move(cluster->site);
+    return lab::renderTopologySvg(exercise);
+}
+
+} // namespace
+
+Result<ExportResult> exportWithDiagram(
+    const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers)
+{
+    auto out = exportDeployment(deployment, target, answers);
+    HALAB_TRY(out);
+    const auto diagram = renderExportDiagram(*out);
+    if (diagram) {
+        out->files.push_back({.path = exportDiagramFileName, .lines = linesOf(*diagram)});
+        out->runbook.picture = "![The servers, their machines and their links](" + std::string(exportDiagramFileName) +
+            ")\n\nHA Lab drew this from the exported files. The receivers and targets in it stand for yours." +
+            (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n");
+    } else {
+        out->runbook.picture = "There is no picture, because HA Lab cannot run these files yet: " +
+            escapeMarkdownLine(diagram.error().toString()) + "\n";
+    }
+    writeExportDocuments(*out);
+    return out;
+}
+
+} // namespace halab::deploy

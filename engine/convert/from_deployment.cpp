@@ -1,0 +1,184 @@
+// Converts a deployment into a lab cluster. The servers run with their own configuration files, whose addresses resolve
+// to lab nodes. Stand-ins replace the services that the lab lacks.
+
+#include "base/display_escape.h"
+#include "base/durations.h"
+#include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/design/lab_text.h"
+#include "convert/operated_nodes.h"
+#include "convert/reachability.h"
+#include "convert/server_node.h"
+#include "convert/spurious_alerts.h"
+#include "convert/translation.h"
+#include "deploy/secrets.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::deploy {
+
+namespace translation {
+
+namespace {
+
+/// Returns how long the cluster needs to settle: 15 s for startup, plus twice the longest scrape or evaluation
+/// interval. The interval is capped at two minutes.
+Duration settlingTimeOf(const Deployment& deployment)
+{
+    constexpr Duration start = std::chrono::seconds{15}, intervalMax = std::chrono::minutes{2};
+    Duration longest{};
+    for (const DeployedServer& server : deployment.servers) {
+        if (!server.prometheus)
+            continue;
+        longest = std::max({longest, server.prometheus->scrapeInterval, server.prometheus->evaluationInterval});
+        for (const ScrapeJob& job : server.prometheus->jobs)
+            longest = std::max(longest, job.interval.value_or(longest));
+    }
+    return start + 2 * std::min(longest, intervalMax);
+}
+
+/// Adds notes about the lint findings whose faults do not occur in the simulated lab. There is one note per lint rule,
+/// which lists the locations of that rule's findings.
+void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, ClusterNotes& notes)
+{
+    std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
+    for (const lint::CheckFinding& finding : findings)
+        if (isMaskedByLab(finding))
+            byRule.try_emplace(finding.rule, std::set<std::string>(), finding.message)
+                .first->second.first.insert(formatFileAndLine(finding.location));
+    for (const auto& [rule, locationsAndMessage] : byRule)
+        notes.push_back(formatText(I18n::tr("%1: The lab does not show this fault: %2"),
+            {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
+}
+
+ClusterNote::Kind noteKindOf(const Gap& gap)
+{
+    if (gap.key == otherDeploymentKey)
+        return ClusterNote::Kind::OtherDeployment;
+    return gap.reason == Gap::Reason::Assumed ? ClusterNote::Kind::General : ClusterNote::Kind::Unread;
+}
+
+/// Adds a note for each part of the deployment that could not be read or determined. Skips what does not matter to a
+/// lab: storage, releases, and flags that the lab sets itself.
+void addGapNotes(Deployment deployment, ClusterNotes& notes)
+{
+    for (DeployedServer& server : deployment.servers)
+        std::erase_if(server.flags, [](const ServerFlag& flag) { return isLabManagedFlag(flag.name); });
+    for (const GapWithServers& listed : gapsOf(deployment))
+        if (const ServerAspect aspect = listed.gap.aspect;
+            aspect != ServerAspect::Storage && aspect != ServerAspect::Release)
+            notes.emplace_back(formatGapLine(listed), noteKindOf(listed.gap));
+}
+
+} // namespace
+
+Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes, ClusterNotes guesses)
+{
+    m_guesses = std::move(guesses);
+    HALAB_TRY(addServers());
+    if (m_nodes.empty())
+        return fail(ErrorKind::NotFound, "it contains neither a Prometheus nor an Alertmanager");
+    ClusterNodes out;
+    for (const DeployedServer& server : m_input.deployment.servers) {
+        if (server.prometheus) {
+            connectAlerts(server);
+            connectScrapes(server);
+        } else if (server.kind == ServerKind::Alertmanager) {
+            connectAlertmanager(server);
+        }
+        if (server.kind != ServerKind::Other)
+            out.nodeNameByServer[server.name] = nodesOf(server).front()->name;
+        for (const NodeSpec* node : nodesOf(server))
+            out.serverNameByNode[node->name] = server.name;
+    }
+    addMissingNodes();
+    addExpectedSeries(m_input.deployment, m_nodes, m_notes);
+    publishWebPorts();
+    simplifyAliases();
+    for (const UnreachableAddress& unreachable : m_unreachable) {
+        keepUnreachable(unreachable);
+        if (unreachable.purpose == AddressPurpose::Scrape)
+            out.unreachableTargets.insert(unreachable.address.value);
+    }
+    static constexpr std::array order{
+        NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
+    std::ranges::stable_sort(m_nodes, {}, [](const NodeSpec& node) { return std::ranges::find(order, node.kind); });
+    out.site = m_machines.siteOf(m_nodes);
+    m_machines.addAssumptionNotes(m_nodes, m_faultNotes);
+    out.nodes = std::move(m_nodes);
+    out.settlingTime = settlingTimeOf(m_input.deployment);
+    out.notes = std::move(m_faultNotes);
+    out.notes.insert(out.notes.end(), earlierNotes.begin(), earlierNotes.end());
+    out.notes.insert(out.notes.end(), m_guesses.begin(), m_guesses.end());
+    out.notes.insert(out.notes.end(), m_notes.begin(), m_notes.end());
+    out.guesses = std::move(m_guesses);
+    out.proxiedReceivers = std::move(m_proxiedReceivers);
+    return out;
+}
+
+} // namespace translation
+
+lab::NodeSpec* ClusterNodes::nodeFor(const std::string& server)
+{
+    const auto name = nodeNameByServer.find(server);
+    const auto node =
+        name == nodeNameByServer.end() ? nodes.end() : std::ranges::find(nodes, name->second, &lab::NodeSpec::name);
+    return node == nodes.end() ? nullptr : &*node;
+}
+
+Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
+{
+    auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
+                                         : lint::checkDeployment(translation::toDeploymentInput(deployment));
+    ClusterNotes notes;
+    translation::addUnreproducedFaultNotes(findings, notes);
+    translation::addGapNotes(deployment, notes);
+    ClusterNotes guesses;
+    auto withFiles = withOperatorFiles(deployment, notes, guesses);
+    auto cluster =
+        translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes, std::move(guesses));
+    const auto secrets = findSecrets(deployment);
+    if (!cluster) {
+        cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
+        return cluster;
+    }
+    for (auto* sentences : {&cluster->notes, &cluster->guesses})
+        for (ClusterNote& note : *sentences)
+            note.text = redact::redactMessage(note.text, secrets);
+    return cluster;
+}
+
+ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
+{
+    ClusterNotes notes;
+    std::set<std::string> seenNotes; // Several nodes can produce the same note.
+    for (const ClusterNote& note : cluster.notes)
+        if (seenNotes.insert(note.text).second)
+            notes.emplace_back(escapeLineForDisplay(note.text), note.kind, note.node);
+    std::string setup;
+    for (const ClusterSilence& silence : cluster.silences)
+        setup += "- silence.create:\n    at: " + silence.node +
+            "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
+            "\n    for: " + formatGoDuration(silence.duration) +
+            "\n    comment: " + yaml::quoteScalar(silence.comment) + "\n";
+    const lab::ClusterMetadata head{.title = title,
+        .timingsYaml = {},
+        .notes = textsOf(notes),
+        .setupYaml = setup.empty() ? setup : "setup:\n" + setup,
+        .site = cluster.site};
+    return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};
+}
+
+Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title)
+{
+    auto cluster = makeClusterNodes(deployment);
+    HALAB_TRY(cluster);
+    if (const auto alerts = findAbsenceAlerts(deployment); !alerts.empty())
+        silenceSpuriousAlerts(
+            *cluster, [&](const std::string& alert, const std::string& /*labels*/) { return alerts.contains(alert); });
+    return toLabFolder(*cluster, title);
+}
+
+} // namespace halab::deploy

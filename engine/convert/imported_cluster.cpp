@@ -1,0 +1,132 @@
+#include "convert/imported_cluster.h"
+
+#include "base/text.h"
+#include "convert/cluster_nodes.h"
+#include "convert/running_lab.h"
+#include "convert/selection.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Applies the differences between `opened` and `current`, two states of a node, to the server that it stands for.
+void applyNodeEdits(const DeployedServer& opened, const DeployedServer& current, DeployedServer& server)
+{
+    const auto isEdited = [&](const ServerFlag& flag) {
+        return !std::ranges::equal(
+            opened.flagsNamed(flag.name), current.flagsNamed(flag.name), {}, &SourceValue::value, &SourceValue::value);
+    };
+    std::erase_if(server.flags, isEdited);
+    for (const ServerFlag& flag : current.flags)
+        if (isEdited(flag))
+            server.flags.push_back(flag);
+    for (const auto& [name, variable] : current.environment)
+        if (!opened.environment.contains(name) || opened.environment.at(name).value != variable.value)
+            server.environment[name] = variable;
+    auto& files = server.operatorGeneratedFiles.empty() ? server.files : server.operatorGeneratedFiles;
+    for (const ServerFile& file : current.files) {
+        if (const ServerFile* before = opened.file(file.path);
+            before != nullptr && before->document.text == file.document.text)
+            continue;
+        std::erase_if(files, [&](const ServerFile& old) { return old.path == file.path; });
+        files.push_back(file);
+        server.prometheus = current.prometheus;
+        server.alertmanager = current.alertmanager;
+    }
+}
+
+bool hasSameFiles(const DeployedServer& opened, const DeployedServer& current)
+{
+    return std::ranges::all_of(current.files, [&](const ServerFile& file) {
+        const ServerFile* before = opened.file(file.path);
+        return before != nullptr && before->document.text == file.document.text;
+    });
+}
+
+} // namespace
+
+Result<Deployment> applyClusterEdits(const Deployment& source, const Deployment& cluster)
+{
+    const auto nodes = makeClusterNodes(source);
+    HALAB_TRY(nodes);
+    const auto opened = readLabFiles(toLabFolder(*nodes, "opened").files);
+    HALAB_TRY(opened);
+    const bool isRedesigned = std::ranges::any_of(cluster.servers, [&](const DeployedServer& node) {
+        const DeployedServer* before = opened->server(node.name);
+        return before != nullptr
+            ? before->placement.machine != node.placement.machine || before->placement.zone != node.placement.zone
+            : node.kind != ServerKind::Other;
+    });
+    Deployment out = source;
+    std::erase_if(out.servers, [](const DeployedServer& server) { return server.kind != ServerKind::Other; });
+    for (const DeployedServer& node : cluster.servers) {
+        if (node.kind == ServerKind::Other)
+            continue;
+        const auto siblings = opened->serversOfKind(node.kind); // a new node is a copy of one of them
+        const auto same = std::ranges::find(siblings, node.name, &DeployedServer::name);
+        const DeployedServer* before = same != siblings.end() ? *same : siblings.empty() ? nullptr : siblings.front();
+        const auto name = nodes->serverNameByNode.find(before != nullptr ? before->name : "");
+        const DeployedServer* original = name != nodes->serverNameByNode.end() ? source.server(name->second) : nullptr;
+        if (original == nullptr && same != siblings.end() && !isRedesigned && hasSameFiles(*before, node))
+            continue; // HA Lab added this node so that the cluster can run, and the user has not adopted it.
+        if (before == nullptr || original == nullptr || (!original->prometheus && !original->alertmanager)) {
+            out.servers.push_back(node);
+            continue;
+        }
+        DeployedServer& server = out.servers.emplace_back(*original);
+        applyNodeEdits(*before, node, server);
+        const auto nodeCount = std::ranges::count_if(
+            nodes->serverNameByNode, [&](const auto& entry) { return entry.second == original->name; });
+        if (before->name != node.name || nodeCount > 1) {
+            server.name = node.name;
+            server.names.clear();
+            server.publishedPorts.clear();
+        }
+        server.names.push_back(node.name);
+        if (isRedesigned)
+            server.placement = node.placement;
+    }
+    return out;
+}
+
+Result<Deployment> restoreImportedSettings(const Disk& disk, const std::string& folder, const Deployment& cluster)
+{
+    const std::string listPath = folder + "/" + importedFromFileName;
+    if (!disk.exists(listPath))
+        return cluster;
+    const auto list = disk.read(listPath);
+    HALAB_TRY(list);
+    auto paths = splitLines(*list);
+    ReadOptions options;
+    if (!paths.empty() && paths.back().starts_with(importedDeploymentPrefix)) {
+        options.deploymentName = paths.back().substr(importedDeploymentPrefix.size());
+        paths.pop_back();
+    }
+    auto files = collectFiles(disk, paths);
+    if (files) {
+        addReferencedFiles(disk, std::nullopt, *files);
+        files->options = options;
+    }
+    const auto source = files ? selectDeployment(readDeployment(std::move(*files))) : tl::unexpected(files.error());
+    if (!source)
+        return fail(ErrorKind::NotFound,
+            "the export needs the files from which this cluster was opened: " + source.error().toString() +
+                "; correct the paths in " + listPath +
+                ", or delete it to export without their TLS, resources and other settings");
+    return applyClusterEdits(source->deployment, cluster);
+}
+
+std::map<std::string, std::string> labFilesToSave(const Disk& disk, const std::string& folder,
+    const std::string& timing, const std::map<std::string, std::string>& files)
+{
+    auto out = separateTiming(disk, folder, timing, files);
+    if (const auto list = disk.read(folder + "/" + importedFromFileName))
+        out[importedFromFileName] = *list;
+    return out;
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,98 @@
+#include "convert/job_targets.h"
+
+#include "base/url.h"
+#include "deploy/paths.h"
+#include "deploy/yaml_values.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <fnmatch.h>
+#include <optional>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns the scrape config of `job` from the main configuration or a file that it refers to, or nullptr.
+const yaml::Node* findScrapeConfigNode(const DeployedServer& server, const ServerFile& main, const std::string& job)
+{
+    std::vector<const ServerFile*> files{&main};
+    if (memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
+        std::ranges::copy(filesReferencedBy(server, main), std::back_inserter(files));
+    for (const ServerFile* file : files)
+        for (const yaml::Node& config : itemsOf(memberOf(file->document.root.get(), "scrape_configs")))
+            if (const auto* name = memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
+                return &config;
+    return nullptr;
+}
+
+/// Returns the fixed address that the job's relabelling writes to __address__, or std::nullopt. Such a job queries an
+/// exporter about its targets.
+std::optional<std::string> relabelledExporterAddress(const yaml::Node* job)
+{
+    for (const yaml::Node& rule : itemsOf(memberOf(job, "relabel_configs"))) {
+        const auto* label = memberOf(&rule, "target_label");
+        const auto* address = memberOf(&rule, "replacement");
+        if (label && address && label->scalar == "__address__" && address->scalar.find('$') == std::string::npos)
+            return address->scalar;
+    }
+    return std::nullopt;
+}
+
+void appendFileTargets(const ServerFile& file, std::vector<SourceValue>& out)
+{
+    for (const yaml::Node& group : itemsOf(file.document.root.get()))
+        for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
+            if (out.size() < fileTargetsMax)
+                out.push_back({.value = target.scalar, .location = file.document.location});
+}
+
+void appendFileSdTargets(
+    const DeployedServer& server, const ServerFile& main, const yaml::Node* job, std::vector<SourceValue>& out)
+{
+    for (const yaml::Node& source : itemsOf(memberOf(job, "file_sd_configs")))
+        for (const yaml::Node& name : itemsOf(memberOf(&source, "files")))
+            for (const ServerFile& file : server.files)
+                if (isTargetFile(file) &&
+                    ::fnmatch(resolvePath(folderOf(main.path), name.scalar).c_str(), file.path.c_str(), FNM_PATHNAME) ==
+                        0)
+                    appendFileTargets(file, out);
+}
+
+} // namespace
+
+bool isTargetFile(const ServerFile& file)
+{
+    const auto& groups = itemsOf(file.document.root.get());
+    return !groups.empty() &&
+        std::ranges::all_of(groups, [](const yaml::Node& group) { return memberOf(&group, "targets") != nullptr; });
+}
+
+std::vector<SourceValue> targetsOfJob(const DeployedServer& server, const ScrapeJob& job)
+{
+    auto out = job.targets.staticTargets;
+    out.insert(out.end(), job.targets.dnsTargets.begin(), job.targets.dnsTargets.end());
+    const ServerFile* main = mainConfigFile(server);
+    const yaml::Node* node = main == nullptr ? nullptr : findScrapeConfigNode(server, *main, job.name.value);
+    if (node == nullptr)
+        return out;
+    appendFileSdTargets(server, *main, node, out);
+    if (const auto exporter = relabelledExporterAddress(node); exporter && !out.empty())
+        out = {{.value = *exporter, .location = job.location}};
+    return out;
+}
+
+std::vector<std::string> remoteWriteHosts(const DeployedServer& server)
+{
+    std::vector<std::string> out;
+    const ServerFile* main = mainConfigFile(server);
+    for (const yaml::Node& config :
+        itemsOf(main == nullptr ? nullptr : memberOf(main->document.root.get(), "remote_write")))
+        if (const auto* address = memberOf(&config, "url"); address != nullptr)
+            if (const auto url = parseUrl(address->scalar))
+                out.push_back(url->host);
+    return out;
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,78 @@
+#include "convert/reachability.h"
+
+#include "lint/external_gossip.h"
+#include "lint/rule_table.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns true if the lint `findings` show that the Alertmanager `server` advertises a gossip address that its peers
+/// cannot use.
+bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, const DeployedServer& server)
+{
+    const SourceValue* advertised = server.flag("cluster.advertise-address");
+    return std::ranges::any_of(findings, [&](const lint::CheckFinding& finding) {
+        return (finding.rule == lint::advertiseAddressMissing.id && finding.location == server.location) ||
+            (finding.rule == lint::advertisedAddressUnreachable.id && advertised != nullptr &&
+                finding.location == advertised->location && finding.severity != lint::Severity::Hint);
+    });
+}
+
+} // namespace
+
+ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer& server,
+    const lint::ResolvedAddress& reach, const std::string& host)
+{
+    const auto gossip = server.kind == ServerKind::Alertmanager ? lint::gossipPortOf(server) : std::uint16_t{0};
+    const auto leadsToGossip = [&](const PublishedPort& published) {
+        return published.hostPort == reach.port && published.port == gossip;
+    };
+    if (gossip != 0 && gossip != lint::webPortOf(server) &&
+        (reach.port == gossip || (!reach.isKnown && std::ranges::any_of(server.publishedPorts, leadsToGossip))))
+        return ServerPortRole::Gossip;
+    if (!reach.isKnown || reach.port == 0)
+        return ServerPortRole::Web;
+    const bool isRunning = view.deployment().isRunning; // Running servers have already reported what works.
+    if (reach.port == lint::webPortOf(server))
+        return !isRunning && reach.frontend == nullptr && view.isKnownNotToListen(server, host, reach.port)
+            ? ServerPortRole::Closed
+            : ServerPortRole::Web;
+    if (reach.frontend != nullptr || (isRunning && (reach.port == 80 || reach.port == 443)))
+        return ServerPortRole::Web;
+    return view.isKnownNotToListen(server, host, reach.port) ? ServerPortRole::Closed : ServerPortRole::Other;
+}
+
+std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
+    const std::vector<lint::CheckFinding>& findings, const DeployedServer& from, const DeployedServer& to)
+{
+    if (advertisesUnusableAddress(findings, to))
+        return lab::Blocked::All;
+    const auto outside = lint::externalGossipAccessOf(view, to);
+    if (!from.machine.empty() && from.machine == to.machine &&
+        (from.site == to.site || outside == lint::ExternalGossipAccess::NotNeeded))
+        return std::nullopt;
+    if (outside == lint::ExternalGossipAccess::Closed)
+        return lab::Blocked::All;
+    const auto gossipPorts = to.gossipIngressPorts.empty() && outside == lint::ExternalGossipAccess::Published
+        ? lint::publishedGossipPorts(to)
+        : to.gossipIngressPorts;
+    if (gossipPorts.empty())
+        return std::nullopt;
+    if (std::ranges::none_of(gossipPorts, &PublishedPort::tcp)) // Joining needs TCP.
+        return lab::Blocked::All;
+    const bool needsUdp = to.flag("cluster.tls-config") == nullptr;
+    return needsUdp && std::ranges::none_of(gossipPorts, &PublishedPort::udp) ? std::optional(lab::Blocked::Udp)
+                                                                              : std::nullopt;
+}
+
+bool isMaskedByLab(const lint::CheckFinding& finding)
+{
+    return finding.severity != lint::Severity::Hint && lint::ruleOf(finding).isMaskedByLab;
+}
+
+} // namespace halab::deploy

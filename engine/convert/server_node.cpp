@@ -1,0 +1,418 @@
+#include "convert/server_node.h"
+
+#include "alertmanager/config/config.h"
+#include "base/i18n.h"
+#include "base/letters.h"
+#include "base/regex.h"
+#include "base/release_flag.h"
+#include "cluster/design/workshop.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/release.h"
+#include "convert/job_targets.h"
+#include "deploy/paths.h"
+#include "deploy/placeholders.h"
+#include "deploy/sources/programs.h"
+#include "deploy/sources/source.h"
+#include "export/plan.h"
+#include "host/address.h"
+#include "lint/releases.h"
+#include "lint/server_facts.h"
+#include "prometheus/config/rule_file.h"
+#include "prometheus/config/skip_unsupported.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <charconv>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+using lab::NodeKind, lab::NodeSpec;
+
+NodeKind toNodeKind(ServerKind kind)
+{
+    return kind == ServerKind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager;
+}
+
+/// Finds the YAML node that starts at `line` in `reparsed`, and returns its counterpart in `original`, or nullptr. Both
+/// trees hold the same document, but only `original` has the line numbers of the user's file.
+const yaml::Node* findOriginalYamlNode(const yaml::Node& reparsed, const yaml::Node& original, int line)
+{
+    if (reparsed.items.size() != original.items.size() || reparsed.members.size() != original.members.size())
+        return nullptr;
+    const yaml::Node* out = nullptr;
+    for (std::size_t i = 0; i < reparsed.members.size() && out == nullptr; ++i)
+        out = reparsed.members[i].key.line == line
+            ? &original.members[i].key
+            : findOriginalYamlNode(reparsed.members[i].value, original.members[i].value, line);
+    for (std::size_t i = 0; i < reparsed.items.size() && out == nullptr; ++i)
+        out = findOriginalYamlNode(reparsed.items[i], original.items[i], line);
+    return out == nullptr && reparsed.line == line ? &original : out;
+}
+
+/// Converts a line number in `document` to a line number in the user's file. Returns 0 if the line is unknown. The
+/// numbers can differ, because the document may be embedded in the file or generated from Helm values.
+int lineInFile(const SourceDocument& document, int line)
+{
+    if (line <= 0 || document.location.line <= 0)
+        return 0;
+    const auto reparsed = document.root ? makeDocument(document.text, {.file = {}, .line = 1}).root : nullptr;
+    const yaml::Node* node = reparsed ? findOriginalYamlNode(*reparsed, *document.root, line) : nullptr;
+    return node != nullptr ? node->line : line + document.location.line - 1;
+}
+
+/// Returns `error` with its location mapped from the document's text to the user's file.
+Error withUserLocation(Error error, const SourceDocument& document)
+{
+    static const Regex positionPattern = *Regex::compile(R"(line \d+: |\b\d+:\d+: )");
+    error.file = document.location.file;
+    if (const int line = lineInFile(document, error.line); std::exchange(error.line, line) != line) {
+        error.column = 0;
+        error.message = positionPattern.replaceAll(error.message, "");
+    }
+    return error;
+}
+
+/// Returns a file's path in the lab folder: "conf/rules/node.yml" for "/etc/prometheus/rules/node.yml" if `main` is
+/// "/etc/prometheus/prometheus.yml".
+std::string pathInLab(const ServerFile& main, const std::string& path)
+{
+    const auto relative = relativeToFolder(folderOf(main.path), path);
+    return "conf/" + std::string(relative.empty() ? fileNameOf(path) : relative);
+}
+
+void addNodeFile(NodeSpec& node, const std::string& path, const std::string& text, const std::string& source)
+{
+    node.files[path] = node.originalFiles[path] = text;
+    node.sources[path] = source;
+}
+
+bool hasRuleGroups(const ServerFile& file) { return file.document.root && file.document.root->find("groups"); }
+
+bool hasScrapeConfigs(const ServerFile& file)
+{
+    return file.document.root && file.document.root->find("scrape_configs");
+}
+
+/// Adds a note that a configuration key is ignored. `key` has the form "FILE:3: name". The line number refers to the
+/// document's text, and is mapped to the user's file.
+void noteIgnoredKey(std::string_view key, const SourceDocument& document, ClusterNotes& notes)
+{
+    SourceLocation location{.file = document.location.file};
+    key.remove_prefix(std::min(location.file.size() + 1, key.size()));
+    std::from_chars(key.data(), key.data() + key.size(), location.line);
+    location.line = lineInFile(document, location.line);
+    notes.push_back(formatText(I18n::tr("%1 has no effect here, because the lab's program does not support it."),
+        {formatFileAndLine(location) + ": " + std::string(key.substr(key.find(' ') + 1))}));
+}
+
+Status validatePrometheusFiles(
+    const DeployedServer& server, const ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
+{
+    const auto& traits = lab::prometheusReleaseOf(node);
+    std::vector<std::string> ignoredKeys;
+    const auto config =
+        prometheus::readConfigSkippingUnsupported(main.document.text, main.document.location.file, ignoredKeys, traits);
+    if (!config)
+        return tl::unexpected(withUserLocation(config.error(), main.document));
+    const auto features = splitAt(joined(flagValues(node, "enable-feature"), ","), ',');
+    const auto hasFeature = [&](std::string_view name) { return std::ranges::find(features, name) != features.end(); };
+    auto semantics = *traits.semantics;
+    semantics.hasExperimentalFunctions = hasFeature("promql-experimental-functions");
+    semantics.allowsDurationExpressions = semantics.allowsDurationExpressions || hasFeature("promql-duration-expr");
+    for (const std::string& key : ignoredKeys)
+        noteIgnoredKey(key, main.document, notes);
+    for (const ServerFile* file : filesReferencedBy(server, main)) {
+        std::vector<UnknownKey> unknown;
+        const SourceDocument& rules = file->document;
+        const auto groups = hasRuleGroups(*file)
+            ? prometheus::readRuleFile(rules.text, rules.location.file, traits, semantics, false, &unknown)
+            : Result<std::vector<prometheus::RuleGroupConfig>>();
+        if (!groups)
+            return tl::unexpected(withUserLocation(groups.error(), rules));
+        for (const UnknownKey& key : unknown)
+            noteIgnoredKey(key.toString(), rules, notes);
+    }
+    return {};
+}
+
+Status validateAlertmanagerConfig(
+    const std::string& text, const ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
+{
+    const auto config = alertmanager::loadConfig(text, main.document.location.file, lab::alertmanagerReleaseOf(node));
+    if (!config)
+        return tl::unexpected(withUserLocation(config.error(), main.document));
+    for (const UnknownKey& key : config->unknownKeys)
+        noteIgnoredKey(key.toString(), main.document, notes);
+    return {};
+}
+
+std::string emulatedReleaseName(const NodeSpec& node)
+{
+    return std::string(node.kind == NodeKind::Prometheus ? lab::prometheusReleaseOf(node).name
+                                                         : lab::alertmanagerReleaseOf(node).name);
+}
+
+/// Returns the --like values to try for `server`, best match first. The other values are fallbacks for when the best
+/// match rejects the server's files. Only a Prometheus 2, or a Prometheus of unknown release, can fall back to an older
+/// release.
+std::vector<std::string> candidateReleases(const DeployedServer& server)
+{
+    const bool isPrometheus = server.kind == ServerKind::Prometheus;
+    const std::string newest(isPrometheus ? prometheus::newestRelease().name : alertmanager::newestRelease().name);
+    const std::string firstFutureRelease = releaseText(releaseNumber(newest) + 1);
+    if (!server.version)
+        return isPrometheus ? std::vector{newest, std::string(prometheus::defaultRelease().name)} : std::vector{newest};
+    const int number = server.version->major * 100 + std::min(server.version->minor, 99);
+    if (number >= releaseNumber(firstFutureRelease))
+        return {isPrometheus ? prometheus::likeFlagValue(number) : alertmanager::likeFlagValue(number)};
+    if (!isPrometheus)
+        return {alertmanager::likeFlagValue(number), newest};
+    if (server.version->major >= 3)
+        return {prometheus::likeFlagValue(number), newest};
+    // Try 2.42 last, because it would ignore settings that the lab supports.
+    return {prometheus::likeFlagValue(std::max(number, prometheus::defaultRelease().number + 1)), newest,
+        std::string(prometheus::defaultRelease().name)};
+}
+
+/// Chooses the release that `node` emulates, and sets its --like flag. Takes the first release from candidateReleases()
+/// that accepts the server's files and flags. If no release accepts them, returns the first release's error.
+Status chooseRelease(
+    const DeployedServer& server, const ServerFile& main, const std::string& text, NodeSpec& node, ClusterNotes& notes)
+{
+    Status firstFailure;
+    for (const std::string& like : candidateReleases(server)) {
+        NodeSpec candidate = node;
+        setFlag(candidate, "like", {like});
+        ClusterNotes candidateNotes;
+        auto checked = lab::kindOf(node.kind).validateArguments(candidate.arguments);
+        if (checked)
+            checked = server.kind == ServerKind::Prometheus
+                ? validatePrometheusFiles(server, main, candidate, candidateNotes)
+                : validateAlertmanagerConfig(text, main, candidate, candidateNotes);
+        if (!checked) {
+            firstFailure = firstFailure ? checked : firstFailure;
+            continue;
+        }
+        if (!firstFailure)
+            notes.push_back(formatText(I18n::tr("%1 runs as %2 here, because %3 refuses its files: %4"),
+                {server.name, emulatedReleaseName(candidate), emulatedReleaseName(node),
+                    firstFailure.error().toString()}));
+        notes.insert(notes.end(), candidateNotes.begin(), candidateNotes.end());
+        node = std::move(candidate);
+        return {};
+    }
+    return firstFailure;
+}
+
+void noteReleaseDifferences(const DeployedServer& server, const NodeSpec& node, ClusterNotes& notes)
+{
+    const std::string program = lint::kindName(server.kind, 1), labRelease = emulatedReleaseName(node);
+    const auto version = server.version.value_or(Version{});
+    const std::string userRelease = std::to_string(version.major) + "." + std::to_string(version.minor);
+    if (!server.version || lint::isReleaseAssumed(server))
+        notes.push_back(
+            formatText(I18n::tr("The release of %1 is not known. Here it runs as %2."), {program, labRelease}));
+    else if (userRelease != labRelease)
+        notes.push_back(formatText(I18n::tr("You run %1 %2. Here it runs as %3."), {program, userRelease, labRelease}));
+    if (!server.image.empty() && !hasDirectEntrypoint(server.image))
+        notes.push_back(formatText(
+            I18n::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
+}
+
+/// Gives the lab node HA Lab's built-in workshop configuration, and says so in `notes`. Used if the configuration file
+/// of the user's `server` is not available.
+void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
+{
+    auto workshop = lab::workshopNode(node.kind, {});
+    // It scrapes itself, and a host name that does not resolve would make an alert fire.
+    for (auto& file : workshop.files)
+        replaceAll(file.second, workshop.name + ":9090", "localhost:9090");
+    node.files = node.originalFiles = workshop.files;
+    node.sources = workshop.sources;
+    setFlag(node, "config.file", {workshop.files.begin()->first});
+    notes.push_back(
+        formatText(I18n::tr("The configuration of %1 was not read, so it runs with the workshop's."), {server.name}));
+}
+
+/// Copies the server's flags that the node accepts. Flags with unknown values are skipped; they are reported among the
+/// parts of the deployment that could not be read.
+void copySupportedFlags(const DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
+{
+    const auto& kind = lab::kindOf(node.kind);
+    const std::string like = "--like=" + candidateReleases(server).front();
+    std::map<std::string, std::vector<std::string>> flags;
+    for (const ServerFlag& flag : server.flags) {
+        if (flag.name == "web.config.file" && flag.value.location != server.location)
+            notes.push_back(I18n::tr("The nodes use no TLS and no passwords, so --web.config.file has no effect."));
+        // A single-character flag belongs to a shell.
+        if (flag.name.size() < 2 || isLabManagedFlag(flag.name) || !flag.value.known)
+            continue;
+        const bool isSwitch = flag.value.value.empty() && kind.validateArguments({like, "--" + flag.name});
+        const std::string value = isSwitch ? "true" : flag.value.value;
+        // Old charts and manifests pass a bare path, which the oldest Alertmanager that we emulate refuses.
+        const bool isOutdated = flag.name == "web.external-url" && value == "/" &&
+            server.kind == ServerKind::Alertmanager && server.version && *server.version < Version{.minor = 25};
+        if (!isOutdated && kind.validateArguments({like, lab::formatFlagArgument(flag.name, value)}))
+            flags[flag.name].push_back(value);
+        else
+            notes.push_back(formatText(I18n::tr("The flag --%1 is left out, because the lab's %2 does not accept it."),
+                {flag.name, lint::kindName(server.kind, 1)}));
+    }
+    if (server.kind == ServerKind::Alertmanager && lint::isGossipOff(server))
+        flags["cluster.listen-address"] = {""};
+    node.arguments = lab::withFlags({}, flags);
+    node.arguments.insert(node.arguments.begin(), like);
+}
+
+/// Copies only the environment variables that external labels use. The others may be secret.
+void copyLabelEnvironment(const DeployedServer& server, NodeSpec& node)
+{
+    for (const auto& [name, label] :
+        server.prometheus ? server.prometheus->externalLabels : std::map<std::string, SourceValue>())
+        for (const std::string& variable : lint::variablesIn(label.value))
+            if (const auto found = server.environment.find(variable);
+                found != server.environment.end() && found->second.known)
+                node.environment[variable] = found->second.value;
+}
+
+/// Replaces variables in receiver URLs, such as "api_url: ${SLACK_HOOK}". A real deployment expands them before
+/// Alertmanager reads the file. A variable with a default, as in "${HOOK:=https://…}", gets that default. Other
+/// variables get a stand-in's address. Variables in a URL's path are left unchanged.
+std::string expandUrlVariables(std::string text, ClusterNotes& notes)
+{
+    constexpr std::string_view key = "url:";
+    const auto isNameCharacter = [](char c) { return c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0; };
+    for (auto at = text.find(key); at != std::string::npos; at = text.find(key, at + 1)) {
+        const auto begin = text.find_first_not_of(" '\"", at + key.size());
+        const auto dollar = text.find_first_of("$ \n", begin);
+        if (dollar == std::string::npos || text[dollar] != '$' || dollar + 1 == text.size())
+            continue;
+        const bool isBraced = text[dollar + 1] == '{' || text[dollar + 1] == '(';
+        const auto nameBegin = dollar + (isBraced ? 2 : 1);
+        auto nameEnd = nameBegin;
+        while (nameEnd < text.size() && isNameCharacter(text[nameEnd]))
+            ++nameEnd;
+        const auto end = isBraced ? text.find_first_of("})\n", nameEnd) : nameEnd - 1;
+        const std::string urlPrefix = text.substr(begin, dollar - begin),
+                          name = text.substr(nameBegin, nameEnd - nameBegin);
+        const bool isInHost = urlPrefix.empty() || std::ranges::count(urlPrefix, '/') == 2;
+        if (name.empty() || end == std::string::npos || text[end] == '\n' || !isInHost)
+            continue;
+        const auto sign = text.find_first_not_of(':', nameEnd);
+        const bool hasDefault = isBraced && sign + 1 < end && (text[sign] == '=' || text[sign] == '-');
+        std::string host = lowerCase(name);
+        std::ranges::replace(host, '_', '-');
+        const std::string value = hasDefault ? text.substr(sign + 1, end - sign - 1)
+            : urlPrefix.empty()              ? "https://" + host + ".example"
+            : urlPrefix.ends_with(':')       ? "80"
+                                             : host;
+        text.replace(dollar, end + 1 - dollar, value);
+        notes.push_back(formatText(
+            I18n::tr("The variable %1 in the address of a receiver has no value here. It leads to a stand-in."),
+            {name}));
+        --at; // The URL may contain another variable.
+    }
+    return text;
+}
+
+} // namespace
+
+std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken, std::size_t lengthMax)
+{
+    const auto isAllowed = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
+            c == '.';
+    };
+    std::string stem;
+    static constexpr std::size_t suffixLength = 20; // Pod names differ in their last characters.
+    std::string shorter(preferred);
+    if (shorter.size() > lengthMax)
+        shorter.replace(lengthMax - suffixLength - 1, shorter.size() - lengthMax + 1, " ");
+    for (const char c : shorter)
+        if (isAllowed(c) || (!stem.empty() && stem.back() != '-'))
+            stem += isAllowed(c) ? c : '-';
+    stem.erase(0, stem.find_first_not_of("-_."));
+    while (stem.ends_with('-') || stem.ends_with('.'))
+        stem.pop_back();
+    if (stem.empty() || IpAddress::parse(stem) || lab::isRole(stem) || stem == "student" || stem == "localhost")
+        stem = "node" + (stem.empty() ? stem : "-" + stem);
+    std::string name = stem;
+    for (int n = 2; !taken.insert(name).second; ++n)
+        name = stem + "-" + std::to_string(n);
+    return name;
+}
+
+bool isLabManagedFlag(std::string_view name)
+{
+    constexpr auto managedFlags =
+        std::to_array<std::string_view>({"config.file", "web.listen-address", "web.config.file",
+            "cluster.listen-address", "cluster.advertise-address", "cluster.tls-config", "web.systemd-socket"});
+    return std::ranges::find(managedFlags, name) != managedFlags.end();
+}
+
+std::string joinAbbreviated(const std::set<std::string>& names)
+{
+    constexpr std::size_t shownMax = 20;
+    if (names.size() <= shownMax)
+        return joined(names);
+    const std::vector<std::string> first(names.begin(), std::next(names.begin(), shownMax));
+    return formatText(I18n::tr("%1 and %2 more"), {joined(first), std::to_string(names.size() - shownMax)});
+}
+
+std::string formatFileAndLine(const SourceLocation& location)
+{
+    return location.file + (location.line > 0 ? ":" + std::to_string(location.line) : std::string());
+}
+
+void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values)
+{
+    node.arguments = lab::withFlags(std::move(node.arguments), {{name, std::move(values)}});
+}
+
+std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view name)
+{
+    const std::string prefix = "--" + std::string(name) + "=";
+    std::vector<std::string> out;
+    for (const std::string& argument : node.arguments)
+        if (argument.starts_with(prefix))
+            out.push_back(argument.substr(prefix.size()));
+    return out;
+}
+
+Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes)
+{
+    NodeSpec node;
+    node.name = claimNodeName(server.name, taken);
+    node.kind = toNodeKind(server.kind);
+    node.webPort = lab::kindOf(node.kind).webPort;
+    copySupportedFlags(server, node, notes);
+    if (const ServerFile* main = mainConfigFile(server)) {
+        const bool isPrometheus = server.kind == ServerKind::Prometheus;
+        const auto text = isPrometheus ? main->document.text : expandUrlVariables(main->document.text, notes);
+        auto chosen = chooseRelease(server, *main, text, node, notes);
+        if (!chosen && isTemplateFile(main->document))
+            chosen.error().message = I18n::tr("This file is a template. Check the file that is made of it.");
+        HALAB_TRY(chosen);
+        addNodeFile(node, main->path, text, pathInLab(*main, main->path));
+        for (const ServerFile* file : filesReferencedBy(server, *main))
+            if (!isPrometheus || hasRuleGroups(*file) || hasScrapeConfigs(*file) || isTargetFile(*file))
+                addNodeFile(node, file->path, file->document.text, pathInLab(*main, file->path));
+        setFlag(node, "config.file", {main->path});
+    } else {
+        useWorkshopConfig(server, node, notes);
+    }
+    if (node.kind == NodeKind::Prometheus) {
+        auto features = flagValues(node, "enable-feature");
+        features.emplace_back(prometheus::skipUnsupportedFeature);
+        setFlag(node, "enable-feature", features);
+    }
+    noteReleaseDifferences(server, node, notes);
+    copyLabelEnvironment(server, node);
+    return node;
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,43 @@
+#pragma once
+
+// Converts a server of a user's deployment into a lab node, with its own files and the flags that apply in a lab.
+
+#include "cluster/nodes/services.h"
+#include "convert/cluster_note.h"
+#include "deploy/deployment.h"
+#include "exercise/exercise.h"
+
+#include <cstddef>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// Returns a valid, unused node name derived from `preferred`, and adds it to `taken`. "monitoring/prometheus:0"
+/// becomes "monitoring-prometheus-0". A name longer than `lengthMax` loses its middle; the default leaves space for a
+/// numeric suffix in a DNS label.
+std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken, std::size_t lengthMax = 60);
+
+/// Returns true if the lab controls this flag itself: the configuration path, the addresses and TLS.
+bool isLabManagedFlag(std::string_view name);
+
+/// Builds the lab node that simulates `server`. The caller sets the node's aliases and peers. If HA Lab's Prometheus or
+/// Alertmanager rejects the configuration, returns that error with its location in the user's file. Appends notes about
+/// omitted settings to `notes`.
+Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes);
+
+/// Gives the node a harmless stand-in for each secret file that its configuration names (password_file, ca_file …).
+/// Returns the services that the stand-in URLs and the OAuth token URLs point to.
+std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node);
+
+/// Joins up to 20 names for a note, and counts the rest: "a, b and 12 more".
+std::string joinAbbreviated(const std::set<std::string>& names);
+/// Formats a location for a note: "compose.yaml:12".
+std::string formatFileAndLine(const SourceLocation& location);
+
+/// Replaces all values of the node's flag `name`.
+void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values);
+std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view name);
+
+} // namespace halab::deploy

@@ -1,0 +1,185 @@
+#include "convert/stand_ins.h"
+
+#include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/nodes/kinds.h"
+#include "convert/server_node.h"
+#include "deploy/paths.h"
+#include "deploy/setups.h"
+#include "deploy/yaml_values.h"
+#include "host/address.h"
+#include "host/kernel/aliases.h"
+#include "lint/sending.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+namespace {
+
+using lab::NodeKind, lab::NodeSpec;
+
+constexpr std::size_t receiverNodesMax = 8, targetNodesMax = 5;
+
+NodeSpec makeStandInNode(NodeKind kind, std::string_view name, std::set<std::string>& taken)
+{
+    NodeSpec node;
+    node.kind = kind;
+    node.webPort = lab::kindOf(kind).webPort;
+    node.name = claimNodeName(name, taken);
+    return node;
+}
+
+/// Returns `host` if it is a simple name such as "webhook". Returns `fallback` for "localhost", addresses and dotted
+/// names.
+std::string simpleHostNameOr(const std::string& host, const std::string& fallback)
+{
+    const bool isSimpleName =
+        host.find('.') == std::string::npos && host.find(':') == std::string::npos && host != "localhost";
+    return isSimpleName ? host : fallback;
+}
+
+bool isMail(const lab::NotificationEndpoint& service) { return service.integration == "email"; }
+
+/// Returns the distinct hosts of `services`, in order of first appearance.
+std::vector<std::string> distinctServiceHosts(const std::vector<lab::NotificationEndpoint>& services)
+{
+    std::vector<std::string> hosts;
+    for (const lab::NotificationEndpoint& service : services)
+        if (std::ranges::find(hosts, service.endpoint.host) == hosts.end())
+            hosts.push_back(service.endpoint.host);
+    return hosts;
+}
+
+/// Returns the receivers that send to `host`, as on the card of its stand-in. Adds the node's name if that differs.
+std::string standInTitle(
+    const std::string& node, const std::string& host, const std::vector<lab::NotificationEndpoint>& services)
+{
+    std::vector<std::string> receivers;
+    for (const lab::NotificationEndpoint& service : services)
+        for (const std::string& receiver : service.receivers)
+            if (service.endpoint.host == host && std::ranges::count(receivers, receiver) == 0)
+                receivers.push_back(receiver);
+    return receivers.empty() || receivers == std::vector{node}
+        ? node
+        : joinAbbreviated({receivers.begin(), receivers.end()}) + " (" + node + ")";
+}
+
+std::string formatTargetCount(std::size_t count)
+{
+    return I18n::tr("%n target|%n targets", nullptr, static_cast<int>(count));
+}
+
+} // namespace
+
+std::string formatNodeAlias(const lab::NodeSpec& node, const Endpoint& endpoint, std::uint16_t nodePort)
+{
+    std::string host = kernel::HostAliasTable::isLocalhost(endpoint.host) ? "localhost" : endpoint.host;
+    if (endpoint.port == 0)
+        return host;
+    if (host.find(':') != std::string::npos)
+        host = "[" + host + "]";
+    const bool isNativePort = endpoint.port == node.webPort || endpoint.port == lab::kindOf(node.kind).secondaryPort;
+    const std::string name = host + ":" + std::to_string(endpoint.port);
+    return nodePort == (isNativePort ? endpoint.port : node.webPort) ? name : name + ":" + std::to_string(nodePort);
+}
+
+void addNodeAlias(lab::NodeSpec& node, const std::string& name)
+{
+    if (std::ranges::find(node.names, name) == node.names.end())
+        node.names.push_back(name);
+}
+
+std::vector<lab::NodeSpec> makeReceiverStandIns(
+    const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes)
+{
+    constexpr char genericName[] = "webhook";
+    const auto hosts = distinctServiceHosts(services);
+    // The remaining hosts share one node.
+    const std::size_t dedicatedCount = hosts.size() > receiverNodesMax ? receiverNodesMax - 1 : hosts.size();
+    std::vector<NodeSpec> out;
+    bool skipsTls = false;
+    for (const lab::NotificationEndpoint& service : services) {
+        const std::string& host = service.endpoint.host;
+        const auto hostIndex = static_cast<std::size_t>(std::ranges::find(hosts, host) - hosts.begin());
+        if (std::min(hostIndex, dedicatedCount) == out.size()) {
+            const bool isShared = hostIndex == dedicatedCount;
+            const auto baseName = isShared         ? std::string("other-services")
+                : service.integration == "webhook" ? simpleHostNameOr(host, genericName)
+                : isMail(service)                  ? std::string("mail")
+                                                   : service.integration;
+            out.push_back(makeStandInNode(NodeKind::Receiver, baseName, taken));
+            out.back().hasGenericName = baseName == genericName;
+            out.back().plays = isShared ? std::to_string(hosts.size() - dedicatedCount) + " other services" : host;
+            const std::vector<std::string> sharedHosts(
+                hosts.begin() + static_cast<std::ptrdiff_t>(dedicatedCount), hosts.end());
+            notes.emplace_back(
+                formatText(I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
+                                    "machine."),
+                    {isShared ? out.back().name : standInTitle(out.back().name, host, services),
+                        isShared ? joined(sharedHosts) : host}),
+                ClusterNote::Kind::AcceptingStandIn, out.back().name);
+        }
+        NodeSpec* const node = &out[std::min(hostIndex, dedicatedCount)];
+        const auto nodePort = isMail(service) ? lab::kindOf(NodeKind::Receiver).secondaryPort : node->webPort;
+        if (host != node->name || service.endpoint.port != nodePort)
+            addNodeAlias(*node, formatNodeAlias(*node, service.endpoint, nodePort));
+        skipsTls = skipsTls || service.endpoint.port == 443 || isMail(service);
+    }
+    if (skipsTls)
+        notes.push_back(I18n::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
+    return out;
+}
+
+std::vector<lab::NodeSpec> makeTargetStandIns(
+    const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes)
+{
+    std::vector<NodeSpec> out;
+    std::size_t sharedTargetCount = 0;
+    for (const auto& [job, endpoints] : jobs) {
+        const bool isShared = jobs.size() > targetNodesMax && out.size() + 1 >= targetNodesMax;
+        if (!isShared || sharedTargetCount == 0) {
+            const std::string baseName = isShared ? "other-targets"
+                : endpoints.size() == 1           ? simpleHostNameOr(endpoints.front().host, job)
+                                                  : job;
+            out.push_back(makeStandInNode(NodeKind::Target, baseName, taken));
+            out.back().plays = endpoints.size() == 1
+                ? endpoints.front().toString()
+                : formatText(I18n::tr("%1 of the job %2"), {formatTargetCount(endpoints.size()), job});
+        }
+        NodeSpec& node = out.back();
+        for (const Endpoint& endpoint : endpoints)
+            if (endpoint.host != node.name || endpoint.port != node.webPort)
+                addNodeAlias(node, formatNodeAlias(node, endpoint, node.webPort));
+        sharedTargetCount += isShared ? endpoints.size() : 0;
+        if (isShared)
+            node.plays = formatText(I18n::tr("%1 of other jobs"), {formatTargetCount(sharedTargetCount)});
+    }
+    for (const NodeSpec& node : out)
+        notes.push_back(formatText(
+            I18n::tr("%1 stands in for %2. It answers scrapes, without the real metrics."), {node.name, node.plays}));
+    return out;
+}
+
+void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes)
+{
+    const ServerFile* main = configurationFile(server);
+    if (main == nullptr || lint::wereAllTemplatesRead(server))
+        return;
+    std::set<std::string> names;
+    for (const SourceValue& name : lint::findUndefinedTemplates(server))
+        names.insert(name.value);
+    const auto& patterns = itemsOf(memberOf(main->document.root.get(), "templates"));
+    if (names.empty() || patterns.empty())
+        return;
+    std::string path = resolvePath(folderOf(main->path), patterns.front().scalar);
+    replaceAll(path, "*", "stand-in");
+    for (const std::string& name : names)
+        node.files[path] += "{{ define \"" + name + "\" }}stand-in{{ end }}\n";
+    node.originalFiles[path] = node.files[path];
+    node.sources.emplace(path, "conf/stand-ins/" + std::string(fileNameOf(path)));
+    notes.push_back(
+        formatText(I18n::tr("These templates were not read, and are assumed to exist: %1."), {joinAbbreviated(names)}));
+}
+
+} // namespace halab::deploy

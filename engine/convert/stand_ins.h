@@ -1,0 +1,34 @@
+#pragma once
+
+// Creates the nodes that stand in for what cannot run in a lab: notification services and scrape targets.
+
+#include "cluster/nodes/services.h"
+#include "convert/cluster_note.h"
+#include "deploy/deployment.h"
+#include "exercise/exercise.h"
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// Formats the shortest entry of NodeSpec::names that routes `endpoint` to the node's `nodePort`, such as
+/// "192.0.2.11:9095:9093".
+std::string formatNodeAlias(const lab::NodeSpec& node, const Endpoint& endpoint, std::uint16_t nodePort);
+/// Adds `name` to NodeSpec::names unless it is already there.
+void addNodeAlias(lab::NodeSpec& node, const std::string& name);
+
+/// Creates a receiver node for each host in `services`. If there are too many hosts, the remaining ones share one node.
+std::vector<lab::NodeSpec> makeReceiverStandIns(
+    const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes);
+
+/// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
+std::vector<lab::NodeSpec> makeTargetStandIns(
+    const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes);
+
+/// Defines the templates that the receivers of `server` use and that may be in files which were not read.
+void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes);
+
+} // namespace halab::deploy

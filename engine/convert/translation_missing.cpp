@@ -1,0 +1,89 @@
+// Adds stand-ins for what the configurations refer to but was not read.
+
+#include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/design/workshop.h"
+#include "cluster/nodes/kinds.h"
+#include "convert/server_node.h"
+#include "convert/stand_ins.h"
+#include "convert/translation.h"
+#include "export/plan.h"
+
+#include <algorithm>
+
+namespace halab::deploy::translation {
+
+void DeploymentTranslator::assignWorkshopFiles(NodeSpec& prometheus) const
+{
+    auto nodes = m_nodes;
+    const auto first = std::ranges::find(nodes, NodeKind::Prometheus, &NodeSpec::kind);
+    const std::string defaultName(lab::kindOf(NodeKind::Prometheus).firstNodeName), actualName = first->name;
+    // Otherwise the workshop's configuration would add a server of that name.
+    if (std::ranges::find(nodes, defaultName, &NodeSpec::name) == nodes.end())
+        first->name = defaultName;
+    prometheus.files = lab::workshopNode(NodeKind::Prometheus, nodes).files;
+    for (auto& [path, text] : prometheus.files)
+        replaceAll(text, "- " + first->name + ":", "- " + actualName + ":");
+    prometheus.originalFiles = prometheus.files;
+}
+
+/// Adds stand-in nodes for the missing notification services and scrape targets. A stand-in that has a machine's
+/// address is placed on that machine, so that it goes down when the machine does.
+void DeploymentTranslator::addStandIns()
+{
+    for (auto& [machine, missing] : m_missing) {
+        std::erase_if(missing.targets, [](const auto& job) { return job.second.empty(); });
+        auto nodes = makeReceiverStandIns(missing.services, m_takenNames, m_notes);
+        std::ranges::move(makeTargetStandIns(missing.targets, m_takenNames, m_notes), std::back_inserter(nodes));
+        for (NodeSpec& node : nodes) {
+            node.machine = machine;
+            // Nodes reach a stand-in directly, so it takes the place of its only proxy, too.
+            if (const auto& proxies = m_proxyMachines[node.plays];
+                machine.empty() && proxies.size() == 1 && !proxies.begin()->empty()) {
+                node.machine = *proxies.begin();
+                m_proxiedReceivers.insert(node.name);
+            }
+            m_nodes.push_back(std::move(node));
+        }
+    }
+}
+
+void DeploymentTranslator::addMissingNodes()
+{
+    addStandIns();
+    const auto addNode = [&](NodeKind kind) -> NodeSpec& {
+        auto node = lab::workshopNode(kind, m_nodes);
+        node.name = claimNodeName(node.name, m_takenNames);
+        node.isInvented = true;
+        return m_nodes.emplace_back(std::move(node));
+    };
+    const auto hasKind = [&](NodeKind kind) {
+        return std::ranges::find(m_nodes, kind, &NodeSpec::kind) != m_nodes.end();
+    };
+    if (!m_missingAlertmanagers.empty() && !hasKind(NodeKind::Receiver))
+        addNode(NodeKind::Receiver);
+    std::vector<std::string> peers;
+    for (const std::string& address : m_missingAlertmanagers) {
+        NodeSpec& node = addNode(NodeKind::Alertmanager);
+        addNodeAlias(node, formatNodeAlias(node, endpointOf(address), node.webPort));
+        peers.push_back(node.name + ":" + std::to_string(gossipPort));
+        m_guesses.push_back(
+            formatText(I18n::tr("The Alertmanager at “%1” was not read. %2 takes its place here, with the "
+                                "workshop's configuration."),
+                {address, node.name}));
+    }
+    for (NodeSpec& node : m_nodes)
+        if (peers.size() > 1 && std::ranges::find(peers, node.name + ":" + std::to_string(gossipPort)) != peers.end())
+            setFlag(node, "cluster.peer", peers);
+    for (const DeployedServer* server : m_input.deployment.serversOfKind(ServerKind::Prometheus))
+        if (mainConfigFile(*server) == nullptr)
+            assignWorkshopFiles(*nodesOf(*server).front());
+    if (hasKind(NodeKind::Prometheus))
+        return;
+    const std::string app = addNode(NodeKind::Target).name;
+    m_notes.push_back(formatText(
+        I18n::tr("No Prometheus was read, so %1 runs with the workshop's rules. Stop %2 to make an alert fire."),
+        {addNode(NodeKind::Prometheus).name, app}));
+}
+
+} // namespace halab::deploy::translation

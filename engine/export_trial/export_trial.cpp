@@ -1,0 +1,58 @@
+#include "export_trial/export_trial.h"
+
+#include "base/i18n.h"
+#include "deploy/sources/source.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+TrialSteps readBackAndBeginTrial(const ExportResult& exported, const TrialProgress& progress)
+{
+    Deployment deployment = readExportBack(exported).deployment;
+    const Deployment resolved = withoutOperator(deployment).value_or(deployment);
+    for (std::size_t i = 0; i < deployment.servers.size(); ++i) // Many fields of the operator become flags.
+        deployment.servers[i].flags = resolved.servers[i].flags;
+    std::size_t count = 0;
+    for (DeployedServer& server : deployment.servers) {
+        count += server.prometheus || server.alertmanager ? 1 : 0;
+        if (!server.version && server.image.empty()) // Assume the packages of Debian 13.
+            server.version =
+                server.kind == ServerKind::Prometheus ? Version{.major = 2, .minor = 53} : Version{.minor = 28};
+    }
+    if (count == exported.serverCount)
+        return beginTrial(deployment, exported.trialPlan, progress);
+    const auto reason = formatText(I18n::tr("HA Lab finds %1 of the %2 servers when it reads these files back."),
+        {std::to_string(count), std::to_string(exported.serverCount)});
+    return [plan = exported.trialPlan, reason] { return skippedTrialOutcomes(plan, reason); };
+}
+
+} // namespace
+
+std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult exported, TrialProgress progress)
+{
+    return [what = std::move(exported), progress = std::move(progress),
+               steps = TrialSteps()]() mutable -> std::optional<ExportResult> {
+        if (!steps)
+            steps = readBackAndBeginTrial(what, progress);
+        auto outcomes = steps();
+        if (!outcomes)
+            return std::nullopt;
+        what.outcomes = std::move(*outcomes);
+        writeExportDocuments(what);
+        return std::move(what);
+    };
+}
+
+ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress)
+{
+    for (const auto step = beginExportTrial(std::move(exported), progress);;)
+        if (auto out = step())
+            return std::move(*out);
+}
+
+} // namespace halab::deploy

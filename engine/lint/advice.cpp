@@ -1,0 +1,56 @@
+#include "lint/advice.h"
+
+#include "base/i18n.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+/// Returns the values for the chart of `server` as one line of YAML, or an empty string.
+std::string chartValuesFor(const ChartAdvice& advice, const Deployment& deployment, const DeployedServer& server)
+{
+    const auto below = [](const std::string& key, std::string_view values) {
+        return values.empty() ? std::string() : key + ": {" + std::string(values) + "}";
+    };
+    const auto isParentChart = [&](const DeployedServer& other) {
+        return other.site == server.site && other.syntax == ServerSyntax::PrometheusChart;
+    };
+    switch (server.syntax) {
+    case ServerSyntax::StackChart:
+        return server.kind == ServerKind::Prometheus ? below("prometheus", advice.stackPrometheus)
+                                                     : below("alertmanager", advice.stackAlertmanager);
+    case ServerSyntax::PrometheusChart:
+        return server.kind == ServerKind::Prometheus ? below("server", advice.prometheus) : std::string();
+    case ServerSyntax::AlertmanagerChart:
+        return std::ranges::any_of(deployment.servers, isParentChart) ? below("alertmanager", advice.alertmanager)
+                                                                      : std::string(advice.alertmanager);
+    default:
+        return {};
+    }
+}
+
+} // namespace
+
+std::string adviceFor(const LintRule& rule, const Deployment& deployment, const DeployedServer& server)
+{
+    if (const auto values = chartValuesFor(rule.chartAdvice, deployment, server); !values.empty())
+        return formatText(I18n::tr("In the chart's values, set `%1`."), {values});
+    for (const SyntaxAdvice& advice : rule.syntaxAdvice)
+        if (advice.syntax == server.syntax && (advice.kind == ServerKind::Other || advice.kind == server.kind))
+            return formatText(I18n::tr(advice.text), {kindName(server.kind, 1), server.storage.path});
+    return {};
+}
+
+void tailorAdvice(const Deployment& deployment, std::vector<CheckFinding>& findings)
+{
+    for (CheckFinding& finding : findings)
+        if (const auto* server = finding.servers.empty() ? nullptr : deployment.server(finding.servers.front()))
+            if (auto advice = adviceFor(ruleOf(finding), deployment, *server); !advice.empty())
+                finding.fix = std::move(advice);
+}
+
+} // namespace halab::deploy::lint

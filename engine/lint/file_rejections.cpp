@@ -1,0 +1,361 @@
+#include "lint/file_rejections.h"
+
+#include "base/regex.h"
+#include "deploy/placeholders.h"
+#include "deploy/setups.h"
+#include "deploy/sources/source.h"
+#include "deploy/yaml_serializer.h"
+#include "deploy/yaml_values.h"
+#include "lint/loaders.h"
+#include "lint/releases.h"
+
+#include <algorithm>
+#include <set>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+using Uncertainty = FileRejection::Uncertainty;
+
+constexpr int validationPassesMax = 8; ///< Maximum number of times that one file is validated.
+constexpr std::size_t rejectionsMax = 10; ///< Maximum number of errors reported for one file.
+/// Marks a YAML key for deletion by removeMarkedKeys(). The marker is stored in the key node's `part` field.
+constexpr int removalMarker = -1;
+
+/// A value in the user's YAML tree. Its line and column refer to the text that was passed to the server's configuration
+/// loader for validation.
+struct LocatedValue {
+    yaml::Node* key; ///< The map key under which the value is stored. nullptr for a list element or the root.
+    yaml::Node* value;
+    int keyLine, line, column;
+    bool isTopLevel;
+
+    std::string_view name() const { return key == nullptr ? std::string_view() : key->text(); }
+    bool isScalar() const { return value->kind == yaml::Node::Kind::Scalar; }
+};
+
+/// Appends every value of the YAML tree `source` to `out`. Each value gets the line and column of the corresponding
+/// node in `validated`, a tree of the same shape.
+void collectLocatedValues(const yaml::Node& validated, yaml::Node& source, bool isRoot, std::vector<LocatedValue>& out)
+{
+    if (validated.items.size() != source.items.size() || validated.members.size() != source.members.size())
+        return;
+    for (std::size_t i = 0; i < validated.items.size(); ++i) {
+        const yaml::Node& item = validated.items[i];
+        out.push_back({nullptr, &source.items[i], item.line, item.line, item.column, false});
+        collectLocatedValues(item, source.items[i], false, out);
+    }
+    for (std::size_t i = 0; i < validated.members.size(); ++i) {
+        const yaml::Member& member = validated.members[i];
+        yaml::Member& sourceMember = source.members[i];
+        out.push_back(
+            {&sourceMember.key, &sourceMember.value, member.key.line, member.value.line, member.value.column, isRoot});
+        collectLocatedValues(member.value, sourceMember.value, false, out);
+    }
+}
+
+/// Returns the value that the error refers to, or nullptr if no value is at its position.
+const LocatedValue* findOffendingValue(const std::vector<LocatedValue>& locatedValues, const LoaderError& error)
+{
+    // characters of a value that appear in "cannot unmarshal !!str `abcdefg...`"
+    constexpr std::size_t quotedLengthMax = 7;
+    const auto rankOf = [&](const LocatedValue& located) {
+        if (located.line != error.line && located.keyLine != error.line)
+            return 0;
+        if (!error.unknownKey.empty())
+            return located.name() == error.unknownKey ? 3 : 0;
+        if (located.line == error.line && located.column == error.column)
+            return 3;
+        const bool isQuoted = located.isScalar() && !located.value->scalar.empty() &&
+            error.message.find(located.value->scalar.substr(0, quotedLengthMax)) != std::string::npos;
+        return isQuoted || isUnquotedPlaceholder(*located.value) ? 2 : 1;
+    };
+    const auto best = std::ranges::max_element(locatedValues, {}, rankOf);
+    return best == locatedValues.end() || rankOf(*best) == 0 ? nullptr : &*best;
+}
+
+bool messageMatches(const LoaderError& error, const Regex& pattern) { return pattern.matches(error.message); }
+
+bool isCausedByPlaceholder(
+    const LoaderError& error, const LocatedValue* located, const std::vector<LocatedValue>& locatedValues)
+{
+    static const Regex aboutTemplate = *Regex::compile(R"(: (label|annotation) "[^"]*": )");
+    if (error.message.starts_with("undefined ")) // a receiver or a time interval
+        return hasPlaceholder(error.message) || std::ranges::any_of(locatedValues, [](const LocatedValue& candidate) {
+            return candidate.name() == "name" && hasPlaceholder(candidate.value->scalar);
+        });
+    if (!error.unknownKey.empty())
+        return hasPlaceholder(error.unknownKey);
+    if (error.message.find(" already ") != std::string::npos) // a duplicate key
+        return false;
+    if (located == nullptr)
+        return hasPlaceholder(error.message);
+    if (isUnquotedPlaceholder(*located->value))
+        return true;
+    if (located->isScalar())
+        return located->name() == "expr" ? hasPlaceholder(located->value->scalar)
+                                         : mayBePlaceholder(located->value->scalar);
+    const auto isBlamed = [&](const yaml::Node& value) {
+        const bool isQuoted = error.message.find(value.scalar) != std::string::npos;
+        return isQuoted ? mayBePlaceholder(value.scalar) && !messageMatches(error, aboutTemplate)
+                        : hasPlaceholder(value.scalar);
+    };
+    return std::ranges::any_of(located->value->items, isBlamed) ||
+        std::ranges::any_of(located->value->members, [&](const yaml::Member& member) {
+            return member.key.text() != "alert" && member.key.text() != "name" && isBlamed(member.value);
+        });
+}
+
+/// Replaces placeholders in a configuration's YAML tree with values from dummyValueFor(), so that validation can
+/// continue.
+/// `offending` is the value that caused `error`. If there is no dummy value for it and a duration or boolean is
+/// expected, marks its key for removal. The setting's default then applies.
+/// Returns true if `offending` was replaced or marked.
+bool replacePlaceholders(
+    const std::vector<LocatedValue>& locatedValues, const LocatedValue* offending, const LoaderError& error)
+{
+    static const Regex hasDefault = *Regex::compile("duration|into bool");
+    for (const LocatedValue& located : locatedValues)
+        if (const auto text = dummyValueFor(located.name()); text && located.isScalar() &&
+            (&located == offending ||
+                (located.name() == "expr" ? hasPlaceholder : mayBePlaceholder)(located.value->scalar))) {
+            located.value->scalar = *text;
+            located.value->quoted = false;
+        }
+    if (offending == nullptr || offending->key == nullptr || !offending->isScalar())
+        return false;
+    if (!dummyValueFor(offending->name()) && messageMatches(error, hasDefault))
+        offending->key->part = removalMarker;
+    return dummyValueFor(offending->name()) || offending->key->part == removalMarker;
+}
+
+void removeMarkedKeys(yaml::Node& node)
+{
+    std::erase_if(node.members, [](const yaml::Member& member) { return member.key.part == removalMarker; });
+    for (auto& item : node.items)
+        removeMarkedKeys(item);
+    for (auto& member : node.members)
+        removeMarkedKeys(member.value);
+}
+
+/// Validates one file of one server. Some errors may not occur in the real deployment, such as an error caused by a
+/// placeholder. The finder works around those errors and validates again, to find further errors.
+class FileRejectionFinder {
+public:
+    FileRejectionFinder(const DeployedServer& server, const ServerFileValidator& validator,
+        const SourceDocument& document, ValidatedFileKind fileKind)
+        : m_server(server)
+        , m_validator(validator)
+        , m_document(document)
+        , m_fileKind(fileKind)
+    {
+    }
+
+    std::vector<FileRejection> findRejections() &&
+    {
+        if (m_fileKind == ValidatedFileKind::Template)
+            validateTemplate();
+        else if (!m_document.root)
+            reportSyntaxError();
+        else
+            validateYaml();
+        return std::move(m_rejections);
+    }
+
+private:
+    void addRejection(SourceLocation location, std::string message, Uncertainty uncertainty, bool isKeyError = false)
+    {
+        // Report only the first placeholder of a file.
+        const bool isAlreadyReported = uncertainty == Uncertainty::Placeholder &&
+            std::ranges::count(m_rejections, uncertainty, &FileRejection::uncertainty) > 0;
+        if (isAlreadyReported || m_rejections.size() >= rejectionsMax)
+            return;
+        m_rejections.push_back({.server = &m_server,
+            .location = std::move(location),
+            .message = std::move(message),
+            .release = m_validator.primaryReleaseText(),
+            .isKeyError = isKeyError,
+            .isInRuleResource = m_fileKind == ValidatedFileKind::RuleResource,
+            .uncertainty = uncertainty == Uncertainty::None && !m_server.receivesFlagsDirectly
+                ? Uncertainty::CompletedAtDeployment
+                : uncertainty});
+    }
+
+    void reportSyntaxError()
+    {
+        if (const auto fault = isTemplateFile(m_document) ? std::nullopt : findYamlError(m_document))
+            addRejection({.file = m_document.location.file, .line = fault->line, .column = fault->column},
+                fault->message, Uncertainty::None);
+    }
+
+    void validateTemplate()
+    {
+        // Double braces belong to the Alertmanager template itself. These patterns belong to Jinja, ERB and Helm.
+        static const Regex foreign = *Regex::compile(R"(\{%|<%|[^\w)]\.(Values|Release)\.)");
+        static const Regex linePrefix = *Regex::compile(R"(^template: FILE:(\d+):(?s:.*))");
+        for (const LoaderError& error : m_validator.validate(m_document.text, m_fileKind)) {
+            const bool isLater = m_validator.mayBeNewer() && error.message.ends_with("not defined");
+            SourceLocation at{
+                .file = m_document.location.file, .line = std::max(m_document.location.line, 1), .column = 1};
+            std::string message = error.message;
+            if (linePrefix.matches(message)) {
+                at.line += std::stoi(linePrefix.replaceAll(message, "$1")) - 1;
+                message = "template:" + message.substr(message.find(": ", message.find("FILE")) + 1);
+            }
+            addRejection(at, message,
+                foreign.matches(m_document.text) ? Uncertainty::Placeholder
+                    : isLater                    ? Uncertainty::LaterRelease
+                                                 : Uncertainty::None);
+        }
+    }
+
+    void validateYaml()
+    {
+        const bool hasText = !m_document.text.empty() || m_document.root->isNull();
+        std::string text = hasText ? m_document.text : toBlockYaml(*m_document.root);
+        std::optional<yaml::Node> tree;
+        for (int pass = 0; pass < validationPassesMax; ++pass) {
+            const auto errors = m_validator.validate(text, m_fileKind);
+            const auto parsed = errors.empty() ? nullptr : makeDocument(text, {.file = {}, .line = 1}).root;
+            if (!parsed)
+                return;
+            if (!tree)
+                tree = *m_document.root;
+            std::vector<LocatedValue> locatedValues;
+            collectLocatedValues(*parsed, *tree, true, locatedValues);
+            if (!handleErrors(errors, locatedValues))
+                return;
+            removeMarkedKeys(*tree);
+            text = toBlockYaml(*tree);
+        }
+    }
+
+    /// Records the errors of one validation pass, and prepares the YAML tree for the next pass. Placeholders get dummy
+    /// values. Keys that may belong to a newer release are marked for removal. Returns false if another pass would find
+    /// nothing new.
+    bool handleErrors(const std::vector<LoaderError>& errors, const std::vector<LocatedValue>& locatedValues)
+    {
+        static const Regex aboutKeys = *Regex::compile("can only be used with|at most one of ");
+        std::vector<std::pair<const LoaderError*, const LocatedValue*>> placeholders;
+        bool canRetry = true;
+        for (const LoaderError& error : errors) {
+            const LocatedValue* located = findOffendingValue(locatedValues, error);
+            const bool isKey = !error.unknownKey.empty();
+            const bool isBuiltIn = isKey && mayBeSupportedByBuild(m_server, error.unknownKey);
+            const Uncertainty uncertainty =
+                isBuiltIn ? Uncertainty::LaterRelease : uncertaintyOf(error, located, locatedValues);
+            const yaml::Node* node = located == nullptr ? nullptr : isKey ? located->key : located->value;
+            if (!isBuiltIn)
+                addRejection(node == nullptr ? m_document.location : locationOf(*node, m_document.location.file),
+                    error.message, uncertainty, isKey || messageMatches(error, aboutKeys));
+            // Without an image or version, an unknown top-level key suggests that the file is for another program.
+            const bool mayBelongToOtherProgram =
+                located != nullptr && located->isTopLevel && m_server.image.empty() && !m_server.version;
+            if (uncertainty == Uncertainty::LaterRelease && isKey && mayBelongToOtherProgram)
+                return false;
+            if (uncertainty == Uncertainty::LaterRelease && isKey && located != nullptr) {
+                located->key->part = removalMarker;
+                m_hasRemovedKeys = true;
+            } else if (uncertainty == Uncertainty::Placeholder) {
+                placeholders.emplace_back(&error, located);
+            } else {
+                canRetry = false;
+            }
+        }
+        return canRetry && std::ranges::all_of(placeholders, [&](const auto& placeholder) {
+            return replacePlaceholders(locatedValues, placeholder.second, *placeholder.first);
+        });
+    }
+
+    Uncertainty uncertaintyOf(
+        const LoaderError& error, const LocatedValue* located, const std::vector<LocatedValue>& locatedValues)
+    {
+        static const Regex unknown = *Regex::compile(
+            R"(unknown (function|relabel action|scrape protocol|.*role)|is not enabled|is experimental|function "\w+" not defined)");
+        static const Regex missing = *Regex::compile(
+            "^no (global|Slack|discord) |^missing .*(URL|url|key|token|chat_id|authorization)|^(either|one of) ");
+        if (!m_isTemplate)
+            m_isTemplate = isTemplateFile(m_document);
+        if (*m_isTemplate || isCausedByPlaceholder(error, located, locatedValues))
+            return Uncertainty::Placeholder;
+        const std::string& key = error.unknownKey;
+        const bool isNew = key.empty()
+            ? messageMatches(error, unknown)
+            : !isInvalidInFutureReleases(m_server.kind, key, located != nullptr && located->isTopLevel);
+        if ((m_validator.mayBeNewer() && isNew) || (m_hasRemovedKeys && messageMatches(error, missing)))
+            return Uncertainty::LaterRelease;
+        // Secrets are often separate values that are passed when the chart is installed.
+        const bool isFromChart = messageMatches(error, missing) &&
+            (!m_document.originalText.empty() || m_document.text == toBlockYaml(*m_document.root));
+        return isFromChart ? Uncertainty::CompletedAtDeployment : Uncertainty::None;
+    }
+
+    const DeployedServer& m_server;
+    const ServerFileValidator& m_validator;
+    const SourceDocument& m_document;
+    ValidatedFileKind m_fileKind;
+    std::vector<FileRejection> m_rejections;
+    /// Cached result: whether a templating tool processes the file before deployment.
+    std::optional<bool> m_isTemplate;
+    bool m_hasRemovedKeys = false;
+};
+
+std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> filesLoadedBy(
+    const DeployedServer& server, const ServerFile* main)
+{
+    std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> out;
+    const auto addNamed = [&](std::string_view key, ValidatedFileKind fileKind) {
+        for (const SourceDocument* document : referencedDocuments(server, *main, key))
+            out.emplace_back(document, fileKind);
+    };
+    if (main != nullptr) {
+        out.emplace_back(&main->document, ValidatedFileKind::Configuration);
+        if (server.kind == ServerKind::Prometheus) {
+            addNamed("scrape_config_files", ValidatedFileKind::ScrapeConfigs);
+            addNamed("rule_files", ValidatedFileKind::Rules);
+        } else {
+            addNamed("templates", ValidatedFileKind::Template);
+        }
+    }
+    if (server.prometheus)
+        for (const SourceDocument& document : server.prometheus->ruleResources)
+            out.emplace_back(&document, ValidatedFileKind::RuleResource);
+    return out;
+}
+
+} // namespace
+
+std::vector<FileRejection> findFileRejections(const Deployment& deployment)
+{
+    std::vector<FileRejection> out;
+    if (deployment.isRunning)
+        return out; // running servers have accepted their files, and serve them reformatted
+    const std::string emptyText;
+    std::set<std::tuple<SourceLocation, std::size_t, std::string>> seen;
+    for (const DeployedServer& server : deployment.servers) {
+        if (server.kind == ServerKind::Other || isLegacyRelease(server))
+            continue;
+        const ServerFile* main = configurationFile(server);
+        const ServerFileValidator validator(server, main == nullptr ? emptyText : main->document.text);
+        for (const auto& [document, fileKind] : filesLoadedBy(server, main))
+            if (document->known &&
+                seen.emplace(document->location, std::hash<std::string>()(document->text), validator.cacheKey()).second)
+                std::ranges::move(FileRejectionFinder(server, validator, *document, fileKind).findRejections(),
+                    std::back_inserter(out));
+    }
+    return out;
+}
+
+std::optional<std::string> dummyValueFor(std::string_view key)
+{
+    if (key.ends_with("url"))
+        return "https://placeholder.example/";
+    if (key.ends_with("smarthost"))
+        return "placeholder.example:25";
+    if (key == "chat_id" || key == "port")
+        return "1";
+    return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
+}
+
+} // namespace halab::deploy::lint

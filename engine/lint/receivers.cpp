@@ -1,0 +1,108 @@
+// Lint rules for notifications that reach nobody.
+
+#include "base/i18n.h"
+#include "base/url.h"
+#include "lint/rule_table.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+void checkLeftoverLabReceiver(const DeploymentView& view, RuleReporter& report)
+{
+    constexpr std::string_view labName = "webhook";
+    constexpr std::uint16_t labPort = 8080;
+    for (const DeployedServer& server : view.deployment().servers) {
+        if (!server.alertmanager)
+            continue;
+        for (const DeployedReceiver& receiver : server.alertmanager->receivers)
+            for (const DeployedIntegration& integration : receiver.integrations) {
+                const auto url = parseUrl(integration.url.value);
+                if (!url || url->host != labName || url->port != labPort)
+                    continue;
+                const ResolvedAddress reach =
+                    view.resolveAddress(server, {.value = "webhook:8080", .location = {}}, ServerKind::Other);
+                if (!reach.servers.empty() || reach.frontend != nullptr)
+                    continue;
+                report.add({&server}, integration.url.location,
+                    I18n::tr("Notifications still go to the lab's webhook, which does not exist here."));
+                return; // one finding is enough
+            }
+    }
+}
+
+bool hasEmptyReceiver(const AlertmanagerSetup& setup, const DeployedRoute& route)
+{
+    const DeployedReceiver* receiver = setup.receiver(route.receiver.value);
+    return route.receiver.known && receiver != nullptr && receiver->integrations.empty();
+}
+
+/// Returns false if a child route without matchers takes all alerts.
+bool isRootReceiverUsed(const DeployedRoute& root)
+{
+    return std::ranges::none_of(root.routes, [](const DeployedRoute& child) {
+        return child.matchers.empty() && child.areMatchersKnown && !child.continues;
+    });
+}
+
+void reportEmptyReceiver(const DeployedRoute& route, RuleReporter& report)
+{
+    report.add(route.receiver.location.line > 0 ? route.receiver.location : route.location,
+        formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
+            {route.receiver.value}));
+}
+
+void checkNobodyIsNotified(const DeploymentView& view, RuleReporter& report)
+{
+    for (const DeployedServer& server : view.deployment().servers) {
+        if (!server.alertmanager)
+            continue;
+        const AlertmanagerSetup& setup = *server.alertmanager;
+        if (isRootReceiverUsed(setup.route) && hasEmptyReceiver(setup, setup.route)) {
+            reportEmptyReceiver(setup.route, report);
+            continue;
+        }
+        for (const std::string severity : {"critical", "page"}) {
+            const auto routes = setup.matchingRoutes({{"alertname", "Any"}, {"severity", severity}});
+            const bool notifiesNobody = !routes.empty() && std::ranges::all_of(routes, [&](const DeployedRoute* route) {
+                return hasEmptyReceiver(setup, *route) && !isDiscardReceiverName(route->receiver.value);
+            });
+            if (notifiesNobody)
+                reportEmptyReceiver(*routes.front(), report);
+        }
+    }
+}
+
+} // namespace
+
+const LintRule leftoverLabReceiver{
+    .id = "lab-receiver-left",
+    .severity = Severity::Error,
+    .description =
+        "Notifications go to the webhook of the labs, http://webhook:8080. The deployment has no such server.",
+    .consequence = "The notifications fail. Alertmanager retries for a while and then drops them.",
+    .fix = I18n::trNoop("Configure your own receiver, for example e-mail, chat or an on-call service."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml, needs::complete(needs::alertmanagerNetwork)}),
+    .check = checkLeftoverLabReceiver,
+};
+
+const LintRule nobodyIsNotified{
+    .id = "nobody-is-told",
+    .severity = Severity::Warning,
+    .description =
+        "Alerts end at a receiver without integrations. The rule checks the root route, and the routes of alerts "
+        "with severity critical or page. Below the root route, it accepts receivers with a name such as null, "
+        "none, blackhole, silent or drop.",
+    .consequence = "Alertmanager flushes the groups and logs them as done, but nobody is notified.",
+    .fix = I18n::trNoop("Add an integration to the receiver. If nobody should be notified, add the comment \"# halab: "
+                        "allow nobody-is-told\"."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .check = checkNobodyIsNotified,
+};
+
+} // namespace halab::deploy::lint

@@ -1,0 +1,294 @@
+// Lint rules for alerts that relabelling, routes, inhibitions or time intervals keep from their receivers.
+
+#include "base/i18n.h"
+#include "deploy/setups.h"
+#include "deploy/yaml_values.h"
+#include "explain/weekly_schedule.h"
+#include "lint/rule_table.h"
+#include "lint/sent_labels.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <map>
+#include <set>
+#include <tuple>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+using alertmanager::Route;
+
+/// An Alertmanager's configuration, and the alerts that it may receive.
+struct RoutingSubject {
+    const DeployedServer& server;
+    const SourceDocument& document;
+    const alertmanager::Config& config;
+    const Route& root;
+    std::vector<PredictedAlert> alerts = {};
+    std::vector<const DeployedRoute*> routes = {}; ///< Indexed by Route::index().
+};
+
+void flattenRoutes(const DeployedRoute& route, std::vector<const DeployedRoute*>& out)
+{
+    out.push_back(&route);
+    for (const DeployedRoute& child : route.routes)
+        flattenRoutes(child, out);
+}
+
+std::set<std::string> collectMatchedLabels(const RoutingSubject& subject)
+{
+    std::set<std::string> out;
+    const auto add = [&](const std::vector<model::Matcher>& matchers) {
+        for (const model::Matcher& matcher : matchers)
+            out.insert(matcher.name());
+    };
+    subject.root.walk([&](const Route& route) { add(route.matchers()); });
+    for (const auto& rule : subject.config.inhibitRules) {
+        add(rule.allSourceMatchers());
+        add(rule.allTargetMatchers());
+        out.insert(rule.equal.begin(), rule.equal.end());
+    }
+    return out;
+}
+
+/// Returns the alerts that the Prometheus servers may send to the subject's Alertmanager.
+std::vector<PredictedAlert> predictReceivedAlerts(const DeploymentView& view, const RoutingSubject& subject)
+{
+    const auto names = collectMatchedLabels(subject);
+    std::vector<PredictedAlert> out;
+    for (const DeployedServer& sender : view.deployment().servers) {
+        if (!sender.prometheus)
+            continue;
+        const auto mayReach = [&](const SourceValue& target) {
+            const auto resolved = view.resolveAddress(sender, target, ServerKind::Alertmanager);
+            return !resolved.isKnown || resolved.includes(subject.server);
+        };
+        for (const AlertmanagerTargets& entry : sender.prometheus->alertmanagers)
+            if (!entry.targets.discoveryKeys.empty() || std::ranges::any_of(entry.targets.staticTargets, mayReach))
+                std::ranges::move(predictAlerts(view, sender, entry, names), std::back_inserter(out));
+    }
+    std::erase_if(out, [](const PredictedAlert& alert) { return alert.isDropped; });
+    return out;
+}
+
+/// Calls `visit` once for each Alertmanager configuration that is complete, loads, and has no placeholder in its
+/// matchers.
+void forEachRoutingSubject(const DeploymentView& view, const std::function<void(const RoutingSubject&)>& visit)
+{
+    std::set<SourceLocation> seen;
+    for (const DeployedServer& server : view.deployment().servers) {
+        const ServerFile* file = server.alertmanager ? configurationFile(server) : nullptr;
+        if (file == nullptr || !server.operatorGeneratedFiles.empty() || !seen.insert(file->document.location).second)
+            continue;
+        const auto config = alertmanager::loadConfig(file->document.text, {}, server.alertmanagerRelease());
+        if (!config)
+            continue;
+        const auto root = Route::build(config->route);
+        RoutingSubject subject{.server = server, .document = file->document, .config = *config, .root = *root};
+        flattenRoutes(server.alertmanager->route, subject.routes);
+        std::size_t routeCount = 0;
+        root->walk([&](const Route& /*route*/) { ++routeCount; });
+        subject.alerts = predictReceivedAlerts(view, subject);
+        if (routeCount == subject.routes.size() &&
+            std::ranges::all_of(subject.routes, &DeployedRoute::areMatchersKnown))
+            visit(subject);
+    }
+}
+
+/// Appends the routes that may take `alert`, for any values of its unknown labels.
+void collectPossibleRoutes(const Route& route, const PredictedAlert& alert, std::vector<const Route*>& out)
+{
+    bool isTaken = false;
+    for (const auto& child : route.children()) {
+        const Tristate matches = alert.matches(child->matchers());
+        if (matches != Tristate::No)
+            collectPossibleRoutes(*child, alert, out);
+        isTaken = isTaken || matches == Tristate::Yes;
+        if (matches == Tristate::Yes && !child->continues())
+            break;
+    }
+    if (!isTaken)
+        out.push_back(&route);
+}
+
+void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
+{
+    if (!wereAllRulesRead(view.deployment()))
+        return;
+    std::set<std::string> reached; // by name, because one Alertmanager of a cluster is enough
+    std::vector<std::tuple<std::string, SourceLocation, std::string>> candidates;
+    forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
+        if (std::ranges::all_of(subject.alerts, &PredictedAlert::isHeartbeat))
+            return;
+        std::vector<const Route*> routes{&subject.root}; // the default receiver is a fallback
+        for (const PredictedAlert& alert : subject.alerts)
+            collectPossibleRoutes(subject.root, alert, routes);
+        for (const Route* route : routes)
+            reached.insert(route->options().receiver);
+        for (const DeployedReceiver& receiver : subject.server.alertmanager->receivers) {
+            if (receiver.integrations.empty())
+                continue;
+            const std::string& name = receiver.name.value;
+            const auto route = std::ranges::find(
+                subject.routes, name, [](const DeployedRoute* candidate) { return candidate->receiver.value; });
+            if (route == subject.routes.end())
+                candidates.emplace_back(name, receiver.name.location, I18n::tr("No route leads to the receiver %1."));
+            else
+                candidates.emplace_back(
+                    name, (*route)->location, I18n::tr("No alerting rule in these files reaches the receiver %1."));
+        }
+    });
+    for (const auto& [name, location, message] : candidates)
+        if (!reached.contains(name))
+            report.add(location, formatText(message, {name}));
+}
+
+bool alwaysInhibits(const alertmanager::InhibitRuleConfig& rule, const PredictedAlert& source,
+    const PredictedAlert& target, const std::vector<model::Matcher>& sourceMatchers,
+    const std::vector<model::Matcher>& targetMatchers)
+{
+    // Two alerts that both match both sides do not inhibit each other.
+    return target.matches(targetMatchers) == Tristate::Yes &&
+        (target.matches(sourceMatchers) == Tristate::No || source.matches(targetMatchers) == Tristate::No) &&
+        std::ranges::all_of(rule.equal, [&](const std::string& name) {
+            return target.isKnown(name) && target.labels.get(name) == source.labels.get(name);
+        });
+}
+
+void checkAlwaysInhibited(const DeploymentView& view, RuleReporter& report)
+{
+    forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
+        const auto& nodes = itemsOf(memberOf(subject.document.root.get(), "inhibit_rules"));
+        for (std::size_t i = 0; i < std::min(nodes.size(), subject.config.inhibitRules.size()); ++i) {
+            const auto& rule = subject.config.inhibitRules[i];
+            const auto sourceMatchers = rule.allSourceMatchers(), targetMatchers = rule.allTargetMatchers();
+            // Without a source, the rule is a way to mute the alerts that it names, as in kube-prometheus-stack.
+            if (sourceMatchers.empty() && std::ranges::count(targetMatchers, "alertname", &model::Matcher::name) > 0)
+                continue;
+            for (const PredictedAlert& source : subject.alerts) {
+                if (!source.isHeartbeat || source.matches(sourceMatchers) != Tristate::Yes)
+                    continue;
+                const auto target = std::ranges::find_if(subject.alerts, [&](const PredictedAlert& alert) {
+                    return alwaysInhibits(rule, source, alert, sourceMatchers, targetMatchers);
+                });
+                if (target != subject.alerts.end())
+                    report.add(locationOf(nodes[i], subject.document.location.file),
+                        formatText(I18n::tr("%1 always fires, so it always inhibits %2."),
+                            {source.rule->name.value, target->rule->name.value}));
+            }
+        }
+    });
+}
+
+void checkAlertMuted(const DeploymentView& view, RuleReporter& report)
+{
+    forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
+        std::map<const Route*, explain::WeeklySchedule> schedules;
+        const auto locationOfRoute = [&](const Route* route) {
+            return subject.routes[static_cast<std::size_t>(route->index())]->location;
+        };
+        for (const PredictedAlert& alert : subject.alerts) {
+            std::vector<const Route*> routes;
+            collectPossibleRoutes(subject.root, alert, routes);
+            std::erase_if(routes, [&](const Route* route) {
+                return subject.config.receiver(route->options().receiver)->integrations.empty();
+            });
+            explain::WeeklySchedule muted;
+            muted.minutes.set();
+            for (const Route* route : routes) {
+                const auto [active, isNew] = schedules.try_emplace(route);
+                if (isNew)
+                    active->second = explain::findActiveMinutes(subject.config, *route);
+                if (isNew && active->second.minutes.none())
+                    report.add(locationOfRoute(route),
+                        formatText(
+                            I18n::tr("The route to the receiver %1 is muted all week."), {route->options().receiver}));
+                muted = {.minutes = muted.minutes & ~active->second.minutes, .zone = active->second.zone};
+            }
+            if (!routes.empty() && muted.minutes.any() && isPagingSeverity(alert.labels.get("severity")))
+                report.add(locationOfRoute(routes.front()),
+                    formatText(I18n::tr("Alerts with severity %1, such as %2, reach nobody on %3."),
+                        {alert.labels.get("severity"), alert.rule->name.value, explain::formatSchedule(muted)}));
+        }
+    });
+}
+
+void checkAlertAlwaysDropped(const DeploymentView& view, RuleReporter& report)
+{
+    std::vector<PredictedAlert> alerts;
+    for (const DeployedServer& server : view.deployment().servers)
+        for (std::size_t i = 0; server.prometheus && i < server.prometheus->alertmanagers.size(); ++i)
+            std::ranges::move(
+                predictAlerts(view, server, server.prometheus->alertmanagers[i], {}), std::back_inserter(alerts));
+    std::set<std::pair<std::string, std::string>> sent;
+    for (const PredictedAlert& alert : alerts)
+        if (!alert.isDropped)
+            sent.emplace(alert.rule->name.value, alert.rule->expression.value);
+    for (const PredictedAlert& alert : alerts) {
+        if (sent.contains({alert.rule->name.value, alert.rule->expression.value}))
+            continue;
+        const ServerFile* file = configurationFile(*alert.server);
+        const auto* list = file == nullptr
+            ? nullptr
+            : memberOf(memberOf(file->document.root.get(), "alerting"), "alert_relabel_configs");
+        report.add(
+            list != nullptr ? locationOf(*list, file->document.location.file) : alert.server->prometheus->location,
+            formatText(I18n::tr("Alert relabelling always drops %1."), {alert.rule->name.value}));
+    }
+}
+
+} // namespace
+
+const LintRule receiverUnreached{
+    .id = "receiver-unreached",
+    .severity = Severity::Warning,
+    .description =
+        "A receiver has an integration, but no alerting rule can reach it. The receiver of the root route is exempt.",
+    .consequence = "The receiver is never notified, while the others work as usual.",
+    .fix = I18n::trNoop(
+        "Compare the route's matchers and position with the labels of your rules, or remove the receiver."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .check = checkReceiverUnreached,
+};
+
+const LintRule alwaysInhibited{
+    .id = "always-inhibited",
+    .severity = Severity::Warning,
+    .description = "An alert that always fires matches the source of an inhibition.",
+    .consequence = "The alerts that match the target are never sent.",
+    .fix = I18n::trNoop(
+        "Exclude the heartbeat from source_matchers, or list a label in equal that tells the alerts apart."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanagerYml}),
+    .check = checkAlwaysInhibited,
+};
+
+const LintRule alertMuted{
+    .id = "alert-muted",
+    .severity = Severity::Warning,
+    .description = "Time intervals mute a route all week, or leave hours in which an alert with severity critical or "
+                   "page reaches nobody.",
+    .consequence = "Nobody is notified during these hours. A muted route does not pass the alert on to another route.",
+    .fix = I18n::trNoop("Change the time intervals, or set continue: true and add a route for the other hours."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .check = checkAlertMuted,
+};
+
+const LintRule alertAlwaysDropped{
+    .id = "always-dropped",
+    .severity = Severity::Warning,
+    .description = "alert_relabel_configs drops an alert on every server, whatever labels its series has.",
+    .consequence = "The alert fires in Prometheus, and no Alertmanager receives it.",
+    .fix = I18n::trNoop("Narrow the drop or keep rule in alert_relabel_configs, or remove the alerting rule."),
+    .evidence = "",
+    .requirements =
+        RuleRequirements({needs::ruleFiles, needs::prometheus(ServerAspect::Configuration, "alert_relabel_configs")}),
+    .check = checkAlertAlwaysDropped,
+};
+
+} // namespace halab::deploy::lint

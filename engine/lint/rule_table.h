@@ -1,0 +1,131 @@
+#pragma once
+
+// The table of the rules that check files. A new rule needs its declaration and its row here.
+
+#include "lint/rule.h"
+
+#include <array>
+
+namespace halab::deploy::lint {
+
+// replica_labels.cpp: external labels that distinguish Prometheus replicas and must not reach Alertmanager
+extern const LintRule replicaLabelInAlerts, sameExternalLabels, replicaVariableUnset, replicaVariableNotExpanded;
+// alert_delivery.cpp: the path of an alert from every Prometheus to every Alertmanager
+extern const LintRule alertsThroughLoadBalancer, alertmanagerNotTargeted, gossipPortAsTarget, pathPrefixMissing,
+    alertmanagerUnknown;
+// gossip.cpp: Alertmanagers that cannot reach each other
+extern const LintRule clusterNotConnected, gossipHalfOpen, clusterSwitchedOff, duplicatePeerKeyInHelmValues,
+    peerNotResolvable;
+// membership.cpp: advertised addresses, cluster labels and peer names
+extern const LintRule advertiseAddressMissing, advertiseAddressIsAName, advertisedAddressUnreachable,
+    clusterWithoutALabel, clusterLabelsDiffer, peerNamesEqual;
+// notifying.cpp: routes, receivers and their timings
+extern const LintRule alertmanagerConfigsDiffer, repeatBeyondRetention, peerTimeoutTooShort,
+    peerWaitExceedsGroupInterval;
+// receivers.cpp: receivers that do not reach a person
+extern const LintRule leftoverLabReceiver, nobodyIsNotified;
+// routing.cpp: alerts that the configuration keeps from their receivers
+extern const LintRule receiverUnreached, alwaysInhibited, alertMuted, alertAlwaysDropped;
+// sending.cpp: notifications that cannot be sent
+extern const LintRule templateUndefined, receiverOnLocalhost;
+// unscraped_series.cpp: alerts on series that no server stores
+extern const LintRule seriesNotScraped;
+// web_access.cpp: connections that an Alertmanager does not accept
+extern const LintRule alertsNotAccepted;
+// discontinued_services.cpp: integrations whose service is being discontinued
+extern const LintRule opsgenieEnds, teamsWebhooksEnded;
+// heartbeat.cpp: the always-firing alert that shows that monitoring works
+extern const LintRule noDeadMansSwitch, deadMansSwitchMuted;
+// placement.cpp: replicas that fail together, disruption budgets and scheduling
+extern const LintRule replicasOnOneMachine, replicasInOneZone, replicasOnSameNode, singleReplica, drainedTogether,
+    queriesAlternateBetweenReplicas;
+extern const LintRule budgetBlocksDrains, disruptionBudgetRejected, podUnschedulable;
+// storage.cpp: data directories, volumes and mounts
+extern const LintRule sharedDataFolder, storageNotPersistent, fileMountedAlone, networkFileSystem, killedWhileReplaying;
+// alerts.cpp: alerts that fail to fire, or fire falsely
+extern const LintRule vanishedTargetNotDetected, forShorterThanAScrape, ruleFileMissing, valueInLabel;
+extern const LintRule alertNeverFires, ruleNotLoaded;
+// pairs.cpp: replicas that should have the same configuration and monitor each other
+extern const LintRule prometheusServersDiffer, serverNotMonitored, downWithoutAlert;
+// refusals.cpp: flags and files that the deployed release rejects
+extern const LintRule flagRejected, configKeyRejected, fileRejected, alertApiVersionRejected;
+// scrapes.cpp: the path at which a server of the deployment is scraped
+extern const LintRule scrapePathWrong;
+// surroundings.cpp: the operator, Helm charts and exposed endpoints
+extern const LintRule operatorRefusesKey, namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
+
+/// The rules for the most common problems come first.
+inline constexpr auto builtInRules = std::to_array<const LintRule*>({
+    &replicaLabelInAlerts,
+    &alertsThroughLoadBalancer,
+    &clusterNotConnected,
+    &gossipHalfOpen,
+    &noDeadMansSwitch,
+    &deadMansSwitchMuted,
+    &advertiseAddressMissing,
+    &alertmanagerConfigsDiffer,
+    &replicasOnOneMachine,
+    &replicasInOneZone,
+    &replicasOnSameNode,
+    &singleReplica,
+    &repeatBeyondRetention,
+    &sharedDataFolder,
+    &alertmanagerNotTargeted,
+    &gossipPortAsTarget,
+    &vanishedTargetNotDetected,
+    &storageNotPersistent,
+    &drainedTogether,
+    &budgetBlocksDrains,
+    &disruptionBudgetRejected,
+    &podUnschedulable,
+    &killedWhileReplaying,
+    &peerTimeoutTooShort,
+    &peerWaitExceedsGroupInterval,
+    &sameExternalLabels,
+    &replicaVariableUnset,
+    &replicaVariableNotExpanded,
+    &prometheusServersDiffer,
+    &serverNotMonitored,
+    &downWithoutAlert,
+    &flagRejected,
+    &configKeyRejected,
+    &fileRejected,
+    &alertApiVersionRejected,
+    &clusterSwitchedOff,
+    &duplicatePeerKeyInHelmValues,
+    &advertiseAddressIsAName,
+    &advertisedAddressUnreachable,
+    &pathPrefixMissing,
+    &scrapePathWrong,
+    &clusterWithoutALabel,
+    &clusterLabelsDiffer,
+    &peerNamesEqual,
+    &peerNotResolvable,
+    &forShorterThanAScrape,
+    &alertNeverFires,
+    &ruleNotLoaded,
+    &valueInLabel,
+    &queriesAlternateBetweenReplicas,
+    &fileMountedAlone,
+    &operatorRefusesKey,
+    &namespaceMatcher,
+    &chartIgnoresValue,
+    &leftoverLabReceiver,
+    &networkFileSystem,
+    &lifecycleApiExposed,
+    &alertmanagerUnknown,
+    &ruleFileMissing,
+    &nobodyIsNotified,
+    &alertsNotAccepted,
+    &receiverUnreached,
+    &alwaysInhibited,
+    &alertMuted,
+    &alertAlwaysDropped,
+    &templateUndefined,
+    &receiverOnLocalhost,
+    &seriesNotScraped,
+    &teamsWebhooksEnded,
+    &opsgenieEnds,
+});
+
+} // namespace halab::deploy::lint

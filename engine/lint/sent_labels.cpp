@@ -1,0 +1,90 @@
+#include "lint/sent_labels.h"
+
+#include "deploy/yaml_values.h"
+#include "prometheus/rules/heartbeat.h"
+
+#include <algorithm>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+constexpr char unknownLabelValue[] = "\x01";
+
+/// Returns true if the words are equal but for one added, missing or wrong letter, or two swapped ones.
+bool differsByOneTypo(std::string_view a, std::string_view b)
+{
+    for (; !a.empty() && b.starts_with(a.front()); b.remove_prefix(1))
+        a.remove_prefix(1);
+    for (; !a.empty() && b.ends_with(a.back()); b.remove_suffix(1))
+        a.remove_suffix(1);
+    return (a.size() < 2 && b.size() < 2) || (a.size() == 2 && std::ranges::is_permutation(a, b));
+}
+
+void applyAlertRelabelling(PredictedAlert& alert, const prometheus::RelabelConfigs& rules)
+{
+    using enum prometheus::RelabelAction;
+    const auto isKnown = [&](const std::string& name) { return alert.isKnown(name); };
+    for (const prometheus::RelabelConfig& rule : rules) {
+        if (rule.action == KeepEqual || rule.action == DropEqual)
+            continue;
+        if (std::ranges::all_of(rule.sourceLabels, isKnown))
+            alert.isDropped = alert.isDropped || !prometheus::relabel(alert.labels, {rule});
+        else if (!rule.targetLabel.empty())
+            alert.labels.set(rule.targetLabel, unknownLabelValue);
+    }
+}
+
+} // namespace
+
+bool PredictedAlert::isKnown(const std::string& label) const { return labels.get(label) != unknownLabelValue; }
+
+Tristate PredictedAlert::matches(const std::vector<model::Matcher>& matchers) const
+{
+    Tristate out = Tristate::Yes;
+    for (const model::Matcher& matcher : matchers) {
+        if (!isKnown(matcher.name()))
+            out = Tristate::Unknown;
+        else if (!matcher.matches(labels))
+            return Tristate::No;
+    }
+    return out;
+}
+
+std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const DeployedServer& prometheus,
+    const AlertmanagerTargets& entry, std::set<std::string> names)
+{
+    const PrometheusSetup& setup = *prometheus.prometheus;
+    auto relabelling = setup.alertRelabelling;
+    relabelling.insert(relabelling.end(), entry.alertRelabelling.begin(), entry.alertRelabelling.end());
+    for (const auto& rule : relabelling)
+        names.insert(rule.sourceLabels.begin(), rule.sourceLabels.end());
+    std::vector<PredictedAlert> out;
+    for (const AlertRule& rule : setup.alerts) {
+        const promql::Expr* expression = view.expressionOf(rule);
+        PredictedAlert alert{.server = &prometheus, .rule = &rule};
+        alert.isHeartbeat = expression != nullptr && halab::prometheus::isConstant(*expression) &&
+            halab::prometheus::isHeartbeatRule(rule.name.value, expression);
+        const auto set = [&](const std::string& name, const std::string& value) {
+            alert.labels.set(
+                name, isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);
+        };
+        for (const auto& [name, label] : setup.externalLabels)
+            set(name, label.value);
+        for (const std::string& name : names) // a label of the series overrides an external label
+            if (!alert.isHeartbeat && !differsByOneTypo(name, "severity") && !differsByOneTypo(name, "alertname"))
+                set(name, unknownLabelValue);
+        for (const auto& [name, value] : rule.labels)
+            set(name, value);
+        set("alertname", rule.name.value);
+        if (setup.isAlertRelabellingKnown && entry.isAlertRelabellingKnown)
+            applyAlertRelabelling(alert, relabelling);
+        else
+            for (const std::string& name : names)
+                set(name, unknownLabelValue);
+        out.push_back(std::move(alert));
+    }
+    return out;
+}
+
+} // namespace halab::deploy::lint

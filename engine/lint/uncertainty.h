@@ -1,0 +1,23 @@
+#pragma once
+
+// Compares the requirements of the rules with the facts that are unknown or assumed (the gaps). This tells which rules
+// are affected and which errors become uncertain, so individual rules need no code for gaps.
+
+#include "deploy/gaps.h"
+#include "lint/finding.h"
+#include "lint/rule.h"
+
+#include <vector>
+
+namespace halab::deploy::lint {
+
+/// Returns true if the lint rule needs a fact that `gap` marks as unknown or assumed. `kind` is the kind of server that
+/// has the gap; ServerKind::Other means any server.
+bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
+
+/// Downgrades uncertain errors to warnings. Each such warning says which fact is unknown or assumed. An error is
+/// uncertain if it rests on an assumption. It is also uncertain if it reports something as missing that may be in an
+/// unread input.
+void downgradeUncertainErrors(const Deployment& deployment, std::vector<CheckFinding>& findings);
+
+} // namespace halab::deploy::lint

@@ -1,0 +1,122 @@
+// Lint rule for an alert that cannot fire, because no server stores the series that it selects.
+
+#include "base/i18n.h"
+#include "base/ranges.h"
+#include "deploy/setups.h"
+#include "deploy/yaml_values.h"
+#include "lint/expressions.h"
+#include "lint/rule_table.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <set>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+/// Returns true if a setting below `node` can produce series whose `job` is not a job_name of this file.
+bool mayProduceOtherJobs(const yaml::Node& node)
+{
+    static constexpr auto words = std::to_array<std::string_view>({"job", "honor_labels", "labelmap", "file_sd_configs",
+        "http_sd_configs", "remote_read", "scrape_config_files"});
+    return containsValue(words, node.scalar) || std::ranges::any_of(node.items, mayProduceOtherJobs) ||
+        std::ranges::any_of(node.members, [](const yaml::Member& member) {
+            return mayProduceOtherJobs(member.key) || mayProduceOtherJobs(member.value);
+        });
+}
+
+bool mayReceiveSamples(const DeployedServer& server)
+{
+    return std::ranges::any_of(server.flags,
+        [](const ServerFlag& flag) { return (flag.name + flag.value.value).find("-receiver") != std::string::npos; });
+}
+
+/// A scrape job with the metric relabelling rules that depend only on the metric's name.
+struct NameFilteredJob {
+    ScrapeJob job;
+    prometheus::RelabelConfigs filters;
+};
+
+/// Returns the jobs of `server`, or std::nullopt if it may store series of other jobs.
+std::optional<std::vector<NameFilteredJob>> listFilteredJobs(const DeployedServer& server)
+{
+    const ServerFile* file = configurationFile(server);
+    if (file == nullptr || !file->document.root || !server.prometheus->areJobsKnown ||
+        server.prometheus->jobs.empty() || mayReceiveSamples(server) || mayProduceOtherJobs(*file->document.root))
+        return std::nullopt;
+    std::vector<NameFilteredJob> out;
+    for (const yaml::Node& node : itemsOf(memberOf(file->document.root.get(), "scrape_configs"))) {
+        NameFilteredJob& entry = out.emplace_back();
+        entry.job.name = scalarOf(memberOf(&node, "job_name"), {});
+        entry.filters =
+            readRelabelling(memberOf(&node, "metric_relabel_configs")).value_or(prometheus::RelabelConfigs());
+        if (std::ranges::count(entry.filters, model::metricNameLabel, &prometheus::RelabelConfig::targetLabel) > 0)
+            entry.filters.clear();
+        std::erase_if(entry.filters, [](const auto& rule) {
+            return rule.sourceLabels != std::vector<std::string>{"__name__"} || !rule.targetLabel.empty();
+        });
+    }
+    return out;
+}
+
+bool mayStoreSeries(
+    const PrometheusSetup& setup, const std::vector<NameFilteredJob>& jobs, const promql::VectorSelector& selector)
+{
+    const std::string& name = selector.name;
+    if (name.empty() || name.starts_with("ALERTS") || name.find(':') != std::string::npos ||
+        std::ranges::any_of(setup.recordingRules, [&](const std::string& rule) { return rule.starts_with(name); }))
+        return true;
+    return std::ranges::any_of(jobs, [&](const NameFilteredJob& entry) {
+        model::Labels series{{model::metricNameLabel, name}};
+        return mayMatchJob(selector, entry.job) &&
+            (name == "up" || name.starts_with("scrape_") || prometheus::relabel(series, entry.filters));
+    });
+}
+
+void checkSeriesNotScraped(const DeploymentView& view, RuleReporter& report)
+{
+    std::set<std::string> live;
+    std::vector<const AlertRule*> dead;
+    for (const DeployedServer& server : view.deployment().servers) {
+        if (!server.prometheus)
+            continue;
+        const auto jobs = listFilteredJobs(server);
+        for (const AlertRule& alert : server.prometheus->alerts) {
+            const std::string& text = alert.expression.value;
+            const bool needsSeries =
+                text.find("absent") == std::string::npos && text.find("vector") == std::string::npos;
+            const promql::Expr* expression =
+                jobs && needsSeries && alert.expression.known ? view.expressionOf(alert) : nullptr;
+            const auto selectors =
+                expression != nullptr ? allSelectors(*expression) : std::vector<const promql::VectorSelector*>();
+            if (selectors.empty() || std::ranges::any_of(selectors, [&](const auto* selector) {
+                    return mayStoreSeries(*server.prometheus, *jobs, *selector);
+                }))
+                live.insert(text);
+            else
+                dead.push_back(&alert);
+        }
+    }
+    for (const AlertRule* alert : dead)
+        if (!live.contains(alert->expression.value))
+            report.add(alert->expression.location,
+                formatText(I18n::tr("%1 cannot fire, because no scrape job stores the series that it selects."),
+                    {alert->name.value}));
+}
+
+} // namespace
+
+const LintRule seriesNotScraped{
+    .id = "series-not-scraped",
+    .severity = Severity::Warning,
+    .description = "An alert selects only jobs that do not exist, or metrics that metric_relabel_configs drops.",
+    .consequence = "The expression never has a result, so the alert never fires.",
+    .fix = I18n::trNoop("Compare the selector with job_name and metric_relabel_configs in scrape_configs."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::prometheusYml, needs::jobs, needs::expressions}),
+    .check = checkSeriesNotScraped,
+};
+
+} // namespace halab::deploy::lint

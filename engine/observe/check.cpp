@@ -1,0 +1,79 @@
+#include "observe/check.h"
+
+#include "lint/extra_rules.h"
+#include "lint/linter.h"
+#include "observe/as_deployment.h"
+#include "observe/rules/live_rule.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace halab::running {
+
+namespace {
+
+using deploy::lint::CheckFinding;
+
+/// Prepares lint findings about running servers for display. Removes their line numbers and automatic repairs, because
+/// both apply only to files. Also redacts passwords in URLs.
+void sanitizeLiveFindings(std::vector<CheckFinding>& findings)
+{
+    for (CheckFinding& finding : findings) {
+        finding.location = {.file = finding.location.file};
+        finding.repair.reset();
+        finding.message = redact::redactUrlPasswords(std::move(finding.message));
+        finding.fix = redact::redactUrlPasswords(std::move(finding.fix));
+    }
+}
+
+/// Keeps only the first of the findings that have the same rule and message. Duplicates arise if a rule reports several
+/// lines of one server page, or if it checks both the configuration and the live state.
+void removeDuplicateFindings(std::vector<CheckFinding>& findings)
+{
+    std::vector<CheckFinding> out;
+    for (CheckFinding& finding : findings) {
+        const auto isSame = [&](const CheckFinding& other) {
+            return other.rule == finding.rule && other.message == finding.message;
+        };
+        if (std::ranges::none_of(out, isSame))
+            out.push_back(std::move(finding));
+    }
+    findings = std::move(out);
+}
+
+} // namespace
+
+void registerLiveRules()
+{
+    std::vector<deploy::lint::LintRule> rules;
+    for (const LiveRule& rule : liveRules())
+        rules.push_back(rule.definition);
+    deploy::lint::registerRules(rules);
+}
+
+deploy::DeploymentInput toDeploymentInput(
+    const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried)
+{
+    deploy::DeploymentInput out;
+    out.deployment = asDeployment(observation, unqueried);
+    return out;
+}
+
+std::vector<deploy::lint::CheckFinding> checkRunningCluster(
+    const ClusterObservation& observation, const deploy::DeploymentInput& input)
+{
+    const LiveCluster cluster(observation, input);
+    std::vector<deploy::lint::CheckFinding> findings;
+    for (const LiveRule& rule : liveRules()) {
+        deploy::lint::RuleReporter report(rule.definition, findings);
+        rule.evaluate(cluster, report);
+    }
+    std::ranges::move(deploy::lint::checkDeployment(input), std::back_inserter(findings));
+    sanitizeLiveFindings(findings);
+    removeDuplicateFindings(findings);
+    std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
+    return findings;
+}
+
+} // namespace halab::running

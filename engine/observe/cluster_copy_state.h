@@ -1,0 +1,27 @@
+#pragma once
+
+// Copies the runtime state of real Alertmanagers, their faults and silences, into a cluster copy.
+
+#include "convert/cluster_nodes.h"
+#include "convert/cluster_note.h"
+#include "observe/facts.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::running {
+
+struct CopiedAlertmanager {
+    const ObservedServer* observed = nullptr;
+    AlertmanagerFacts facts;
+    std::string name; ///< This Alertmanager's name in the Deployment that models the running cluster.
+};
+
+/// Reproduces the broken gossip links and failing receivers of the running Alertmanagers `members` in their lab copy,
+/// `cluster`. Returns notes for the user.
+deploy::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster);
+
+/// Adds the active silences to `cluster`, each with the duration that remains at `now`.
+void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, deploy::ClusterNodes& cluster);
+
+} // namespace halab::running

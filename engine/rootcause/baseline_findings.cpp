@@ -1,0 +1,310 @@
+#include "rootcause/baseline_findings.h"
+
+#include "base/i18n.h"
+#include "base/ranges.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "drill/story.h"
+#include "drill/texts.h"
+#include "lint/rule_table.h"
+#include "lint/sending.h"
+#include "lint/server_facts.h"
+#include "rootcause/rejected_settings.h"
+#include "rootcause/repairs.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+using lab::drill::DeliveryOutcome, lab::drill::DeliveryRow;
+
+/// The lint rules whose findings mean a lost alert, each with the headline of its drill finding.
+constexpr auto lossRules = std::to_array<std::pair<const lint::LintRule*, const char*>>({
+    {&lint::flagRejected, I18n::trNoop("A server does not start. The other results assume that it does.")},
+    {&lint::receiverOnLocalhost, I18n::trNoop("A receiver cannot be reached. The other results assume that it can.")},
+    {&lint::alwaysInhibited, I18n::trNoop("An alert is always inhibited.")},
+    {&lint::alertAlwaysDropped, I18n::trNoop("An alert is never sent.")},
+    {&lint::alertMuted, I18n::trNoop("Time intervals keep an alert from its receiver.")},
+    {&lint::ruleFileMissing, I18n::trNoop("A rule file is not loaded.")},
+    {&lint::ruleNotLoaded, I18n::trNoop("A rule is not loaded.")},
+    {&lint::alertNeverFires, I18n::trNoop("An alert cannot fire.")},
+    {&lint::seriesNotScraped, I18n::trNoop("An alert cannot fire.")},
+    {&lint::receiverUnreached, I18n::trNoop("A receiver never gets an alert.")},
+});
+
+class BaselineReviewer {
+public:
+    BaselineReviewer(const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings)
+        : m_context(input, checkFindings, m_noScenario, m_noFinding, m_noTrace)
+    {
+    }
+
+    void reviewOutcome(const DeliveryRow& row, DeliveryOutcome& outcome);
+    /// Adds one loss for all findings of the lint rule, if it has any.
+    void addCheckLoss(std::string_view rule, const std::string& headline);
+    /// Adds one loss for the gaps of removeRejectedSettings() with this key, if there are any.
+    void addRejectionLoss(const std::string& gapKey, const std::string& advice);
+
+    std::vector<BaselineLoss> losses;
+
+private:
+    void reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome);
+    void reviewSendFailure(const DeliveryRow& row, DeliveryOutcome& outcome);
+    bool isOnLocalhost(const std::string& receiverName) const;
+    /// Adds a loss, or adds `alerts` to the known loss with this cause and receiver.
+    void addLoss(RootCause cause, const std::string& headline, const std::vector<std::string>& alerts = {},
+        const std::string& receiver = {});
+
+    lab::drill::Scenario m_noScenario;
+    lab::drill::DrillFinding m_noFinding;
+    TraceQuery m_noTrace;
+    FindingContext m_context;
+};
+
+void BaselineReviewer::addLoss(
+    RootCause cause, const std::string& headline, const std::vector<std::string>& alerts, const std::string& receiver)
+{
+    const std::string id = "notified:nothing:" + cause.keyword + (receiver.empty() ? "" : ":" + receiver);
+    cause.repair.reset(); // An untested repair is not offered.
+    auto loss = std::ranges::find(losses, id, [](const BaselineLoss& known) { return known.finding.id; });
+    if (loss == losses.end())
+        loss =
+            losses.insert(loss, {.finding = {.id = id, .receiver = receiver, .rows = {0}}, .cause = std::move(cause)});
+    for (const std::string& alert : alerts)
+        lab::drill::appendUnique(loss->finding.alerts, alert);
+    if (!receiver.empty())
+        loss->finding.receivers = {receiver};
+    loss->finding.headline = formatText(headline, {lab::drill::formatShortList(loss->finding.alerts), receiver});
+}
+
+void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& headline)
+{
+    RootCause cause{.keyword = std::string(rule), .explanation = {}};
+    std::vector<std::string> messages;
+    for (const lint::CheckFinding& finding : m_context.checkFindings) {
+        // A pattern that matches no rule file is often meant for later.
+        if (finding.rule != rule || finding.severity == lint::Severity::Hint ||
+            (rule == lint::ruleFileMissing.id && finding.severity != lint::Severity::Error))
+            continue;
+        if (messages.empty())
+            cause.explanation = {finding.message, finding.subjects};
+        lab::drill::appendUnique(messages, finding.message);
+        addLocation(m_context, cause, finding.location);
+        cause.advice = finding.fix;
+    }
+    if (messages.empty())
+        return;
+    if (messages.size() > 1)
+        cause.explanation.append(I18n::tr("halab check lists %n more case.|halab check lists %n more cases.", nullptr,
+            static_cast<int>(messages.size() - 1)));
+    addLoss(std::move(cause), headline);
+}
+
+void BaselineReviewer::addRejectionLoss(const std::string& gapKey, const std::string& advice)
+{
+    RootCause cause{.keyword = gapKey, .explanation = {}, .advice = advice};
+    for (const Gap& gap : m_context.input.source.deployment.gaps) {
+        if (gap.key != gapKey)
+            continue;
+        if (cause.explanation.text.empty())
+            cause.explanation = gap.text;
+        addLocation(m_context, cause, gap.location);
+    }
+    if (!cause.explanation.text.empty())
+        addLoss(std::move(cause), I18n::tr("A server does not start. The other results assume that it does."));
+}
+
+void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome& outcome)
+{
+    static const Regex templateError = *Regex::compile(
+        R"((template|function) "[^"]*" not defined|no such template "[^"]*"|can't evaluate field \w+|unclosed action|unterminated quoted string|unexpected (EOF|\S+ in \w+))");
+    std::string error;
+    const bool isTemplateError = outcome.detail.find("template:") != std::string::npos &&
+        templateError.expandFirst(outcome.detail, "${0}", error);
+    const bool mayBeUnread =
+        error.find("template \"") != std::string::npos && !lint::wereAllTemplatesRead(m_context.server(outcome.sender));
+    // Other errors may be due to a stand-in, or to the test alert's lack of annotations.
+    if ((!isTemplateError || mayBeUnread) && !m_context.input.lab) {
+        outcome.state = DeliveryOutcome::State::NotJudged;
+        return;
+    }
+    if (isTemplateError)
+        outcome.detail = error;
+    RootCause cause{.keyword = "cannot-send",
+        .explanation = lint::formatMessage(I18n::tr("%1 cannot notify the receiver %2: %3."),
+            lint::asSubject(outcome.sender), outcome.receiver, outcome.detail),
+        .advice = isTemplateError ? I18n::tr("Correct the template. halab test notifications shows its result.")
+                                  : I18n::tr("Correct the address of the receiver.")};
+    for (const SourceValue& name : lint::findUndefinedTemplates(m_context.server(outcome.sender)))
+        if (error.find('"' + name.value + '"') != std::string::npos)
+            addLocation(m_context, cause, name.location);
+    if (const auto* integration = m_context.integration(outcome.sender, outcome.receiver, outcome.integration))
+        addLocation(m_context, cause, integration->location);
+    if (!cause.locations.empty()) {
+        const SourceLocation& location = cause.locations.front().location;
+        outcome.detail += " (" + std::string(fileNameOf(location.file)) + ":" + std::to_string(location.line) + ")";
+    }
+    addLoss(std::move(cause), I18n::tr("The receiver %2 never gets %1."), row.rules, outcome.receiver);
+}
+
+void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome)
+{
+    const auto& setup = m_context.server(outcome.sender).alertmanager;
+    const DeployedReceiver* receiver = setup ? setup->receiver(outcome.receiver) : nullptr;
+    // With the labels of its real series, the alert may take another route than the default one.
+    if (receiver == nullptr || outcome.receiver == setup->route.receiver.value)
+        return addCheckLoss(
+            lint::nobodyIsNotified.id, I18n::tr("Urgent alerts end at a receiver without an integration."));
+    RootCause cause{.keyword = "routed-to-nobody",
+        .explanation = lint::formatMessage(
+            I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."), outcome.receiver),
+        .advice = I18n::tr("Add an integration. If the receiver is meant to discard alerts, call it null.")};
+    addLocation(m_context, cause, receiver->name.location);
+    addLoss(std::move(cause), I18n::tr("The receiver %2 never gets %1."), row.rules, outcome.receiver);
+}
+
+bool BaselineReviewer::isOnLocalhost(const std::string& receiverName) const
+{
+    return std::ranges::any_of(m_context.checkFindings, [&](const lint::CheckFinding& finding) {
+        if (finding.rule != lint::receiverOnLocalhost.id)
+            return false;
+        const auto* receiver =
+            m_context.view.deployment().server(finding.servers.front())->alertmanager->receiver(receiverName);
+        return receiver != nullptr &&
+            std::ranges::any_of(receiver->integrations,
+                [&](const DeployedIntegration& integration) { return integration.url.location == finding.location; });
+    });
+}
+
+void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& outcome)
+{
+    using enum DeliveryOutcome::State;
+    if (outcome.state == SendFails) {
+        reviewSendFailure(row, outcome);
+    } else if (outcome.state == Arrives && isOnLocalhost(outcome.receiver)) {
+        outcome = {SendFails, outcome.receiver, I18n::tr("localhost is Alertmanager's own container")};
+    } else if (outcome.state == Inhibited &&
+        std::ranges::count(m_context.checkFindings, lint::alwaysInhibited.id, &lint::CheckFinding::rule) == 0) {
+        outcome = {NotJudged, outcome.receiver, I18n::tr("an alert that always fires may inhibit it")};
+    } else if (outcome.state == Discarded && lint::isPagingSeverity(row.title) &&
+        !lint::isDiscardReceiverName(outcome.receiver)) {
+        reviewEmptyReceiver(row, outcome);
+    } else if (outcome.state == NotReceived) {
+        RootCause cause{.keyword = "alerts-not-taken",
+            .explanation = I18n::tr("The alert fired, and no Alertmanager received it.")};
+        if (const auto* finding = addCheckFinding(m_context, cause,
+                {lint::alertsNotAccepted.id, lint::alertmanagerUnknown.id, lint::gossipPortAsTarget.id,
+                    lint::pathPrefixMissing.id}))
+            cause.explanation = {finding->message, finding->subjects};
+        addLoss(std::move(cause), I18n::tr("No Alertmanager receives %1."), row.rules);
+    }
+}
+
+bool hasAnyIntegration(const DeployedServer& server)
+{
+    return server.alertmanager && hasIntegrations(*server.alertmanager);
+}
+
+/// Moves the rules that cannot fire into rows of their own. The survey has fired copies of them.
+void separateDeadRules(
+    const Deployment& deployment, const std::vector<lint::CheckFinding>& checkFindings, std::vector<DeliveryRow>& rows)
+{
+    std::set<SourceLocation> locations;
+    for (const lint::CheckFinding& finding : checkFindings)
+        if (finding.rule == lint::seriesNotScraped.id || finding.rule == lint::alertNeverFires.id)
+            locations.insert(finding.location);
+    std::set<std::string> dead, live;
+    for (const DeployedServer& server : deployment.servers)
+        for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
+            const AlertRule& rule = server.prometheus->alerts[i];
+            (locations.contains(rule.expression.location) || locations.contains(rule.forLocation) ? dead : live)
+                .insert(rule.name.value);
+        }
+    const auto isDead = [&](const std::string& name) { return dead.contains(name) && !live.contains(name); };
+    std::vector<DeliveryRow> separated;
+    for (DeliveryRow& row : rows) {
+        std::vector<std::string> names;
+        std::ranges::copy_if(row.rules, std::back_inserter(names), isDead);
+        std::erase_if(row.rules, isDead);
+        separated.push_back({row.title, names,
+            {{DeliveryOutcome::State::CannotFire, {},
+                formatText(I18n::tr("%1 cannot fire"), {lab::drill::formatShortList(names)})}}});
+    }
+    rows.insert(rows.begin(), separated.begin(), separated.end());
+    std::erase_if(rows, [](const DeliveryRow& row) { return row.rules.empty(); });
+}
+
+} // namespace
+
+BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings,
+    std::vector<lab::drill::DeliveryRow> deliveries)
+{
+    separateDeadRules(input.source.deployment, checkFindings, deliveries);
+    BaselineReviewer reviewer(input, checkFindings);
+    reviewer.addRejectionLoss(rejectedKeyGap, I18n::tr("Correct or remove the key. halab check lists all such keys."));
+    reviewer.addRejectionLoss(
+        rejectedRuleGap, I18n::tr("Correct the file. promtool check config and amtool check-config report the same."));
+    for (DeliveryRow& row : deliveries)
+        for (DeliveryOutcome& outcome : row.outcomes)
+            reviewer.reviewOutcome(row, outcome);
+    if (std::ranges::none_of(input.source.deployment.servers, hasAnyIntegration))
+        reviewer.addCheckLoss(lint::nobodyIsNotified.id, I18n::tr("No receiver has an integration yet."));
+    for (const auto& [rule, headline] : lossRules)
+        reviewer.addCheckLoss(rule->id, I18n::tr(headline));
+    return {.deliveries = std::move(deliveries), .losses = std::move(reviewer.losses)};
+}
+
+void addBaselineLosses(
+    const std::vector<BaselineLoss>& losses, const lab::drill::Scenario& scenario, DeploymentDrillResult& result)
+{
+    auto& report = result.report;
+    const bool hasUnjudged = std::ranges::any_of(report.deliveries, [](const DeliveryRow& row) {
+        return std::ranges::count(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state) > 0;
+    });
+    if (report.notifiesNobody && hasUnjudged && losses.empty()) {
+        report.outcome = lab::drill::DrillReport::Outcome::NotEvaluated;
+        report.headline =
+            I18n::tr("No test alert arrived, which may be due to the simulation. Try halab test notifications.");
+        report.rows.front().cells.front() = {.verdict = lab::drill::DrillCell::Verdict::NotEvaluated};
+        report.findings.clear();
+        result.causes.clear();
+    }
+    if (report.notifiesNobody) { // One finding says it all, except that a server would not even start.
+        for (const BaselineLoss& loss : losses)
+            if (const auto* rule = lint::findRule(loss.cause.keyword); rule != nullptr && rule->preventsStart)
+                report.caveats.push_back(loss.cause.explanation.text);
+        return;
+    }
+    if (hasUnjudged)
+        report.caveats.push_back(I18n::tr("The results leave out the deliveries that are marked “not judged”."));
+    for (RootCause& cause : result.causes)
+        for (std::size_t& index : cause.findingIndices)
+            index += losses.size();
+    for (auto& row : report.rows)
+        for (auto& cell : row.cells)
+            if (cell.findingIndex)
+                *cell.findingIndex += losses.size();
+    for (std::size_t i = 0; i < losses.size(); ++i) {
+        const auto offset = static_cast<std::ptrdiff_t>(i);
+        result.causes.insert(result.causes.begin() + offset, losses[i].cause)->findingIndices = {i};
+        auto& finding = *report.findings.insert(report.findings.begin() + offset, losses[i].finding);
+        finding.run = report.rows.front().firstRun;
+        finding.story = {{.text = finding.headline, .isViolation = true}};
+        const auto alert = std::ranges::find_if(
+            scenario.alerts, [&](const auto& test) { return containsValue(finding.alerts, test.name); });
+        if (alert != scenario.alerts.end())
+            finding.alertIndex = static_cast<std::size_t>(alert - scenario.alerts.begin());
+    }
+    if (!losses.empty())
+        report.rows.front().cells.front() = {
+            .verdict = lab::drill::DrillCell::Verdict::Broken, .text = I18n::tr("lost", "an alert"), .findingIndex = 0};
+    lab::drill::summarizeReport(report);
+}
+
+} // namespace halab::deploy

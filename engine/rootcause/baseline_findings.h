@@ -1,0 +1,30 @@
+#pragma once
+
+// Finds the alerts that are lost without any failure. Combines the delivery survey with the findings of `halab check`,
+// which also knows the rules and hours that no simulation shows.
+
+#include "rootcause/deployment_drill.h"
+
+#include <vector>
+
+namespace halab::deploy {
+
+struct BaselineLoss {
+    lab::drill::DrillFinding finding;
+    RootCause cause;
+};
+
+struct BaselineReview {
+    std::vector<lab::drill::DeliveryRow> deliveries = {};
+    std::vector<BaselineLoss> losses = {};
+};
+
+/// Explains the losses in `deliveries`. A loss that may be due to the simulation becomes "not judged".
+BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings,
+    std::vector<lab::drill::DeliveryRow> deliveries);
+
+/// Puts the losses before the other findings of `result`, whose baseline run must have ended, and updates its headline.
+void addBaselineLosses(
+    const std::vector<BaselineLoss>& losses, const lab::drill::Scenario& scenario, DeploymentDrillResult& result);
+
+} // namespace halab::deploy

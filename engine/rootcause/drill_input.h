@@ -1,0 +1,51 @@
+#pragma once
+
+// The input of a drill: a cluster to simulate, and the deployment and source files that it was made from.
+
+#include "convert/cluster_nodes.h"
+#include "deploy/sources/source.h"
+#include "drill/failure.h"
+#include "lint/finding.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+struct DrillInput {
+    struct LabOrigin {
+        std::string folder, timing;
+    };
+
+    /// The input from which the deployment was read. Its `files` are the user's files, keyed by the names that source
+    /// locations use. There are no files if the deployment was read from running servers.
+    DeploymentInput source;
+    lab::drill::DrillCluster cluster;
+    /// Maps each node's name to the name of its server in the deployment.
+    std::map<std::string, std::string> serverNameByNode;
+    /// Sentences about what was not read or simulated, for the report's list of untested cases.
+    std::vector<std::string> untestedNotes = {};
+    /// The lab's folder and timing profile, if the input was read from a lab.
+    std::optional<LabOrigin> lab = {};
+};
+
+/// Builds the drill input from one deployment in a user's files, with stand-ins for missing rules and receivers.
+/// Returns the errors of makeClusterFiles(). Also fails if the configuration of a Prometheus cannot be found.
+Result<DrillInput> makeDrillInput(const DeploymentInput& source);
+/// Builds the drill input from a deployment that has no source files, and from the lab nodes already built for it.
+/// Fails if a server's configuration was not read.
+Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster);
+
+/// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the lab's first timing preset. Returns
+/// the lab loader's errors.
+Result<DrillInput> loadLabDrillInput(const Disk& disk, const std::string& folder, const std::string& timing = {});
+/// Loads an in-memory lab folder (ClusterFiles::files). The result's `source.files` holds only the files that the lab
+/// uses.
+Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& files, const std::string& timing = {});
+
+/// Applies a repair's `edits` to a copy of the input's files and reads them again. Nothing is written to disk.
+Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<edit::TextEdit>& edits);
+
+} // namespace halab::deploy

@@ -1,0 +1,170 @@
+#include "rootcause/finding_context.h"
+
+#include "deploy/yaml_values.h"
+#include "export/plan.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+namespace {
+
+const yaml::Node* findMapAt(const yaml::Node& node, const SourceLocation& location)
+{
+    if (node.kind == yaml::Node::Kind::Map && node.line == location.line && node.column == location.column)
+        return &node;
+    const yaml::Node* out = nullptr;
+    for (std::size_t i = 0; i < node.items.size() && out == nullptr; ++i)
+        out = findMapAt(node.items[i], location);
+    for (std::size_t i = 0; i < node.members.size() && out == nullptr; ++i)
+        out = findMapAt(node.members[i].value, location);
+    return out;
+}
+
+} // namespace
+
+const yaml::Node* mapAt(const DeployedServer& server, const SourceLocation& location)
+{
+    std::vector<const SourceDocument*> documents;
+    documents.reserve(server.files.size());
+    for (const ServerFile& file : server.files)
+        documents.push_back(&file.document);
+    for (std::size_t i = 0; server.prometheus && i < server.prometheus->ruleResources.size(); ++i)
+        documents.push_back(&server.prometheus->ruleResources[i]);
+    for (const SourceDocument* document : documents)
+        if (document->root && document->location.file == location.file)
+            if (const auto* found = findMapAt(*document->root, location))
+                return found;
+    return nullptr;
+}
+
+const ScrapeJob* findScrapeJob(const DeployedServer& server, const std::string& name)
+{
+    for (std::size_t i = 0; server.prometheus && i < server.prometheus->jobs.size(); ++i)
+        if (server.prometheus->jobs[i].name.value == name)
+            return &server.prometheus->jobs[i];
+    return nullptr;
+}
+
+const yaml::Node* valueAt(const DeployedServer& server, const SourceLocation& map, std::string_view key)
+{
+    return memberOf(mapAt(server, map), key);
+}
+
+FindingContext::FindingContext(const DrillInput& drillInput, const std::vector<lint::CheckFinding>& findingsOfCheck,
+    const lab::drill::Scenario& drillScenario, const lab::drill::DrillFinding& drillFinding, const TraceQuery& runTrace)
+    : input(drillInput)
+    , checkFindings(findingsOfCheck)
+    , scenario(drillScenario)
+    , finding(drillFinding)
+    , trace(runTrace)
+    , view(input.source)
+    , windowStart(finding.run.failures.empty() ? Duration{} : finding.run.failureStart + std::chrono::seconds{1})
+    , windowEnd(std::max(windowStart, finding.run.failureEnd - std::chrono::seconds{1}))
+{
+    if (finding.promise != lab::drill::DrillPromise::Truthful)
+        return;
+    windowEnd =
+        std::max(windowStart, finding.isAfterRecovery ? finding.violationAt : std::min(windowEnd, finding.violationAt));
+    windowStart += (windowEnd - windowStart) / 2; // By then the alerts that were sent early on have expired.
+}
+
+NodeNameList FindingContext::nodes(ServerKind kind) const
+{
+    const auto nodeKind = kind == ServerKind::Prometheus ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
+    NodeNameList out;
+    for (const lab::NodeSpec& node : input.cluster.nodes)
+        if (node.kind == nodeKind && node.start)
+            out.push_back(node.name);
+    return out;
+}
+
+NodeNameList FindingContext::survivors(ServerKind kind) const
+{
+    NodeNameList out = nodes(kind);
+    std::erase_if(out, [&](const std::string& node) { return trace.isUnavailable(node, windowEnd); });
+    return out;
+}
+
+const DeployedServer& FindingContext::server(const std::string& node) const
+{
+    static const DeployedServer emptyServer;
+    const auto name = input.serverNameByNode.find(node);
+    const DeployedServer* out = name == input.serverNameByNode.end() ? nullptr : view.deployment().server(name->second);
+    return out == nullptr ? emptyServer : *out;
+}
+
+const lab::drill::DrillTestAlert* FindingContext::testAlert() const
+{
+    return finding.alertIndex ? &scenario.alerts.at(*finding.alertIndex) : nullptr;
+}
+
+TraceEventPointers FindingContext::receiverEvents(std::string_view kind, Duration since) const
+{
+    TraceEventPointers out = trace.eventsOfKind(kind, since);
+    if (!finding.receiver.empty())
+        std::erase_if(out, [&](const Event* event) { return event->fieldText("receiver") != finding.receiver; });
+    return out;
+}
+
+const AlertRule* FindingContext::rule(const std::string& node, const std::string& name) const
+{
+    const auto& setup = server(node).prometheus;
+    const auto* test = testAlert();
+    const AlertRule* out = nullptr;
+    for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i) { // Several rules can have the same name.
+        const AlertRule& candidate = setup->alerts[i];
+        const auto matchesTestAlert = [&](const auto& label) { return test->labels.get(label.first) == label.second; };
+        if (candidate.name.value == name &&
+            (out == nullptr || (test != nullptr && std::ranges::all_of(candidate.labels, matchesTestAlert))))
+            out = &candidate;
+    }
+    return out;
+}
+
+const DeployedIntegration* FindingContext::integration(const Event& event) const
+{
+    return integration(event.node, event.fieldText("receiver"), event.fieldText("integration"));
+}
+
+const DeployedIntegration* FindingContext::integration(
+    const std::string& node, const std::string& receiverName, const std::string& label) const
+{
+    const auto& setup = server(node).alertmanager;
+    const DeployedReceiver* receiver = setup ? setup->receiver(receiverName) : nullptr;
+    std::map<std::string, int> counts;
+    for (std::size_t i = 0; receiver != nullptr && i < receiver->integrations.size(); ++i) {
+        const DeployedIntegration& candidate = receiver->integrations[i];
+        if (candidate.type + "[" + std::to_string(counts[candidate.type]++) + "]" == label)
+            return &candidate;
+    }
+    return nullptr;
+}
+
+std::vector<const DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const
+{
+    for (const Event* event : trace.eventsOfKind(kind::alertReceived))
+        if (const auto& setup = server(node).alertmanager; setup && event->node == node) {
+            std::map<std::string, std::string> labels;
+            for (const auto& [name, value] : TraceQuery::parseLabels(event->fieldText("labels")))
+                labels.emplace(name, value);
+            return setup->matchingRoutes(labels);
+        }
+    return {};
+}
+
+SourceLocation FindingContext::locationOfKey(
+    const std::string& node, std::initializer_list<std::string_view> path) const
+{
+    const ServerFile* file = mainConfigFile(server(node));
+    if (file == nullptr)
+        return server(node).location;
+    const yaml::Node* value = file->document.root.get();
+    for (const std::string_view key : path)
+        value = memberOf(value, key);
+    return value == nullptr ? SourceLocation{.file = file->document.location.file}
+                            : locationOf(*value, file->document.location.file);
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,185 @@
+// Supplies stand-ins for alerting rules and for the integrations of receivers. Declared in missing_parts.h.
+
+#include "base/i18n.h"
+#include "base/ranges.h"
+#include "base/text.h"
+#include "deploy/setups.h"
+#include "deploy/sources/kubernetes/charts.h"
+#include "deploy/sources/kubernetes/patch.h"
+#include "deploy/yaml_values.h"
+#include "lint/deployment_view.h"
+#include "lint/server_facts.h"
+#include "prometheus/rules/heartbeat.h"
+#include "rootcause/missing_parts.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+using StandInLabels = std::map<std::string, std::string>;
+
+constexpr char standInRuleFile[] = "/etc/prometheus/stand-in/stand-in-rules.yml";
+constexpr std::size_t standInRulesMax = 50;
+
+/// Gives each receiver a webhook, except those that discard alerts on purpose. If there are no others, adds a receiver
+/// for the root route. Adds the names of these receivers to `names`.
+void addStandInWebhooks(yaml::Node& root, std::set<std::string>& names)
+{
+    using kubernetes::ensureMember, kubernetes::memberText, kubernetes::parseSnippetAt;
+    const auto discards = [](const yaml::Node& receiver) {
+        return lint::isDiscardReceiverName(memberText(&receiver, "name"));
+    };
+    if (std::ranges::all_of(itemsOf(memberOf(&root, "receivers")), discards)) {
+        kubernetes::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
+        ensureMember(root, "receivers").items.push_back(parseSnippetAt("{name: stand-in}", root));
+    }
+    int count = 0;
+    for (yaml::Node& receiver : ensureMember(root, "receivers").items) {
+        if (discards(receiver))
+            continue;
+        names.insert(memberText(&receiver, "name"));
+        ensureMember(receiver, "webhook_configs") =
+            parseSnippetAt("[{url: 'http://stand-in-" + std::to_string(++count) + ".example/'}]", receiver);
+    }
+}
+
+/// Returns a label value that `matcher` accepts, for a pattern such as "warning|critical" or "db-.*".
+std::string exampleValueFor(const model::Matcher& matcher)
+{
+    std::string literal = matcher.value().substr(0, matcher.value().find('|'));
+    replaceAll(literal, ".*", "x");
+    replaceAll(literal, ".+", "x");
+    replaceAll(literal, "(?:", "");
+    std::erase_if(literal, [](char c) { return containsValue(std::string_view("^$()\\"), c); });
+    if (matcher.type() == model::Matcher::Type::Equal)
+        return matcher.value();
+    return matcher.matches(literal) ? literal : "stand-in";
+}
+
+/// Adds labels that lead to `route` and to each of its descendants, if they reach a receiver with an integration.
+void collectRouteLabels(
+    const AlertmanagerSetup& setup, const DeployedRoute& route, StandInLabels labels, std::vector<StandInLabels>& out)
+{
+    for (const model::Matcher& matcher : route.matchers)
+        if (std::string& value = labels[matcher.name()]; !matcher.matches(value))
+            value = exampleValueFor(matcher);
+    const auto notifies = [&](const DeployedRoute* matched) {
+        const DeployedReceiver* receiver = setup.receiver(matched->receiver.value);
+        return receiver != nullptr && !receiver->integrations.empty();
+    };
+    if (out.size() < standInRulesMax && !containsValue(out, labels) &&
+        !prometheus::isHeartbeatRule(labels["alertname"]) &&
+        std::ranges::any_of(setup.matchingRoutes(labels), notifies))
+        out.push_back(labels);
+    for (const DeployedRoute& child : route.routes)
+        collectRouteLabels(setup, child, labels, out);
+}
+
+std::string formatStandInRules(const Deployment& deployment)
+{
+    const StandInLabels defaults{{"alertname", "StandIn"}, {"severity", "warning"}};
+    std::vector<StandInLabels> labelSets;
+    for (const DeployedServer& server : deployment.servers)
+        if (server.alertmanager)
+            collectRouteLabels(*server.alertmanager, server.alertmanager->route, defaults, labelSets);
+    if (labelSets.empty())
+        labelSets.push_back(defaults);
+    std::string out = "groups:\n- name: stand-ins\n  rules:\n";
+    int count = 0;
+    for (StandInLabels& labels : labelSets) {
+        std::string name = labels.extract("alertname").mapped();
+        if (name == defaults.at("alertname") && ++count > 1)
+            name += std::to_string(count);
+        out +=
+            "  - alert: " + yaml::quoteScalar(name) + "\n    expr: standin_condition > 0\n    for: 2m\n    labels:\n";
+        for (const auto& [label, value] : labels)
+            out += "      " + yaml::quoteScalar(label) + ": " + yaml::quoteScalar(value) + "\n";
+    }
+    return out;
+}
+
+bool hasOrdinaryAlert(const DeployedServer& server)
+{
+    return server.prometheus && std::ranges::any_of(server.prometheus->alerts, [](const AlertRule& alert) {
+        const auto expression = promql::parseOfAnyRelease(alert.expression.value);
+        return expression && !prometheus::isHeartbeatRule(alert.name.value, expression.get());
+    });
+}
+
+/// Returns the names of the largest group of Prometheus replicas. The same rule on unrelated servers would look like
+/// redundancy, or like a duplicate.
+std::set<std::string> findRuleEvaluators(const Deployment& deployment)
+{
+    DeploymentInput input;
+    input.deployment = deployment;
+    const lint::DeploymentView view(input);
+    std::pair<bool, std::size_t> bestRank;
+    std::set<std::string> out;
+    for (const lint::ReplicaGroup& group : view.groups()) {
+        const DeployedServer& first = *group.servers.front();
+        if (!first.prometheus || lint::isAgent(first))
+            continue;
+        const std::pair rank(!first.prometheus->alertmanagers.empty(), group.servers.size());
+        if (rank <= bestRank)
+            continue;
+        bestRank = rank;
+        out.clear();
+        for (const DeployedServer* server : group.servers)
+            out.insert(server->name);
+    }
+    return out;
+}
+
+} // namespace
+
+void supplyReceivers(Deployment& deployment, std::vector<std::string>& caveats)
+{
+    const auto canNotify = [](const DeployedServer& server) {
+        return server.alertmanager && hasIntegrations(*server.alertmanager);
+    };
+    if (std::ranges::any_of(deployment.servers, canNotify))
+        return;
+    std::set<std::string> names;
+    for (DeployedServer& server : deployment.servers)
+        if (server.alertmanager)
+            editConfiguration(server, [&](yaml::Node& root) { addStandInWebhooks(root, names); });
+    caveats.push_back(formatText(
+        I18n::tr(
+            "No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1."),
+        {joined(names)}));
+    readSetups(deployment);
+}
+
+bool supplyRules(Deployment& deployment, std::vector<std::string>& caveats)
+{
+    if (std::ranges::any_of(deployment.servers, hasOrdinaryAlert))
+        return false;
+    const auto evaluators = findRuleEvaluators(deployment);
+    const SourceDocument rules =
+        makeDocument(formatStandInRules(deployment), {.file = "stand-in-rules.yml", .line = 1});
+    for (DeployedServer& server : deployment.servers) {
+        if (!server.prometheus || !evaluators.contains(server.name) || !rules.root)
+            continue;
+        if (server.isOperatorManaged) {
+            addRules(*rules.root, rules.location.file, *server.prometheus);
+            continue;
+        }
+        server.files.push_back({.path = standInRuleFile, .document = rules, .mountLocation = server.location});
+        editConfiguration(server, [](yaml::Node& root) {
+            yaml::Node& list = kubernetes::ensureMember(root, "rule_files");
+            list.kind = yaml::Node::Kind::Sequence;
+            list.items.push_back(kubernetes::parseSnippetAt(standInRuleFile, list));
+        });
+    }
+    caveats.push_back(
+        I18n::tr("No alerting rule was read that the drill can fire. It uses a stand-in alert for each route."));
+    readSetups(deployment);
+    return true;
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,285 @@
+#include "rootcause/repairs.h"
+
+#include "base/durations.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "deploy/paths.h"
+#include "deploy/yaml_values.h"
+#include "export/plan.h"
+#include "lint/advice.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <cassert>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns the location of the first rule in alert_relabel_configs, or an empty location.
+SourceLocation firstAlertRelabelLocation(const DeployedServer& server)
+{
+    const ServerFile* file = mainConfigFile(server);
+    const auto* alerting = file == nullptr ? nullptr : memberOf(file->document.root.get(), "alerting");
+    const auto& rules = itemsOf(memberOf(alerting, "alert_relabel_configs"));
+    return rules.empty() ? SourceLocation{} : locationOf(rules.front(), file->document.location.file);
+}
+
+/// Given the lines of a Compose `ports` item for TCP, returns the same item for UDP. Returns an empty list for other
+/// items.
+std::vector<std::string> toUdpPortItem(const std::vector<std::string>& lines)
+{
+    static const Regex port = *Regex::compile(R"(^(\S*\d:\d+)(?:/tcp)?(["']?)$)");
+    return lines.size() == 1 && port.matches(lines.front())
+        ? std::vector{port.replaceAll(lines.front(), "${1}/udp${2}")}
+        : std::vector<std::string>();
+}
+
+void addEdit(RootCause& cause, std::optional<edit::TextEdit> edit)
+{
+    if (edit && !cause.repair)
+        cause.repair = DrillRepair{};
+    if (edit)
+        cause.repair->edits.push_back(std::move(*edit));
+}
+
+} // namespace
+
+void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location)
+{
+    constexpr std::size_t locationsMax = 4, lineBytesMax = 300;
+    const auto isSameLine = [&](const QuotedLocation& quoted) {
+        return quoted.location.file == location.file && quoted.location.line == location.line;
+    };
+    if (location.file.empty() || cause.locations.size() >= locationsMax ||
+        std::ranges::any_of(cause.locations, isSameLine))
+        return;
+    const auto line = trimmed(context.view.files().lineAt(location));
+    cause.locations.push_back({.location = location, .lineText = line.size() > lineBytesMax ? "" : std::string(line)});
+}
+
+/// Adds edits to `cause` that change `flag` to `value` on all servers of this kind that set it. The flag may be written
+/// on a command line or as a key in lab.yaml.
+void setFlag(
+    const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value)
+{
+    for (const std::string& node : context.nodes(kind))
+        if (const SourceValue* flagValue = context.server(node).flag(flag)) {
+            addLocation(context, cause, flagValue->location);
+            for (const std::string& name : {std::string(flag) + "=", std::string(flag) + ": "})
+                addEdit(
+                    cause, context.view.files().replace(flagValue->location, name + flagValue->value, name + value));
+        }
+}
+
+const lint::CheckFinding* addCheckFinding(
+    const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules)
+{
+    for (const std::string_view id : rules) {
+        const auto first = std::ranges::find(context.checkFindings, id, &lint::CheckFinding::rule);
+        if (first == context.checkFindings.end())
+            continue;
+        cause.advice = first->fix;
+        for (const lint::CheckFinding& finding : context.checkFindings)
+            if (finding.rule == id) {
+                addLocation(context, cause, finding.location);
+                addEdit(cause, finding.repair);
+            }
+        return &*first;
+    }
+    return nullptr;
+}
+
+void useAdviceOfRule(
+    const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node)
+{
+    if (auto advice = lint::adviceFor(rule, context.view.deployment(), context.server(node)); !advice.empty())
+        cause.advice = std::move(advice);
+}
+
+void addPeers(const FindingContext& context, RootCause& cause)
+{
+    std::set<std::string> peers;
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
+        for (const auto& entry : context.server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
+            for (const SourceValue& target : entry.targets.staticTargets)
+                if (const auto reached =
+                        context.view.resolveAddress(context.server(node), target, ServerKind::Alertmanager).servers;
+                    reached.size() == 1)
+                    peers.insert(lint::parseHostAndPort(target.value).host + ":" +
+                        std::to_string(lint::gossipPortOf(*reached.front())));
+    const NodeNameList alertmanagers = context.nodes(ServerKind::Alertmanager);
+    const auto hasPeersOrNoFlags = [&](const std::string& node) {
+        return context.server(node).flags.empty() || context.server(node).flag("cluster.peer") != nullptr;
+    };
+    if (peers.size() < 2 || std::ranges::any_of(alertmanagers, hasPeersOrNoFlags))
+        return;
+    for (const std::string& node : alertmanagers) {
+        const auto& flags = context.server(node).flags;
+        const ServerFlag& anchorFlag = *std::ranges::max_element(flags, {}, [&](const ServerFlag& flag) {
+            return std::pair(
+                // Prefer the node's own flags to those of a timing.
+                flag.value.location.line >= context.server(node).location.line, -flag.value.location.line);
+        });
+        if (context.input.lab)
+            addEdit(cause,
+                context.view.files().replace(anchorFlag.value.location, anchorFlag.name + ":",
+                    "cluster.peer: [" + joined(peers, ", ", yaml::quoteScalar) + "]" +
+                        (context.view.files().lineAt(anchorFlag.value.location).find('{') == std::string_view::npos
+                                ? "\n" +
+                                    std::string(
+                                        static_cast<std::size_t>(std::max(anchorFlag.value.location.column, 1) - 1),
+                                        ' ')
+                                : ", ") +
+                        anchorFlag.name + ":"));
+        for (const std::string& peer : context.input.lab ? std::set<std::string>() : peers)
+            addEdit(cause,
+                context.view.files().addElement(
+                    anchorFlag.value.location, "--" + anchorFlag.name, "--cluster.peer=" + peer));
+    }
+}
+
+void raiseSeverity(const FindingContext& context, RootCause& cause, const std::string& name)
+{
+    const std::string urgent = findPagingSeverity(context.view.deployment());
+    for (const std::string& node : context.nodes(ServerKind::Prometheus)) {
+        const AlertRule* rule = context.rule(node, name);
+        const auto* labels =
+            rule == nullptr ? nullptr : memberOf(mapAt(context.server(node), rule->location), "labels");
+        if (const auto* severity = memberOf(labels, "severity"); severity != nullptr && severity->scalar != urgent) {
+            addLocation(context, cause, locationOf(*severity, rule->location.file));
+            addEdit(cause, edit::newValue(*severity, rule->location.file, urgent));
+        }
+    }
+}
+
+void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure)
+{
+    for (const std::string& node : context.nodes(ServerKind::Alertmanager)) {
+        Event failureAtNode = failure;
+        failureAtNode.node = node;
+        const DeployedIntegration* integration = context.integration(failureAtNode);
+        if (const auto* value = integration == nullptr
+                ? nullptr
+                : memberOf(mapAt(context.server(node), integration->location), "timeout")) {
+            addLocation(context, cause, locationOf(*value, integration->location.file));
+            addEdit(cause, edit::newValue(*value, integration->location.file, "15s"));
+        }
+    }
+}
+
+void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names)
+{
+    cause.repair.reset(); // The repair from `halab check` covers only one server.
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
+        for (const std::string& name : names)
+            if (const auto& setup = context.server(node).prometheus; setup && setup->externalLabels.contains(name)) {
+                const std::string drop = "{regex: " + joined(names, "|") + ", action: labeldrop}";
+                addLocation(context, cause, setup->externalLabels.at(name).location);
+                addEdit(cause,
+                    setup->alertingLocation.line > 0
+                        ? context.view.files().addMember(
+                              setup->alertingLocation, "alert_relabel_configs: [" + drop + "]")
+                        : context.view.files().insertItem(firstAlertRelabelLocation(context.server(node)), {drop}));
+            }
+}
+
+void publishUdpPorts(const FindingContext& context, RootCause& cause)
+{
+    for (const QuotedLocation& port : std::vector(cause.locations))
+        addEdit(cause,
+            context.view.files().insertItem(
+                port.location, toUdpPortItem(context.view.files().linesOfItem(port.location))));
+}
+
+void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost)
+{
+    for (const std::string& node : lost) {
+        const SourceLocation& location = context.server(node).storage.location;
+        addLocation(context, cause, location.line > 0 ? location : context.server(node).location);
+        if (context.input.lab)
+            addEdit(cause, context.view.files().replace(location, "volume: false", "volume: true"));
+    }
+}
+
+void copyScrapeTarget(
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert)
+{
+    const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
+    const PrometheusSetup& setup = *server.prometheus;
+    const ScrapeJob *job = findScrapeJob(server, alert.job), *referenceJob = findScrapeJob(referenceServer, alert.job);
+    addLocation(context, cause, job != nullptr ? job->location : context.locationOfKey(node, {"scrape_configs"}));
+    addLocation(context, cause, referenceJob != nullptr ? referenceJob->location : SourceLocation{});
+    if (job != nullptr && !job->targets.staticTargets.empty())
+        addEdit(cause,
+            context.view.files().addElement(
+                job->targets.staticTargets.back().location, job->targets.staticTargets.back().value, alert.instance));
+    else if (job == nullptr && referenceJob != nullptr && !setup.jobs.empty())
+        addEdit(cause,
+            context.view.files().insertItem(
+                setup.jobs.front().location, context.view.files().linesOfItem(referenceJob->location)));
+}
+
+void copyRule(
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert)
+{
+    const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
+    const PrometheusSetup& setup = *server.prometheus;
+    const AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
+    assert(referenceRule != nullptr);
+    addLocation(context, cause, setup.ruleFiles.empty() ? setup.location : setup.ruleFiles.back().location);
+    addLocation(context, cause, referenceRule->location);
+    const auto file = fileNameOf(referenceRule->location.file);
+    const bool hasFile =
+        std::ranges::any_of(server.files, [&](const ServerFile& entry) { return fileNameOf(entry.path) == file; });
+    const auto namesRuleFile = [&](const SourceValue& entry) { return fileNameOf(entry.value) == file; };
+    const auto referenceEntry = std::ranges::find_if(referenceServer.prometheus->ruleFiles, namesRuleFile);
+    if (hasFile && referenceEntry != referenceServer.prometheus->ruleFiles.end() && !setup.ruleFiles.empty() &&
+        std::ranges::none_of(setup.ruleFiles, namesRuleFile))
+        addEdit(cause,
+            context.view.files().addElement(
+                setup.ruleFiles.back().location, setup.ruleFiles.back().value, referenceEntry->value));
+    else if (!setup.alerts.empty())
+        addEdit(cause,
+            context.view.files().insertItem(
+                setup.alerts.front().location, context.view.files().linesOfItem(referenceRule->location)));
+}
+
+void resetSendTimeouts(const FindingContext& context, RootCause& cause)
+{
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
+        for (const auto& entry : context.server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
+            if (const auto* value = valueAt(context.server(node), entry.location, "timeout")) {
+                addLocation(context, cause, locationOf(*value, entry.location.file));
+                addEdit(cause, edit::newValue(*value, entry.location.file, "10s"));
+            }
+}
+
+void addAlertRule(
+    const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression)
+{
+    const std::vector<std::string> lines{"alert: " + name, "expr: " + yaml::quoteScalar(expression), "for: 1m",
+        "labels: {severity: " + yaml::quoteScalar(findPagingSeverity(context.view.deployment())) + "}"};
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
+        if (const auto& setup = context.server(node).prometheus; setup && !setup->alerts.empty()) {
+            addLocation(context, cause, {.file = setup->alerts.front().location.file});
+            addEdit(cause, context.view.files().insertItem(setup->alerts.front().location, lines));
+        }
+}
+
+void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item)
+{
+    addLocation(context, cause, item);
+    addEdit(cause, context.view.files().removeItem(item));
+}
+
+void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
+    std::string_view key, Duration duration)
+{
+    const auto* value = valueAt(context.server(node), map, key);
+    addLocation(context, cause, value == nullptr ? map : locationOf(*value, map.file));
+    if (value != nullptr)
+        addEdit(cause, edit::newValue(*value, map.file, formatDuration(duration)));
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,67 @@
+#pragma once
+
+// Functions that complete a diagnosed RootCause. Each adds the responsible lines of the user's files, and edits that
+// should repair the problem. The edits are only suggestions; no file is changed. If a file does not have the expected
+// form, only the location is added.
+
+#include "lint/rule.h"
+#include "rootcause/cause.h"
+#include "rootcause/finding_context.h"
+
+#include <set>
+
+namespace halab::deploy {
+
+/// Adds `location` and the text of its line to `cause`. Does nothing if `cause` already has that line or has four
+/// locations.
+void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location);
+/// Adds the results of `halab check` to `cause`. Uses the first rule in `rules` that has findings, and copies their
+/// locations, edits and advice. Returns that rule's first finding, or nullptr if no rule has any.
+const lint::CheckFinding* addCheckFinding(
+    const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules);
+
+/// Replaces the advice with that for the lint rule `rule`, if there is one in the syntax of the file that defines
+/// `node`.
+void useAdviceOfRule(
+    const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node);
+
+/// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
+void setFlag(
+    const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value);
+/// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
+/// the key's mapping begins. If the key is missing, only records that location.
+void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
+    std::string_view key, Duration duration);
+/// Suggests removing the list item that begins at `item`.
+void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item);
+/// Suggests giving each Alertmanager a --cluster.peer list of all Alertmanagers. The peers' host names are taken from
+/// the Prometheus configuration. Does nothing if any Alertmanager already has the flag.
+void addPeers(const FindingContext& context, RootCause& cause);
+/// Suggests changing the severity label of the rule `name` to the most urgent severity that the deployment uses.
+void raiseSeverity(const FindingContext& context, RootCause& cause, const std::string& name);
+/// Suggests a timeout of 15s for the integration that `failure` names. Applies to every Alertmanager on which that
+/// integration already has a `timeout` key.
+void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure);
+/// Suggests that every Prometheus drop these external labels from its alerts. Discards any earlier edits of `cause`.
+void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names);
+/// Adds suggested edits to `cause` that publish Compose ports for UDP as well as TCP. `cause.locations` must already
+/// point to the TCP entries in the `ports` lists.
+void publishUdpPorts(const FindingContext& context, RootCause& cause);
+/// Adds the source locations of the storage settings of the `lost` nodes to `cause`. If the input is a lab, also adds
+/// edits that give these nodes a volume.
+void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost);
+/// Adds a suggested repair to `cause`: the Prometheus `node` gets the missing scrape target or job that `alert` needs
+/// in order to fire.
+void copyScrapeTarget(
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
+/// Suggests copying the rule of `alert` to the Prometheus `node`. The first server in alert.servers must have the rule.
+void copyRule(
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
+/// Suggests resetting each configured timeout for sending alerts to the default, 10s.
+void resetSendTimeouts(const FindingContext& context, RootCause& cause);
+/// Adds a suggested repair to `cause`: a new alerting rule with `name` and `expression`. The rule goes to each
+/// Prometheus that already has alerting rules.
+void addAlertRule(
+    const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
+
+} // namespace halab::deploy

@@ -1,0 +1,202 @@
+// Root cause detectors for unnoticed failures, for which no alert fires in time.
+
+#include "base/gotext.h"
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "drill/failure_effects.h"
+#include "host/vocabulary.h"
+#include "lint/rule_table.h"
+#include "rootcause/cause_detectors.h"
+#include "rootcause/repairs.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Detects a heartbeat that arrives, but is repeated too rarely to be missed within the drill's deadline.
+std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
+{
+    const auto& setup = context.server(context.nodes(ServerKind::Alertmanager).front()).alertmanager;
+    if (!setup || context.trace.lastHeartbeat() == Duration{})
+        return std::nullopt;
+    for (const std::string& name : context.scenario.heartbeats) {
+        const AlertRule* rule = context.rule(context.nodes(ServerKind::Prometheus).front(), name);
+        if (rule == nullptr)
+            continue;
+        auto labels = rule->labels;
+        labels["alertname"] = name;
+        for (const DeployedRoute* route : setup->matchingRoutes(labels)) {
+            const Duration period = std::max(route->repeatInterval, route->groupInterval);
+            if (period < std::chrono::minutes{10})
+                continue;
+            RootCause out{.keyword = "heartbeat-rare",
+                .explanation = lint::formatMessage(
+                    I18n::tr("The heartbeat %1 is sent only every %2, so nobody misses it in time."), name,
+                    formatHumanDuration(period)),
+                .advice = I18n::tr("Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.")};
+            addLocation(context, out, route->repeatIntervalLocation);
+            return out;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Detects that an Alertmanager loses a peer, and no rule reports it.
+std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
+{
+    const auto size = std::ssize(context.nodes(ServerKind::Alertmanager));
+    for (const Event* event :
+        context.trace.eventsOfKind(kind::clusterPosition, context.windowStart, context.windowEnd)) {
+        if (event->fieldInteger("members") >= size)
+            continue;
+        const std::string expression = "alertmanager_cluster_members < " + std::to_string(size);
+        RootCause out{.keyword = "no-rule-for-peers",
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 loses a peer, but no rule fires for that."), lint::asSubject(event->node)),
+            .advice =
+                formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
+        addAlertRule(context, out, "AlertmanagerPeerMissing", expression);
+        return out;
+    }
+    for (const std::string& node : context.nodes(ServerKind::Alertmanager)) { // the cluster may never have formed
+        const Event* position = context.trace.lastEvent(node, {kind::clusterPosition}, context.windowStart);
+        if ((position == nullptr ? 1 : position->fieldInteger("members")) < size)
+            return makeGossipCause(context, node, true);
+    }
+    return std::nullopt;
+}
+
+/// Returns the finding of `halab check` about a rule that reads `metric` of a job that does not exist, or nullptr.
+const lint::CheckFinding* findNearlyMatchingRule(const FindingContext& context, const std::string& metric)
+{
+    const auto found = std::ranges::find_if(context.checkFindings, [&](const lint::CheckFinding& finding) {
+        return finding.rule == lint::seriesNotScraped.id &&
+            context.view.files().lineAt(finding.location).find(metric) != std::string_view::npos;
+    });
+    return found == context.checkFindings.end() ? nullptr : &*found;
+}
+
+} // namespace
+
+std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
+{
+    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
+    if (survivors.empty() || context.survivors(ServerKind::Alertmanager).empty())
+        if (auto out = detectRareHeartbeat(context))
+            return out;
+    if (survivors.empty() && context.trace.lastHeartbeat() > context.windowStart) {
+        RootCause out{.keyword = "heartbeat-goes-on",
+            .explanation = I18n::tr(
+                "No Prometheus is left, but the heartbeat goes on: an Alertmanager repeats an alert until it expires."),
+            .advice =
+                I18n::tr("An alert expires after four times the interval of its group, or of "
+                         "--rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.")};
+        for (const std::string& name : context.scenario.heartbeats)
+            for (const std::string& node : context.nodes(ServerKind::Prometheus))
+                if (const AlertRule* rule = context.rule(node, name))
+                    addLocation(context, out, rule->location);
+        return out;
+    }
+    if (survivors.empty() || context.survivors(ServerKind::Alertmanager).empty()) {
+        if (context.trace.lastHeartbeat() > context.windowStart)
+            return std::nullopt;
+        RootCause out{.keyword = "no-heartbeat",
+            .explanation =
+                I18n::tr("No server is left that could report the failure. No regular heartbeat arrived before, so "
+                         "nobody misses one."),
+            .advice = I18n::tr(
+                "Send an alert that always fires, every minute or so, to an outside service that expects it.")};
+        addCheckFinding(context, out, {lint::noDeadMansSwitch.id, lint::deadMansSwitchMuted.id});
+        return out;
+    }
+    if (auto out = detectLateFailureAlert(context))
+        return out;
+    std::set<std::string> affected; // Everything that the failure names or takes down.
+    for (const lab::drill::DrillFailure& failure : context.finding.run.failures)
+        affected.insert(failure.names.begin(), failure.names.end());
+    NodeNameList lost;
+    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+        std::ranges::copy_if(context.nodes(kind), std::back_inserter(lost),
+            [&](const std::string& node) { return context.trace.isUnavailable(node, context.windowEnd); });
+    affected.insert(lost.begin(), lost.end());
+    const auto isNew = [&](const Event& symptom) {
+        return std::ranges::none_of(
+            context.trace.eventsOfKind(symptom.kind, {}, context.finding.run.failureStart), [&](const Event* earlier) {
+                return earlier->id != symptom.id && earlier->fieldText("to") == symptom.fieldText("to");
+            });
+    };
+    for (const char* symptomKind : {kind::targetDown, kind::alertPostFailed, kind::notificationFailed})
+        for (const Event* event :
+            context.trace.eventsOfKind(symptomKind, context.finding.run.failureStart, context.windowEnd))
+            if ((lost.empty() || event->kind == kind::targetDown) &&
+                !context.trace.isUnavailable(event->node, context.windowEnd) &&
+                (lost.empty() ? isNew(*event) : affected.contains(event->fieldText("to"))))
+                return makeMissingRuleCause(context, *event);
+    if (lost.empty()) // A refusing receiver without a failed request gets nothing but the heartbeat.
+        return !lab::drill::FailureEffects(context.scenario.cluster, context.finding.run.failures)
+                    .failingReceivers.empty()
+            ? detectRareHeartbeat(context)
+            : detectUnreportedSplit(context);
+    RootCause out{.keyword = "not-scraped",
+        .explanation =
+            lint::formatMessage(I18n::tr("No running Prometheus scrapes %1, so no rule can see that it is gone."),
+                lint::asSubject(lost.front())),
+        .advice = I18n::tr("Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.")};
+    addLocation(context, out, context.locationOfKey(survivors.front(), {"scrape_configs"}));
+    return out;
+}
+
+std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
+{
+    constexpr Duration notificationDelay = std::chrono::minutes{2};
+    for (const Event* pending :
+        context.trace.eventsOfKind(kind::alertPending, context.windowStart, context.windowEnd)) {
+        const AlertRule* rule = context.rule(pending->node, pending->fieldText("alertname"));
+        if (rule == nullptr || !rule->forDuration ||
+            TraceQuery::timeOf(*pending) + *rule->forDuration < context.finding.violationAt - notificationDelay)
+            continue;
+        RootCause out{.keyword = "for-too-long",
+            .explanation = lint::formatMessage(I18n::tr("%1 is pending after %2, and then waits for its “for” of %3."),
+                rule->name.value,
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(
+                    TraceQuery::timeOf(*pending) - context.finding.run.failureStart)),
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(*rule->forDuration))),
+            .advice = I18n::tr("Use a shorter “for”, or accept that you learn of the failure later.")};
+        addLocation(context, out, rule->forLocation);
+        return out;
+    }
+    return std::nullopt;
+}
+
+RootCause makeMissingRuleCause(const FindingContext& context, const Event& symptom)
+{
+    const std::string to = symptom.fieldText(symptom.kind == kind::notificationFailed ? "receiver" : "to");
+    const bool isDown = symptom.kind == kind::targetDown, isPost = symptom.kind == kind::alertPostFailed;
+    const std::string expression = isDown ? "up{job=" + goQuote(symptom.fieldText("job")) + "} == 0"
+        : isPost                          ? "rate(prometheus_notifications_errors_total[5m]) > 0"
+                                          : "rate(alertmanager_notification_requests_failed_total[10m]) > 0";
+    RootCause out{.keyword = isDown ? "no-rule-for-up"
+            : isPost                ? "no-rule-for-alerts"
+                                    : "no-rule-for-notifications",
+        .explanation =
+            lint::formatMessage(I18n::tr("%1 sees that its requests to %2 fail, but no rule fires for that."),
+                lint::asSubject(symptom.node), lint::asSubject(to)),
+        .advice = formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
+    if (const auto* near = findNearlyMatchingRule(context,
+            isDown       ? "up{"
+                : isPost ? "prometheus_notifications"
+                         : "alertmanager_notification")) {
+        out.explanation.append({near->message, near->subjects});
+        addLocation(context, out, near->location);
+    }
+    addAlertRule(context, out,
+        isDown       ? "MonitoringTargetDown"
+            : isPost ? "AlertsNotDelivered"
+                     : "NotificationsFailing",
+        expression);
+    return out;
+}
+
+} // namespace halab::deploy
