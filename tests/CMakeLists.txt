@@ -25,8 +25,9 @@ halab_tests(alertmanager PCH pch_lab_tests DEPENDS halab::alertmanager)
 halab_tests(files DEPENDS halab::prometheus halab::alertmanager) # counts what is allocated, hence on its own
 halab_tests(explain PCH pch_lab_tests DEPENDS halab::lab)
 halab_tests(lab SPLIT PCH pch_lab_tests DEPENDS halab::engine)
-halab_tests(deploy PCH pch_lab_tests DEPENDS halab::engine)
-halab_tests(running PCH pch_lab_tests DEPENDS halab::engine)
+foreach(module routetest drill deploy lint export share convert rootcause export_trial observe)
+    halab_tests(${module} PCH pch_lab_tests DEPENDS halab::engine)
+endforeach()
 halab_tests(app SPLIT PCH pch_window_tests BATCH_SIZE 32 DEPENDS halab_app)
 add_executable(class_student class_student/main.cpp) # who sits in the classes of app.class and web.class
 target_include_directories(class_student PRIVATE ${CMAKE_SOURCE_DIR}/tests)
@@ -72,10 +73,10 @@ halab_verify_tiers()
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
     lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
     oracle.running_pair_0.28 oracle.running_pair_0.33 PROPERTIES COST 100)
-set_tests_properties(app.class app.course_day app.time deploy.debian_runs lab.any_way_loopback oracle.config_keys
+set_tests_properties(app.class app.course_day app.time export.debian_runs lab.any_way_loopback oracle.config_keys
     oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
     oracle.prometheus_pair oracle.real_programs app.exercises.quick app.exercises.quick2 app.lesson.quick lab.every_lab
-    lab.other_timings deploy.exports deploy.secret_outputs deploy.drill_fidelity
+    lab.other_timings export.exports export.secret_outputs rootcause.drill_fidelity
     PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.

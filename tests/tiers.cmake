@@ -7,9 +7,9 @@ halab_exclude_from_quick_tier(vectors ".*_vector")
 # These need a program that the quick tier does not install, or a privilege such as creating a network device.
 halab_exclude_from_quick_tier(external
     "oracle\\..*" "web\\..*" ".*_oracle"
-    app.course_day app.decimal_comma app.recordings app.worlds base.workbook deploy.debian_runs deploy.export_checks
-    deploy.export_cluster deploy.export_operator
-    deploy.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
+    app.course_day app.decimal_comma app.recordings app.worlds base.workbook export.debian_runs export.export_checks
+    export.export_cluster export.export_operator
+    export.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
     prometheus.web_pages scripts.lint_selection scripts.namespaces scripts.test_run)
 
 # These use more than about five seconds of CPU time, or wait for more than about twenty.
@@ -21,8 +21,8 @@ halab_exclude_from_quick_tier(slow
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo app.drawing
-    deploy.drill_fidelity deploy.drill_mutants deploy.export_meaning deploy.export_trial deploy.secret_outputs
-    deploy.unreadable installed.nonsense installed.programs
+    rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
+    export.secret_outputs lint.unreadable installed.nonsense installed.programs
     lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
@@ -40,7 +40,8 @@ halab_quick_subset(app exercises losesOnePrometheusByMouse)
 halab_quick_subset(app exercises silenceTravelsByMouse)
 halab_quick_subset(app lesson spaceAloneLeadsToTheEnd:lose-one-prometheus)
 halab_quick_subset(base workbook everyPartIsXml encodesCells sheetNamesAreValidAndUnique)
-halab_quick_subset(deploy export_meaning writesPlatformSettings listsWhatItCannotCarryOver usesNameAndNamespace)
+halab_quick_subset(export export_meaning writesPlatformSettings listsWhatItCannotCarryOver usesNameAndNamespace)
+halab_quick_subset(export_trial export_trial reportsUntriedPromises)
 halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMachine twoWorldsDoNotMeet
     eachHostCallsFromItsOwnAddress aHalfClosedClientGetsItsAnswer nothingIsLeftBehind)
 halab_quick_subset(installed programs installsWorldReadableFiles printsVersionAndCommit opensWindowWithRunningLab)

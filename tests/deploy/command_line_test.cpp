@@ -1,6 +1,6 @@
 // Tests the conventions that all subcommands share, by running the program.
 
-#include "deploy/export_support.h"
+#include "export/export_support.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 

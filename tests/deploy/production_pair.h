@@ -3,7 +3,7 @@
 // A Compose deployment with the settings that an export must not lose, and helpers to export it.
 
 #include "base/text.h"
-#include "deploy/export_cases.h"
+#include "export/export_cases.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // Compares our readers with the real helm, kustomize and Docker Compose, by checking each input with and without
 // --render.
 
-#include "deploy/export_support.h"
+#include "export/export_support.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 

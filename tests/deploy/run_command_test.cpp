@@ -1,6 +1,6 @@
 // Tests what `halab run` prints for scripts, deployments and recordings.
 
-#include "deploy/export_support.h"
+#include "export/export_support.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Tests that the command line reads files the same way, however they were saved.
 
 #include "base/zip.h"
-#include "deploy/export_support.h"
+#include "export/export_support.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 

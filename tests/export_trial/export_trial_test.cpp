@@ -1,0 +1,256 @@
+// Tests the simulated trial that verifies an export before the files are written. Also tests that an export keeps the
+// meaning of the user's configuration.
+
+#include "base/text.h"
+#include "export/export_support.h"
+#include "export_trial/export_trial.h"
+#include "support/registry.h"
+
+using namespace halab;
+using namespace halab::test;
+using namespace std::chrono_literals;
+
+namespace export_trial {
+
+using deploy::ExportPromise;
+using Verdict = deploy::PromiseOutcome::Verdict;
+
+FileTextsByPath samplePairFiles()
+{
+    std::string compose = "services:\n  ledger: {image: example/ledger}\n";
+    for (const std::string side : {"east", "west"})
+        compose += "  eye-" + side + ":\n    image: prom/prometheus:v3.5.0\n    environment: {SIDE: " + side +
+            ", COAST: cold}\n    volumes: ['./eye:/etc/prometheus']\n  horn-" + side +
+            ":\n    image: prom/alertmanager:v0.28.1\n    volumes: ['./horn:/etc/alertmanager']\n";
+    return {{"compose.yaml", compose},
+        {"eye/prometheus.yml",
+            "global:\n  scrape_interval: 15s\n  external_labels:\n    side: ${SIDE}\nalerting:\n  alertmanagers:\n"
+            "  - static_configs:\n    - targets: [horn-east:9093]\nscrape_configs:\n- job_name: eyes\n"
+            "  static_configs:\n  - targets: [eye-east:9090]\n"},
+        {"horn/alertmanager.yml",
+            "route:\n  receiver: crew\n  group_by: [alertname]\n  group_interval: 1m\nreceivers:\n- name: nobody\n"
+            "- name: crew\n  webhook_configs: [{url: 'http://bell.example/'}]\n"}};
+}
+
+/// Exports samplePairFiles() for `target`, after replacing `before` with `after` in every file.
+deploy::ExportResult exportSamplePair(const char* target, const std::string& before = {}, const std::string& after = {})
+{
+    auto texts = samplePairFiles();
+    for (auto& [name, text] : texts)
+        if (!before.empty())
+            replaceAll(text, before, after);
+    auto exported =
+        deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target), {});
+    if (!exported)
+        qFatal("%s", exported.error().toString().c_str());
+    exported->trialPlan.unreachableReceivers.clear(); // as if the user had filled in their addresses
+    return std::move(*exported);
+}
+
+deploy::ExportResult runTrialFor(deploy::ExportResult exported, ExportPromise promise)
+{
+    exported.trialPlan.promises = {promise};
+    if (promise == ExportPromise::PrometheusReturns)
+        exported.trialPlan.promises.insert(ExportPromise::PrometheusStops);
+    return deploy::runExportTrial(std::move(exported));
+}
+
+void replaceInExport(deploy::ExportResult& exported, const std::string& before, const std::string& after)
+{
+    for (auto& file : exported.files)
+        for (auto& line : file.lines)
+            replaceAll(line.text, before, after);
+}
+
+std::string joinExportedFiles(const deploy::ExportResult& exported)
+{
+    return joined(textsOf(exported), "\n", [](const auto& file) { return file.second; });
+}
+
+} // namespace export_trial
+
+class ExportTrialTest : public QObject {
+    Q_OBJECT
+
+    using Promise = deploy::ExportPromise;
+    using Verdict = deploy::PromiseOutcome::Verdict;
+
+private Q_SLOTS:
+    void allPromisesHold_data()
+    {
+        QTest::addColumn<QString>("target");
+        for (const auto& target : deploy::exportTargets())
+            QTest::newRow(target.name.data()) << target.name.data();
+    }
+    void allPromisesHold()
+    {
+        QFETCH(const QString, target);
+        const auto untried = export_trial::exportSamplePair(qPrintable(target));
+        QVERIFY(textsOf(untried).at("REPORT.md").find("Nobody has seen these files work") != std::string::npos);
+        const auto exported = deploy::runExportTrial(untried);
+        const auto report = textsOf(exported).at("REPORT.md");
+        QVERIFY2(exported.outcomes.size() >= 7, report.c_str());
+        for (const deploy::PromiseOutcome& outcome : exported.outcomes) {
+            QVERIFY2(outcome.verdict == Verdict::Held, report.c_str());
+            QVERIFY(report.find(deploy::describeOutcome(outcome)) != std::string::npos);
+            if (outcome.promise == Promise::TestAlert) // group_wait
+                QVERIFY2(outcome.elapsed >= 30s && outcome.elapsed <= 35s, report.c_str());
+            if (outcome.promise == Promise::PrometheusStops) // the rule's `for`, and group_wait
+                QVERIFY2(outcome.elapsed >= 150s && outcome.elapsed <= 7min, report.c_str());
+        }
+        QVERIFY(report.find("Nobody has seen") == std::string::npos);
+    }
+
+    /// Each row breaks the exported files after they were generated. The trial must detect the damage, because it runs
+    /// the files and not the export plan.
+    void detectsBrokenExport_data()
+    {
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::addColumn<int>("promise");
+        QTest::addColumn<QString>("expectedText");
+        const auto row = [](const char* name, const char* target, const char* before, const char* after,
+                             Promise promise, const char* says) {
+            QTest::newRow(name) << target << before << after << int(promise) << says;
+        };
+        row("no peers", "compose", ":9094", ":6783", Promise::ClusterForms, "does not see all the others");
+        row("twice", "compose", ":9094", ":6783", Promise::TestAlert, "crew gets the alert TryIt 2 times");
+        row("at home", "debian", "[eye-east:9090", "[localhost:9090", Promise::AllServersScraped,
+            "down: localhost:9090");
+        row("no route", "debian", "receiver: crew", "receiver: nobody", Promise::PrometheusStops,
+            "PrometheusDown fires, but its route leads to the receiver nobody, which notifies nobody");
+        row("the reloader counts", "helm", ", endpoint=\"http-web\"", "", Promise::PrometheusStops,
+            "but no rule fires for that");
+        row("no end", "compose", "{url_file:", "{send_resolved: false, url_file:", Promise::PrometheusReturns,
+            "send_resolved of the receiver crew");
+        row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", Promise::HeartbeatArrives,
+            "notifies nobody");
+    }
+    void detectsBrokenExport()
+    {
+        QFETCH(const QString, target);
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QFETCH(const int, promise);
+        QFETCH(const QString, expectedText);
+        auto exported = export_trial::exportSamplePair(qPrintable(target));
+        export_trial::replaceInExport(exported, before.toStdString(), after.toStdString());
+        exported = export_trial::runTrialFor(std::move(exported), Promise(promise));
+        const auto report = QString::fromStdString(textsOf(exported).at("REPORT.md"));
+        QVERIFY2(exported.outcomes.back().verdict == Verdict::Failed, qPrintable(report));
+        QVERIFY2(
+            report.contains("DOES NOT HOLD") && report.contains(expectedText), exported.outcomes.back().detail.c_str());
+    }
+
+    void reportsUntriedPromises()
+    {
+        auto invalid = export_trial::exportSamplePair("compose");
+        export_trial::replaceInExport(invalid, "group_by:", "groups_by:");
+        const auto outcome = deploy::runExportTrial(invalid).outcomes.at(0);
+        QVERIFY2(outcome.verdict == Verdict::NotTried && outcome.detail.find("groups_by") != std::string::npos,
+            outcome.detail.c_str());
+        const auto cancelled = deploy::runExportTrial(export_trial::exportSamplePair("compose"),
+            [](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
+                return current < Promise::AllServersScraped;
+            });
+        QVERIFY(cancelled.outcomes.at(1).verdict == Verdict::Held &&
+            cancelled.outcomes.back().verdict == Verdict::NotTried);
+    }
+
+    void loopbackAddressesWorkOnlyWithoutContainers()
+    {
+        for (const char* target : {"debian", "compose-two-machines"}) {
+            deploy::ExportOptions answers;
+            answers.machineAddresses = {"127.0.0.2", "127.0.0.3"};
+            auto exported = deploy::exportDeployment(deploy::readDeployment(export_trial::samplePairFiles()).deployment,
+                *deploy::findExportTarget(target), answers)
+                                .value();
+            exported.trialPlan.unreachableReceivers.clear();
+            exported.trialPlan.promises = {Promise::ClusterForms, Promise::AllServersScraped, Promise::TestAlert};
+            // In a container, a loopback address refers to the container itself.
+            const bool holds = target == std::string_view("debian");
+            const auto outcomes = deploy::runExportTrial(exported).outcomes;
+            QVERIFY2(std::ranges::all_of(
+                         outcomes, [&](const auto& outcome) { return (outcome.verdict == Verdict::Held) == holds; }),
+                joined(outcomes, "\n", [](const auto& outcome) { return deploy::describeOutcome(outcome); }).c_str());
+        }
+    }
+
+    void triesOnePromisePerStep()
+    {
+        auto exported = export_trial::exportSamplePair("compose");
+        exported.trialPlan.promises = {Promise::ServersStart, Promise::ClusterForms, Promise::AllServersScraped};
+        Promise next = Promise::ServersStart;
+        const auto step =
+            deploy::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
+                next = current;
+                return true;
+            });
+        QVERIFY(!step() && next == Promise::ClusterForms);
+        QVERIFY(!step() && next == Promise::AllServersScraped);
+        QVERIFY(!step());
+        QCOMPARE(step().value().outcomes.size(), std::size_t{3});
+    }
+
+    void addsNoTargetsToRelabeledJob()
+    {
+        const auto exported = export_trial::runTrialFor(
+            export_trial::exportSamplePair("debian", "- job_name: eyes\n",
+                "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"),
+            Promise::PrometheusStops);
+        const auto allText = export_trial::joinExportedFiles(exported);
+        QVERIFY2(allText.find("targets: [eye-east:9090]") != std::string::npos, allText.c_str());
+        QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Held, allText.c_str());
+    }
+
+    void preservesMeaningOfUserConfig_data()
+    {
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::addColumn<QString>("expectedText");
+        QTest::addColumn<QString>("forbiddenText");
+        const auto row = [](const char* name, const char* target, const char* before, const char* after,
+                             const char* has,
+                             const char* hasNot) { QTest::newRow(name) << target << before << after << has << hasNot; };
+        const char* const side = "    side: ${SIDE}\n";
+        row("the replica's variable", "compose", side, side, "side: ${REPLICA}", "\n    side: ${SIDE}");
+        row("one value for all", "helm", side, "    side: ${SIDE}\n    coast: ${COAST}\n", "coast: cold",
+            "Name: coast");
+        row("no value", "operator", side, "    side: ${SIDE}\n    owner: ${owner}\n", "`${owner}` is a variable",
+            "Name: owner");
+        row("itself on a machine", "debian", "[eye-east:9090]", "[localhost:9090]",
+            "targets`: removed `localhost:9090`; added `eye-east:9090`", "\n  - targets: [localhost");
+        row("itself in a container", "compose", "[eye-east:9090]", "[localhost:9090]", "[localhost:9090",
+            "`localhost:9090` now");
+        row("its neighbour on a machine", "debian", "[horn-east:9093]", "[localhost:9093]",
+            "[\"horn-east:9093\", \"horn-west:9093\"]", "\n    - targets: [localhost");
+        row("a bridge at home", "kubernetes", "bell.example", "localhost:8060",
+            "`localhost:8060` now means the container", "`ledger`");
+        const char* const heartbeatRoute =
+            "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "
+            "crew, group_interval: 20s}\n";
+        row("a quick heartbeat", "helm", "  group_interval: 1m\n", heartbeatRoute, "group_interval: 20s",
+            "replicas: 3");
+        row("a heartbeat by another name", "helm", "  group_interval: 1m\n",
+            "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=heartbeat], receiver: crew, group_interval: "
+            "20s}\n",
+            "group_interval: 20s", "replicas: 3");
+        row("the release of the chart", "helm", side, side, "image: {tag: v3.13.5}", "`ledger`");
+    }
+    void preservesMeaningOfUserConfig()
+    {
+        QFETCH(const QString, target);
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QFETCH(const QString, expectedText);
+        QFETCH(const QString, forbiddenText);
+        const auto allText = QString::fromStdString(export_trial::joinExportedFiles(
+            export_trial::exportSamplePair(qPrintable(target), before.toStdString(), after.toStdString())));
+        QVERIFY2(allText.contains(expectedText) && !allText.contains(forbiddenText), qPrintable(allText));
+    }
+};
+
+HALAB_TEST(ExportTrialTest, "export_trial")
+#include "export_trial_test.moc"
