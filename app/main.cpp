@@ -1,8 +1,8 @@
 // The program: `halab [LAB]` and `halab FILE…` open the window, `halab SUBCOMMAND …` works on the command line.
 
-#include "cli/server_query.h"
+#include "cli/operate/server_query.h"
 #include "cli/commands.h"
-#include "cli/draw.h"
+#include "cli/operate/draw.h"
 #include "cli/lab_play.h"
 #include "commit.h"
 #include "common/closest_word.h"

@@ -14,7 +14,7 @@
 #include "convert/imported_cluster.h"
 #include "convert/running_lab.h"
 #include "exercise/exercise.h"
-#include "export/summary.h"
+#include "export/documents/summary.h"
 #include "export_trial/export_trial.h"
 #include "host/world.h"
 #include "lab/runner/posted_alerts.h"

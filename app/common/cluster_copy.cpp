@@ -1,7 +1,7 @@
 #include "common/cluster_copy.h"
 
 #include "common/open_cluster.h"
-#include "observe/cluster_copy.h"
+#include "observe/copy/cluster_copy.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "common/render_tools.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/rendering.h"
-#include "export/writers.h"
+#include "export/targets/writers.h"
 
 #include <QFileInfo>
 

@@ -3,7 +3,7 @@
 #include "cluster/picture/svg.h"
 #include "convert/cluster_nodes.h"
 #include "deploy/sources/source.h"
-#include "export/markdown.h"
+#include "export/documents/markdown.h"
 #include "export/plan.h"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
-#include "export/writers.h"
+#include "export/targets/writers.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>

@@ -9,7 +9,7 @@
 #include "deploy/yaml_values.h"
 #include "host/address.h"
 #include "host/kernel/aliases.h"
-#include "lint/sending.h"
+#include "lint/rules/sending.h"
 
 #include <algorithm>
 

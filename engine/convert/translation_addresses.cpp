@@ -11,7 +11,7 @@
 #include "convert/stand_ins.h"
 #include "convert/translation.h"
 #include "host/kernel/aliases.h"
-#include "lint/web_access.h"
+#include "lint/rules/web_access.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "base/gotext.h"
 #include "base/i18n.h"
 #include "base/rfc3339.h"
-#include "explain/group_history.h"
+#include "explain/history/group_history.h"
 
 #include <array>
 #include <chrono>

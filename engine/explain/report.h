@@ -2,7 +2,7 @@
 
 // Formats a DiagnosisReport as text or JSON.
 
-#include "explain/parts.h"
+#include "explain/logs/parts.h"
 #include "explain/story.h"
 
 #include <string>

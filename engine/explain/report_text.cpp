@@ -2,7 +2,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "explain/ambiguous_failures.h"
+#include "explain/diagnoses/ambiguous_failures.h"
 #include "explain/formatting.h"
 #include "explain/report.h"
 

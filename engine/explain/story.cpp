@@ -1,12 +1,12 @@
 #include "explain/story.h"
 
 #include "base/i18n.h"
-#include "explain/ambiguous_failures.h"
-#include "explain/attempts.h"
-#include "explain/correlate.h"
-#include "explain/diagnoses.h"
-#include "explain/missing_notification.h"
-#include "explain/related_groups.h"
+#include "explain/diagnoses/ambiguous_failures.h"
+#include "explain/diagnoses/attempts.h"
+#include "explain/diagnoses/diagnoses.h"
+#include "explain/diagnoses/missing_notification.h"
+#include "explain/history/correlate.h"
+#include "explain/history/related_groups.h"
 #include "explain/timeline_builder.h"
 
 #include <algorithm>

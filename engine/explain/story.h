@@ -3,8 +3,8 @@
 // Explains repeated and missing notifications. For each group and receiver, a story holds a timeline across all
 // Alertmanagers and the diagnosed causes. Groups that notify about the same alerts share one story.
 
-#include "explain/causes.h"
-#include "explain/logged_problems.h"
+#include "explain/diagnoses/causes.h"
+#include "explain/diagnoses/logged_problems.h"
 #include "explain/notification_classifier.h"
 
 #include <cstddef>

@@ -6,8 +6,8 @@
 #include "base/result.h"
 #include "base/time.h"
 #include "deploy/yaml_editor.h"
-#include "export/selected_resources.h"
 #include "export/target.h"
+#include "export/targets/selected_resources.h"
 #include "lint/address_book.h"
 #include "redact/redactor.h"
 

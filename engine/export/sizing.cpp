@@ -3,8 +3,8 @@
 #include "base/durations.h"
 #include "base/ranges.h"
 #include "export/plan.h"
-#include "export/writers.h"
-#include "export/yaml_nodes.h"
+#include "export/targets/writers.h"
+#include "export/targets/yaml_nodes.h"
 #include "prometheus/config/config.h"
 
 #include <algorithm>

@@ -6,9 +6,9 @@
 #include "base/result.h"
 #include "deploy/annotated_line.h"
 #include "deploy/deployment.h"
-#include "export/alert_fate.h"
+#include "export/documents/runbook.h"
 #include "export/promise.h"
-#include "export/runbook.h"
+#include "export/review/alert_fate.h"
 #include "lint/finding.h"
 
 #include <span>

@@ -2,7 +2,7 @@
 
 #include "base/durations.h"
 #include "base/text.h"
-#include "export/yaml_nodes.h"
+#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "convert/server_node.h"
 #include "export/plan.h"
-#include "export/yaml_nodes.h"
+#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <initializer_list>

@@ -1,6 +1,7 @@
 #pragma once
 
-// PodDisruptionBudgets and the eviction API. tests/oracle/control_plane_test.cpp compares this with a real API server.
+// PodDisruptionBudgets and the eviction API. tests/oracle/labs/control_plane_test.cpp compares this with a real API
+// server.
 
 #include "kubernetes/pod.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 // The filters of kube-scheduler that keep pods apart. Resources, volumes and taints other than a cordon are not
-// modelled. tests/oracle/control_plane_test.cpp compares this with a real scheduler.
+// modelled. tests/oracle/labs/control_plane_test.cpp compares this with a real scheduler.
 
 #include "kubernetes/pod.h"
 

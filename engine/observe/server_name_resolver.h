@@ -3,7 +3,7 @@
 // Maps the identifiers that servers use for each other (gossip names, Alertmanager URLs and scrape URLs) to the names
 // of the watched servers. The user may reach them at other addresses, through forwarded ports or a proxy.
 
-#include "observe/watched_server.h"
+#include "observe/watch/watched_server.h"
 
 #include <map>
 #include <string>

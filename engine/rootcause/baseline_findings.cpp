@@ -7,7 +7,7 @@
 #include "drill/story.h"
 #include "drill/texts.h"
 #include "lint/rule_table.h"
-#include "lint/sending.h"
+#include "lint/rules/sending.h"
 #include "lint/server_facts.h"
 #include "rootcause/rejected_settings.h"
 #include "rootcause/repairs.h"

@@ -5,7 +5,7 @@
 #include "base/result.h"
 #include "drill/report.h"
 #include "drill/scenario.h"
-#include "explain/trace.h"
+#include "explain/history/trace.h"
 #include "host/trace.h"
 
 #include <initializer_list>

@@ -1,6 +1,6 @@
 // Tests parsing of the web app's URL query parameters, and the warnings for invalid ones.
 
-#include "gui/shell/url_parameters.h"
+#include "gui/shell/history/url_parameters.h"
 #include "support/registry.h"
 
 #include <QTest>

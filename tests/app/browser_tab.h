@@ -3,7 +3,7 @@
 // Fixture for tests of URL and history handling in the web build.
 
 #include "app/lab_window.h"
-#include "gui/shell/navigation.h"
+#include "gui/shell/history/navigation.h"
 #include "gui/shell/notice_bar.h"
 
 namespace halab::test {

@@ -1,13 +1,13 @@
 // Tests behaviour common to the window's controls: Enter, number input by mouse, confirmation before data loss, and
 // copying rows.
 
+#include "app/guide/script_player.h"
 #include "app/lab_window.h"
-#include "app/script_player.h"
 #include "gui/kit/widgets/choice_button.h"
-#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/controls/number_field.h"
+#include "gui/kit/widgets/controls/stepper.h"
 #include "gui/kit/widgets/finding_card.h"
-#include "gui/kit/widgets/number_field.h"
-#include "gui/kit/widgets/stepper.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "support/registry.h"

@@ -1,7 +1,7 @@
 // Tests the ways to inject faults: typed into `halab run`, from a script, and from the window's menus.
 
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/shell/fault_menu.h"
+#include "gui/shell/menus/fault_menu.h"
 #include "lab/zoned_pair.h"
 #include "screenshots.h"
 #include "support/registry.h"

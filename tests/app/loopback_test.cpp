@@ -2,9 +2,9 @@
 // a step.
 
 #include "app/lab_window.h"
-#include "app/runs_page_helpers.h"
+#include "app/panes/runs_page_helpers.h"
 #include "gui/teach/classroom/class_host.h"
-#include "gui/teach/classroom/student_session.h"
+#include "gui/teach/classroom/student/student_session.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "support/real_time.h"

@@ -2,9 +2,9 @@
 // actions on elements reach the widgets.
 
 #include "app/lab_window.h"
-#include "gui/kit/widgets/button_accessible.h"
-#include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/number_field.h"
+#include "gui/kit/widgets/accessibility/button_accessible.h"
+#include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/controls/number_field.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/guide/question_box.h"
 #include "gui/views/accessibility/announcer.h"

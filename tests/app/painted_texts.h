@@ -3,7 +3,7 @@
 // Intercepts the text that a window paints, to find words split across lines and text clipped at an edge. It works at
 // the paint level, so it covers custom-drawn views as well as labels.
 
-#include "app/clipped.h"
+#include "app/interface/clipped.h"
 
 #include <QAbstractButton>
 #include <QFontMetricsF>

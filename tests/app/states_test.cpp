@@ -9,7 +9,7 @@
 #include "support/registry.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/kit/widgets/card_list.h"
-#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 
 #include <QComboBox>
 #include <QDir>

@@ -9,7 +9,7 @@
 #include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/shell/temporary_lab_folder.h"
+#include "gui/shell/opening/temporary_lab_folder.h"
 #include "support/registry.h"
 
 #include <QFileDialog>

@@ -33,7 +33,7 @@ const std::vector<RestrictedApi>& restrictedApis()
         {"app/",
             {"RichText", "AutoText", "MarkdownText", "setHtml", "setMarkdown", "insertHtml", "appendHtml", "toHtml",
                 "mightBeRichText", "QStaticText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
-            {"app/gui/kit/widgets/markup.cpp", "app/gui/kit/widgets/display_text.cpp"}, "markup.h"},
+            {"app/gui/kit/widgets/text/markup.cpp", "app/gui/kit/widgets/text/display_text.cpp"}, "markup.h"},
     };
     return apis;
 }
@@ -72,8 +72,9 @@ bool hasUnsanitizedLabel(std::string_view statement)
 /// Files that are exempt from hasUnsanitizedLabel(). Their labels are our own texts, but come from a table or a
 /// parameter instead of directly from tr().
 constexpr std::string_view trustedLabelFiles[] = {"app/gui/kit/widgets/tab_strip.cpp",
-    "app/gui/kit/widgets/card_widget.cpp", "app/gui/shell/fault_menu.cpp", "app/gui/workspace/panes/time_buttons.cpp",
-    "app/gui/shell/language_menu.cpp", "app/gui/views/accessibility/accessibility_menu.cpp"};
+    "app/gui/kit/widgets/card_widget.cpp", "app/gui/shell/menus/fault_menu.cpp",
+    "app/gui/workspace/panes/time_buttons.cpp", "app/gui/shell/menus/language_menu.cpp",
+    "app/gui/views/accessibility/accessibility_menu.cpp"};
 
 void checkStatement(std::string_view path, std::string_view statement, int line, std::vector<Violation>& violations)
 {

@@ -4,8 +4,8 @@
 // must use:
 //
 //   a terminal           app/common/terminal.h
-//   a widget, a tooltip  app/gui/kit/widgets/display_text.h
-//   a lab's markup       app/gui/kit/widgets/markup.h
+//   a widget, a tooltip  app/gui/kit/widgets/text/display_text.h
+//   a lab's markup       app/gui/kit/widgets/text/markup.h
 //   a node's web page    escapeHtml (engine/base/html.h); textContent in scripts
 //   a report             escapeXml (engine/base/html.h)
 //   a log                appendLogfmt, json::Writer (engine/base)

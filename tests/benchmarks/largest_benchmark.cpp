@@ -8,9 +8,9 @@
 #include "benchmarks/usage.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/lab_controller.h"
-#include "gui/shell/lab_opener.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/main_window.h"
+#include "gui/shell/opening/lab_opener.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QApplication>

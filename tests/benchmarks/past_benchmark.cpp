@@ -7,8 +7,8 @@
 #include "exercise/exercise.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/lab_controller.h"
-#include "gui/shell/lab_opener.h"
 #include "gui/shell/main_window.h"
+#include "gui/shell/opening/lab_opener.h"
 #include "lab/journal/replay.h"
 #include "lab/runner/runner.h"
 

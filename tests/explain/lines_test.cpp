@@ -2,10 +2,10 @@
 // tools add.
 
 #include "base/text.h"
-#include "explain/file_names.h"
-#include "explain/history_event_parser.h"
 #include "explain/log_lines.h"
-#include "explain/saved_lines.h"
+#include "explain/logs/file_names.h"
+#include "explain/logs/history_event_parser.h"
+#include "explain/logs/saved_lines.h"
 #include "support/registry.h"
 
 namespace history = halab::explain;

@@ -1,7 +1,7 @@
 // Tests converting parsed log entries to trace events when the lines omit the group.
 
 #include "explain/evidence.h"
-#include "explain/log_events.h"
+#include "explain/logs/log_events.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -1,6 +1,6 @@
 // Tests how a gossiped silence is read from an Alertmanager's JSON log.
 
-#include "explain/log_silences.h"
+#include "explain/logs/log_silences.h"
 #include "support/registry.h"
 
 class LogSilencesTest : public QObject {

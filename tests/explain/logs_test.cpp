@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "explain/alertmanager_log.h"
-#include "explain/files.h"
+#include "explain/logs/files.h"
 #include "explain/report.h"
 #include "support/registry.h"
 

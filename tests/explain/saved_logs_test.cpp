@@ -1,7 +1,7 @@
 // Tests that the cluster members and the cause of a duplicate are found in every format of saved logs.
 
 #include "base/text.h"
-#include "explain/files.h"
+#include "explain/logs/files.h"
 #include "explain/report.h"
 #include "explain/saved_logs.h"
 #include "support/registry.h"

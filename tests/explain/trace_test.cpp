@@ -1,8 +1,8 @@
 // Tests diagnosing duplicates from the trace of simulated nodes: two Alertmanagers with a peer timeout of 1 s, and a
 // pager that takes 4 s to respond.
 
+#include "explain/history/trace.h"
 #include "explain/report.h"
-#include "explain/trace.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "support/registry.h"

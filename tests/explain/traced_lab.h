@@ -3,8 +3,8 @@
 // A test fixture that runs a lab in the simulated world, injects faults, and diagnoses the resulting trace.
 
 #include "base/text.h"
+#include "explain/history/trace.h"
 #include "explain/report.h"
-#include "explain/trace.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 

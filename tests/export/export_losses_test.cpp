@@ -2,8 +2,8 @@
 // prometheus-operator in here were seen with the real one: see export_operator_test.cpp.
 
 #include "deploy/operator_inputs.h"
-#include "export/operator_translator.h"
-#include "export/summary.h"
+#include "export/documents/summary.h"
+#include "export/targets/operator_translator.h"
 #include "lint/linter.h"
 #include "support/registry.h"
 

@@ -5,7 +5,7 @@
 #include "convert/imported_cluster.h"
 #include "convert/running_lab.h"
 #include "deploy/production_pair.h"
-#include "export/markdown.h"
+#include "export/documents/markdown.h"
 #include "export_trial/export_trial.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"

@@ -5,7 +5,7 @@
 #include "convert/selection.h"
 #include "deploy/operator_inputs.h"
 #include "export/plan.h"
-#include "export/yaml_nodes.h"
+#include "export/targets/yaml_nodes.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 

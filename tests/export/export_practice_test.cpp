@@ -2,7 +2,7 @@
 // secrets.
 
 #include "export/export_support.h"
-#include "export/missing_values.h"
+#include "export/review/missing_values.h"
 #include "support/registry.h"
 
 using namespace halab;

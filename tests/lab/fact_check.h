@@ -5,8 +5,8 @@
 
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
+#include "explain/history/trace.h"
 #include "explain/story.h"
-#include "explain/trace.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "trace_reader.h"

@@ -1,7 +1,7 @@
 // Tests that two views agree about a notification. The topology view gives the notification a kind, such as duplicate,
 // reminder or out of date. The “Why?” page must find a cause that fits this kind.
 
-#include "explain/trace.h"
+#include "explain/history/trace.h"
 #include "lab/solved_labs.h"
 #include "support/registry.h"
 

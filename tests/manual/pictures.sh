@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # pictures.sh [BIN_FOLDER]: regenerates docs/images from the program, by default from build/quick/bin.
 #
-# The screenshots come from GUI tests and from the script player (tests/app/script_player.h). Needs the target test_app
+# The screenshots come from GUI tests and from the script player (tests/app/guide/script_player.h). Needs the target test_app
 # and ImageMagick, but no display. docs/images changes only if every picture succeeds.
 set -euo pipefail
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")

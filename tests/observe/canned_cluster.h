@@ -3,7 +3,7 @@
 // Builds canned API responses of two Prometheus servers and two Alertmanagers, for testing the cluster watcher. A test
 // modifies the servers' state between polls.
 
-#include "observe/watcher.h"
+#include "observe/watch/watcher.h"
 
 #include <algorithm>
 #include <string>

@@ -4,7 +4,7 @@
 #include "observe/as_deployment.h"
 #include "observe/discovery.h"
 #include "observe/facts_reading.h"
-#include "observe/watch_loop.h"
+#include "observe/watch/watch_loop.h"
 #include "redact/messages.h"
 #include "running_cluster.h"
 #include "support/registry.h"

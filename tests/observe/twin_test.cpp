@@ -5,7 +5,7 @@
 #include "exercise/exercise.h"
 #include "host/vocabulary.h"
 #include "lab/session.h"
-#include "observe/cluster_copy.h"
+#include "observe/copy/cluster_copy.h"
 #include "running_cluster.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "host/vocabulary.h"
 #include "observe/canned_cluster.h"
-#include "observe/watch_text.h"
+#include "observe/watch/watch_text.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -6,7 +6,7 @@
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "observe/canned_cluster.h"
-#include "observe/watch_text.h"
+#include "observe/watch/watch_text.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -4,7 +4,7 @@
 #include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "explain/cause_catalog.h"
-#include "explain/trace.h"
+#include "explain/history/trace.h"
 #include "host/world.h"
 #include "redact/messages.h"
 #include "rootcause/deployment_drill.h"

@@ -1,5 +1,5 @@
-// Tests the URL, Back, Forward and reload in a real browser. tests/app/navigation_test.cpp has the cases that need no
-// browser.
+// Tests the URL, Back, Forward and reload in a real browser. tests/app/interface/navigation_test.cpp has the cases that
+// need no browser.
 
 #include "support/real_time.h"
 #include "web/built_page.h"

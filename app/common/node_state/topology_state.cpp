@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
-#include "explain/group_history.h"
+#include "explain/history/group_history.h"
 
 #include <algorithm>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "gui/session/lab_controller.h"
 
 #include "cluster/nodes/faults.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/engine_worker.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"

@@ -1,7 +1,7 @@
 #include "gui/session/message_animator.h"
 
 #include "host/vocabulary.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 

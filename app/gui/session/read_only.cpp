@@ -1,6 +1,6 @@
 #include "gui/session/read_only.h"
 
-#include "observe/watch_snapshot_builder.h"
+#include "observe/watch/watch_snapshot_builder.h"
 
 #include <QCoreApplication>
 

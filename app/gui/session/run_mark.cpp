@@ -1,7 +1,7 @@
 #include "gui/session/run_mark.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
 #include "lab/words/story_block.h"

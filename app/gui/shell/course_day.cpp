@@ -1,8 +1,8 @@
 #include "gui/shell/course_day.h"
 
 #include "gui/kit/platform/files.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/course/lab_info.h"
 #include "gui/learn/report/glyph_warning.h"
 #include "gui/shell/home_page.h"
@@ -11,8 +11,8 @@
 #include "gui/teach/classroom/certificate_dialog.h"
 #include "gui/teach/classroom/class_documents.h"
 #include "gui/teach/classroom/class_host.h"
-#include "gui/teach/classroom/plan_dialog.h"
-#include "gui/teach/classroom/student_session.h"
+#include "gui/teach/classroom/plan/plan_dialog.h"
+#include "gui/teach/classroom/student/student_session.h"
 #include "host/world.h"
 
 #include <QStandardPaths>

@@ -2,11 +2,11 @@
 
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_controller.h"
-#include "gui/shell/cluster_tools.h"
+#include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/home_page.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/window_pages.h"

@@ -1,10 +1,10 @@
 #include "gui/shell/home_page.h"
 
 #include "base/i18n.h"
-#include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/course_list.h"
 #include "gui/learn/course/course_search.h"

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/theme/shapes.h"
-#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"

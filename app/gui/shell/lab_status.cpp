@@ -1,8 +1,8 @@
 #include "gui/shell/lab_status.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "lab/checks/judge.h"
 
 #include <QHBoxLayout>

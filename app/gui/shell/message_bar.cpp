@@ -1,6 +1,6 @@
 #include "gui/shell/message_bar.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QHBoxLayout>

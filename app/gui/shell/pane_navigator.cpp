@@ -1,6 +1,6 @@
 #include "gui/shell/pane_navigator.h"
 
-#include "gui/kit/widgets/focus_order.h"
+#include "gui/kit/widgets/accessibility/focus_order.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/workspace/panes/bottom_pane.h"

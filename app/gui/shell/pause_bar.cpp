@@ -1,6 +1,6 @@
 #include "gui/shell/pause_bar.h"
 
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_controller.h"
 #include "gui/workspace/panes/lab_panes.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "gui/shell/appearance.h"
-#include "gui/shell/page_location.h"
+#include "gui/shell/history/page_location.h"
+#include "gui/shell/menus/appearance.h"
 
 #include <QHash>
 #include <QStackedWidget>

@@ -4,8 +4,8 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "explain/evidence.h"
-#include "explain/history_event_parser.h"
-#include "explain/log_silences.h"
+#include "explain/logs/history_event_parser.h"
+#include "explain/logs/log_silences.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

@@ -6,8 +6,8 @@
 
 #include "base/json.h"
 #include "exercise/exercise.h"
-#include "explain/log_events.h"
-#include "explain/log_line.h"
+#include "explain/logs/log_events.h"
+#include "explain/logs/log_line.h"
 #include "host/host.h"
 
 #include <map>

@@ -1,7 +1,7 @@
 #include "lab/evidence/common_obstacles.h"
 
 #include "base/i18n.h"
-#include "explain/group_history.h"
+#include "explain/history/group_history.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/node_availability.h"
 

@@ -9,7 +9,7 @@
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/names.h"
-#include "explain/group_history.h"
+#include "explain/history/group_history.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
 #include "lab/words/join_attempts.h"

@@ -2,7 +2,7 @@
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
-#include "explain/trace.h"
+#include "explain/history/trace.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"
 

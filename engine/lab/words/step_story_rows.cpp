@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "exercise/vocabulary.h"
-#include "explain/group_history.h"
+#include "explain/history/group_history.h"
 #include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
 

@@ -6,7 +6,7 @@
 #include "gui/inspector/configuration/line_commands.h"
 #include "gui/inspector/configuration/pasted_text.h"
 #include "gui/inspector/expression/completion_popup.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/user_file.h"
 
 #include <QFileInfo>

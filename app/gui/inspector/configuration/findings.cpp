@@ -8,7 +8,7 @@
 #include "gui/inspector/configuration/error_explanation.h"
 #include "gui/inspector/configuration/known_keys.h"
 #include "gui/inspector/configuration/yaml_cursor_context.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/rule_file.h"
 #include "prometheus/config/skip_unsupported.h"

@@ -3,8 +3,8 @@
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/layout_flush.h"
+#include "gui/kit/widgets/text/elided_label.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>

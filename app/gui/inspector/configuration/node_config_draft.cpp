@@ -2,7 +2,7 @@
 
 #include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/error_explanation.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 #include "gui/inspector/figures/figure_view.h"
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/inspector/pages/group_cards.h"
-#include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QVBoxLayout>

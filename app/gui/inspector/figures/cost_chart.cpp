@@ -4,7 +4,7 @@
 #include "gui/inspector/query/chart_scale.h"
 #include "gui/inspector/query/query_range.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/state_painting.h"
 
 #include <QKeyEvent>

@@ -4,9 +4,9 @@
 #include "gui/inspector/query/lab_chart.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/flow_layout.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QHBoxLayout>

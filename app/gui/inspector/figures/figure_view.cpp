@@ -1,8 +1,8 @@
 #include "gui/inspector/figures/figure_view.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/row_table.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

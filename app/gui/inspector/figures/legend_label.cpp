@@ -1,7 +1,7 @@
 #include "gui/inspector/figures/legend_label.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QPainter>
 

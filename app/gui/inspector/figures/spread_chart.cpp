@@ -3,7 +3,7 @@
 #include "common/lab_time.h"
 #include "gui/inspector/query/chart_scale.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

@@ -3,7 +3,7 @@
 #include "alertmanager/config/matcher_parser.h"
 #include "base/rfc3339.h"
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/kit/widgets/card_list.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/lab_access.h"
 #include "gui/session/read_only.h"
 

@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "gui/inspector/pages/card_page.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/lab_access.h"
 
 #include <QPlainTextEdit>

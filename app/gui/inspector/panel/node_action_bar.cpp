@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "cluster/nodes/faults.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 
 #include <QPushButton>

@@ -1,7 +1,7 @@
 #include "gui/inspector/query/answer_model.h"
 
 #include "gui/inspector/query/query_range.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
 #include <cmath>

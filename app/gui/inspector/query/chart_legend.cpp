@@ -2,7 +2,7 @@
 
 #include "gui/inspector/query/range_chart.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

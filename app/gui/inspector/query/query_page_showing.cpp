@@ -10,7 +10,7 @@
 #include "gui/inspector/query/series_colors.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/named_field.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
 

@@ -2,8 +2,8 @@
 
 #include "gui/inspector/query/query_range.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/touch_gestures.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/controls/touch_gestures.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

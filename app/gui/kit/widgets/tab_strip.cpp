@@ -1,7 +1,7 @@
 #include "gui/kit/widgets/tab_strip.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/button_menu.h"
+#include "gui/kit/widgets/controls/button_menu.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

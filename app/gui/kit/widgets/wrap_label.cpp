@@ -1,6 +1,6 @@
 #include "gui/kit/widgets/wrap_label.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 namespace halab::app {
 

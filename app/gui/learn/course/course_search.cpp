@@ -1,6 +1,6 @@
 #include "gui/learn/course/course_search.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "gui/learn/course/lab_info.h"
 
 #include "gui/kit/platform/storage.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/course/saved_runs.h"
 #include "host/world.h"
 #include "lab/loading/course.h"

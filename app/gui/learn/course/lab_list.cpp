@@ -3,7 +3,7 @@
 #include "common/user_labs.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/storage.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 

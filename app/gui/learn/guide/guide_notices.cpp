@@ -3,9 +3,9 @@
 #include "base/i18n.h"
 #include "cluster/nodes/faults.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/spinner.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QFrame>

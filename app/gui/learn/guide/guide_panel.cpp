@@ -2,10 +2,10 @@
 
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/glossary_links.h"
 #include "gui/kit/widgets/layout_flush.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/glossary_links.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"

@@ -2,8 +2,8 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/choice_button.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/number_field.h"
+#include "gui/kit/widgets/controls/number_field.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QButtonGroup>

@@ -1,7 +1,7 @@
 #include "gui/learn/guide/step_bar.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

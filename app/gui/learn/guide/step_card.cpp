@@ -1,8 +1,8 @@
 #include "gui/learn/guide/step_card.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/term_label.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"

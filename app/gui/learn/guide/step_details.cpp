@@ -3,8 +3,8 @@
 #include "base/i18n.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 

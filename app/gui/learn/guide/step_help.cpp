@@ -1,8 +1,8 @@
 #include "gui/learn/guide/step_help.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 

@@ -1,7 +1,7 @@
 #include "gui/learn/guide/step_lesson.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"
 

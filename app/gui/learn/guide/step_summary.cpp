@@ -1,6 +1,6 @@
 #include "gui/learn/guide/step_summary.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 #include "gui/learn/guide/prediction_view.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrapped_text.h"
 
 #include <QPushButton>

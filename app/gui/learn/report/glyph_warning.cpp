@@ -1,8 +1,8 @@
 #include "gui/learn/report/glyph_warning.h"
 
 #include "gui/kit/platform/files.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/report/print_style.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #include "gui/learn/report/pdf_pages.h"
 
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/learn/report/print_style.h"
 
 #include <QAbstractTextDocumentLayout>

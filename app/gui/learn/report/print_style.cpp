@@ -1,7 +1,7 @@
 #include "gui/learn/report/print_style.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/missing_glyphs.h"
+#include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/kit/widgets/user_file.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 #include "gui/learn/report/report_text.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "lab/checks/judge.h"
 

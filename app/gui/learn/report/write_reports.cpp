@@ -8,7 +8,7 @@
 #include "common/terminal.h"
 #include "gui/kit/platform/running.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/report/pdf_pages.h"
 #include "gui/learn/report/print_style.h"
 #include "gui/learn/report/web_page.h"

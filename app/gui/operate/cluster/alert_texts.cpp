@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "base/json.h"
 #include "deploy/sources/source.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "model/labels.h"
 
 #include <QCoreApplication>

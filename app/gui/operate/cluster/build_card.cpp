@@ -1,8 +1,8 @@
 #include "gui/operate/cluster/build_card.h"
 
 #include "cluster/nodes/kinds.h"
+#include "gui/kit/widgets/controls/stepper.h"
 #include "gui/kit/widgets/flow_layout.h"
-#include "gui/kit/widgets/stepper.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/text_scaling.h"

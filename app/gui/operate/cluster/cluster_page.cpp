@@ -8,7 +8,7 @@
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/storage.h"
 #include "gui/kit/theme/shapes.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/text_scaling.h"

@@ -1,6 +1,6 @@
 #include "gui/operate/cluster/design_menu.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 #include <QInputDialog>

@@ -2,8 +2,8 @@
 
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/button_menu.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/controls/button_menu.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/design_menu.h"
 #include "gui/operate/cluster/node_tile.h"
 

@@ -4,7 +4,7 @@
 #include "alertmanager/dispatch/route.h"
 #include "base/json.h"
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/alert_texts.h"
 
 #include <QCoreApplication>

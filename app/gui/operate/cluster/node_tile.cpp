@@ -2,7 +2,7 @@
 
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/touch_gestures.h"
+#include "gui/kit/widgets/controls/touch_gestures.h"
 #include "gui/operate/cluster/kind_label.h"
 #include "gui/views/topology/topology_view.h"
 

@@ -1,6 +1,6 @@
 #include "gui/operate/cluster/open_card.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/text_scaling.h"
 #include "gui/operate/cluster/kind_label.h"

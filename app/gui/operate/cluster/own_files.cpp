@@ -8,7 +8,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "gui/kit/platform/capabilities.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "host/world.h"
 #include "lint/linter.h"
 #include "lint/tried_repairs.h"

@@ -3,8 +3,8 @@
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 
 #include <QContextMenuEvent>

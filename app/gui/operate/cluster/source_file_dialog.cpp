@@ -2,8 +2,8 @@
 
 #include "gui/inspector/configuration/yaml_highlighter.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/finding_card.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>

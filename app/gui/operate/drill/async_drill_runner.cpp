@@ -3,7 +3,7 @@
 #include "gui/kit/platform/async.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/engine_thread.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

@@ -3,8 +3,8 @@
 #include "base/text.h"
 #include "drill/texts.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/finding_card.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/drill/drill_table.h"
 

@@ -1,10 +1,10 @@
 // Builds the widgets of DrillPage and adapts their layout to the window size.
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/accessibility/focus_order.h"
 #include "gui/kit/widgets/flow_layout.h"
-#include "gui/kit/widgets/focus_order.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/drill/drill_details_view.h"

@@ -2,8 +2,8 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/row_table.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QHeaderView>
 #include <QPainter>

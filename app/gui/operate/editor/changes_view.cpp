@@ -4,7 +4,7 @@
 #include "cluster/design/cluster_design.h"
 #include "gui/inspector/configuration/line_difference.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/node_changes.h"
 

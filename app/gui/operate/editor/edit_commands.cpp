@@ -1,6 +1,6 @@
 #include "gui/operate/editor/edit_commands.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/editor/edit_texts.h"
 #include "gui/operate/editor/topology_editor.h"
 #include "gui/views/topology/topology_view.h"

@@ -1,7 +1,7 @@
 #include "gui/operate/editor/edit_texts.h"
 
 #include "cluster/nodes/kinds.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/kind_label.h"
 
 #include <QCoreApplication>

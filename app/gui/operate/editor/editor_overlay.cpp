@@ -1,7 +1,7 @@
 #include "gui/operate/editor/editor_overlay.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QPainter>

@@ -1,7 +1,7 @@
 #include "gui/operate/editor/receiver_link_dialog.h"
 
 #include "alertmanager/config/matcher_parser.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QCoreApplication>

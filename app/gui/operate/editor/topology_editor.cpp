@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "cluster/design/link_settings.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/editor/edit_texts.h"
 #include "gui/views/topology/topology_view.h"
 

@@ -1,7 +1,7 @@
 #include "gui/operate/editor/weak_spot_list.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QHBoxLayout>

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "gui/inspector/configuration/yaml_highlighter.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrapped_text.h"
 
 #include <QAbstractTextDocumentLayout>

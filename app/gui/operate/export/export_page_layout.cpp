@@ -2,8 +2,8 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/annotated_file_view.h"

@@ -1,7 +1,7 @@
 #include "gui/operate/export/export_summary_view.h"
 
 #include "base/text.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QVBoxLayout>

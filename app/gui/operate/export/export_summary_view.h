@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/summary.h"
+#include "export/documents/summary.h"
 
 #include <QFrame>
 

@@ -1,9 +1,9 @@
 #include "gui/operate/export/verification_list.h"
 
 #include "base/text.h"
-#include "export/summary.h"
+#include "export/documents/summary.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QClipboard>

@@ -8,9 +8,9 @@
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/own_address.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/flow_layout.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "share/link_description.h"
 

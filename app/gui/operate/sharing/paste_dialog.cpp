@@ -3,7 +3,7 @@
 #include "common/link_file.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "share/link_text.h"
 

@@ -3,7 +3,7 @@
 #include "common/observe_cluster.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/check_box.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>

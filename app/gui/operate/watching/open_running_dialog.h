@@ -1,6 +1,6 @@
 #pragma once
 
-#include "observe/watch_loop.h"
+#include "observe/watch/watch_loop.h"
 
 #include <QDialog>
 

@@ -5,7 +5,7 @@
 // rejected.
 
 #include "gui/session/lab_access.h"
-#include "observe/watch_loop.h"
+#include "observe/watch/watch_loop.h"
 #include "rootcause/drill_input.h"
 
 #include <QThread>

@@ -2,8 +2,8 @@
 
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/operate/watching/watch_summary.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/lab_panes.h"

@@ -4,7 +4,7 @@
 // servers.
 
 #include "gui/operate/watching/watch_link.h"
-#include "observe/watch_loop.h"
+#include "observe/watch/watch_loop.h"
 
 #include <QStringList>
 #include <QWidget>

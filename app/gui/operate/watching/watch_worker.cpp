@@ -1,7 +1,7 @@
 #include "gui/operate/watching/watch_worker.h"
 
 #include "common/cluster_copy.h"
-#include "observe/cluster_copy.h"
+#include "observe/copy/cluster_copy.h"
 #include "observe/discovery.h"
 
 #include <utility>

@@ -6,7 +6,7 @@
 #include "gui/session/lab_access.h"
 #include "host/world.h"
 #include "observe/observer.h"
-#include "observe/watch_loop.h"
+#include "observe/watch/watch_loop.h"
 #include "rootcause/drill_input.h"
 
 #include <QObject>

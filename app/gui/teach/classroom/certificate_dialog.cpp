@@ -2,7 +2,7 @@
 
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/missing_glyphs.h"
+#include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/report/glyph_warning.h"
 

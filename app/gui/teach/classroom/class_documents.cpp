@@ -1,6 +1,6 @@
 #include "gui/teach/classroom/class_documents.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/teach/classroom/class_workbook.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 #include "base/hash.h"
 #include "classroom/results.h"
 #include "common/page_folder.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/teach/classroom/class_backup.h"
 #include "gui/teach/classroom/class_documents.h"
 #include "gui/teach/classroom/class_lab_package.h"

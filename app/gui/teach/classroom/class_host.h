@@ -4,8 +4,8 @@
 // GUI thread, one per second from each student and a few more while they work.
 
 #include "classroom/classroom.h"
-#include "gui/teach/classroom/day_plan.h"
 #include "gui/teach/classroom/lesson_cache.h"
+#include "gui/teach/classroom/plan/day_plan.h"
 #include "host/world.h"
 
 #include <QElapsedTimer>

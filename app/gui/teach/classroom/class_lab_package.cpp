@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/class_lab_package.h"
 
 #include "classroom/messages.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 #include "lab/loading/loader.h"

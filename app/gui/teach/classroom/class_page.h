@@ -3,8 +3,8 @@
 // The teacher's overview of the class: each student's progress, who needs help, and their answers.
 
 #include "gui/teach/classroom/class_host.h"
-#include "gui/teach/classroom/seat_order.h"
-#include "gui/teach/classroom/seat_view.h"
+#include "gui/teach/classroom/seats/seat_order.h"
+#include "gui/teach/classroom/seats/seat_view.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/class_workbook.h"
 
 #include "base/workbook.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/lab_preview.h"
 
 #include "cluster/nodes/kinds.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "gui/teach/classroom/lesson_cache.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/reach_check.h"
 #include "gui/teach/classroom/web_build_notice.h"

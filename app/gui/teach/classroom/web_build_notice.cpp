@@ -2,7 +2,7 @@
 
 #include "common/page_folder.h"
 #include "gui/kit/platform/files.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QPushButton>

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "exercise/predicate.h"
 #include "exercise/question.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 

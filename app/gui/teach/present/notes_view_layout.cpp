@@ -1,10 +1,10 @@
 // Creates and lays out the widgets of NotesView.
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/button_menu.h"
-#include "gui/kit/widgets/combo_box.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/controls/button_menu.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/present/notes_view.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/picture/columns.h"
 #include "gui/inspector/configuration/line_difference.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 

@@ -9,8 +9,8 @@
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/running.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/teach/present/slides.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 #include "common/lab_time.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/teach/present/caption_panel.h"
 #include "gui/teach/present/scene_chart.h"
 #include "gui/views/lanes/lane_view.h"

@@ -1,6 +1,6 @@
 #include "gui/views/accessibility/announcement_builder.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/event_text.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/run_mark.h"

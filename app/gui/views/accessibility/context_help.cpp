@@ -1,8 +1,8 @@
 #include "gui/views/accessibility/context_help.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/views/accessibility/glossary_view.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 
 #include "common/glossary.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/markup.h"
 
 #include <QCoreApplication>
 #include <QDialog>

@@ -3,9 +3,9 @@
 #include "gui/views/events/event_filter.h"
 #include "gui/views/events/event_model.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/row_table.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QAction>
 #include <QClipboard>

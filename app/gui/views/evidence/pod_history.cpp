@@ -1,7 +1,7 @@
 #include "gui/views/evidence/pod_history.h"
 
 #include "exercise/vocabulary.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

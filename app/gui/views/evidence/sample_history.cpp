@@ -2,7 +2,7 @@
 
 #include "common/lab_time.h"
 #include "common/node_state/scrape_history.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "gui/views/lanes/lane_view.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/accessible_list.h"
+#include "gui/kit/widgets/accessibility/accessible_list.h"
 #include "gui/views/lanes/lane_painter.h"
 
 #include <QKeyEvent>

@@ -1,7 +1,7 @@
 #include "gui/views/sequence/sequence_items.h"
 
 #include "explain/evidence.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"

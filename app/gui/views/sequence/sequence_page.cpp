@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/views/events/event_filter.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"

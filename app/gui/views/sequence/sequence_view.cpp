@@ -2,7 +2,7 @@
 
 #include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/playhead.h"
 #include "gui/views/events/event_filter.h"
 #include "gui/views/events/event_model.h"

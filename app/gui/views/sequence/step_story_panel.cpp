@@ -3,7 +3,7 @@
 #include "common/lab_time.h"
 #include "common/node_state/state_history.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/text/elided_label.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,7 +1,7 @@
 #include "gui/views/sequence/step_story_view.h"
 
 #include "cluster/picture/plan.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>

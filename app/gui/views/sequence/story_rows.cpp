@@ -1,7 +1,7 @@
 #include "gui/views/sequence/story_rows.h"
 
 #include "gui/kit/theme/node_kind_styles.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "common/lab_time.h"
 #include "explain/formatting.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/story/member_activities.h"
 
 #include <QCoreApplication>

@@ -4,7 +4,7 @@
 
 #include "base/human_duration.h"
 #include "explain/formatting.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 

@@ -3,8 +3,8 @@
 #include "common/lab_time.h"
 #include "explain/formatting.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/row_table.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

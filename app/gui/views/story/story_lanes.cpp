@@ -1,7 +1,7 @@
 #include "gui/views/story/story_lanes.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/story/explanation_rows.h"
 
 #include <QApplication>

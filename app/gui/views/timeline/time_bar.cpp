@@ -2,7 +2,7 @@
 
 #include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/touch_gestures.h"
+#include "gui/kit/widgets/controls/touch_gestures.h"
 #include "gui/session/playhead.h"
 
 #include <QAccessible>

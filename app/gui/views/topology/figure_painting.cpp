@@ -1,7 +1,7 @@
 #include "gui/views/topology/figure_painting.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QFontMetricsF>
 

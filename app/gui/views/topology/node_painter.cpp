@@ -4,7 +4,7 @@
 #include "common/node_state/state_texts.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/audience_card.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/node_texts.h"

@@ -1,7 +1,7 @@
 #include "gui/views/topology/topology_accessible.h"
 
-#include "gui/kit/widgets/accessible_list.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/accessibility/accessible_list.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/topology_view.h"
 
 namespace halab::app {

@@ -1,13 +1,13 @@
 #include "gui/views/topology/topology_export.h"
 
-#include "cli/draw.h"
+#include "cli/operate/draw.h"
 #include "cluster/picture/svg.h"
 #include "common/report_file.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/running.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/topology_view.h"
 

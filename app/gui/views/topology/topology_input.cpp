@@ -3,7 +3,7 @@
 #include "base/rfc3339.h"
 #include "base/time.h"
 #include "gui/kit/theme/shapes.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/node_painter.h"
 #include "gui/views/topology/state_painting.h"

@@ -5,7 +5,7 @@
 #include "cluster/picture/link_routing.h"
 #include "common/node_state/state_texts.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/topology_accessible.h"
 #include "gui/views/topology/topology_style.h"

@@ -1,6 +1,6 @@
 #include "gui/views/topology/topology_viewport.h"
 
-#include "gui/kit/widgets/touch_gestures.h"
+#include "gui/kit/widgets/controls/touch_gestures.h"
 
 #include <QFrame>
 #include <QHBoxLayout>

@@ -1,7 +1,7 @@
 #include "gui/workspace/panes/caption_strip.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/session/lab_controller.h"
 
 #include <QLabel>

@@ -2,7 +2,7 @@
 
 #include "explain/delivery_tracker.h"
 #include "gui/inspector/pages/log_page.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/evidence/evidence_view.h"
 #include "gui/workspace/panes/live_chart.h"
 

@@ -5,9 +5,9 @@
 #include "gui/inspector/query/range_chart.h"
 #include "gui/inspector/query/series_colors.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/flow_layout.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/elided_label.h"
 
 #include <QVBoxLayout>
 

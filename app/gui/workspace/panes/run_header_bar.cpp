@@ -2,7 +2,7 @@
 
 #include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/session/playhead.h"
 

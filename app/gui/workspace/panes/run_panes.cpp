@@ -4,7 +4,7 @@
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/sequence_page.h"

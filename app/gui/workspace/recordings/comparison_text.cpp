@@ -1,7 +1,7 @@
 #include "gui/workspace/recordings/comparison_text.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "lab/recording/comparison.h"
 
 #include <QCoreApplication>

@@ -5,8 +5,8 @@
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/programs.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/report/write_reports.h"
 #include "lab/recording/recording.h"
 

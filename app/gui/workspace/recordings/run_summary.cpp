@@ -2,8 +2,8 @@
 
 #include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/score_bar.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/step_summary.h"
 

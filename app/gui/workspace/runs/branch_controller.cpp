@@ -1,8 +1,8 @@
 #include "gui/workspace/runs/branch_controller.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/widgets/display_text.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/views/timeline/time_line.h"
 #include "gui/workspace/panes/rewind_controller.h"

@@ -1,6 +1,6 @@
 #include "gui/workspace/runs/variation_player.h"
 
-#include "gui/kit/widgets/display_text.h"
+#include "gui/kit/widgets/text/display_text.h"
 
 #include <QElapsedTimer>
 

@@ -1,7 +1,7 @@
 #include "gui/workspace/runs/variations.h"
 
-#include "gui/kit/widgets/display_text.h"
-#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/markup.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/session/lab_access.h"
 #include "gui/workspace/panes/lab_panes.h"

@@ -1,7 +1,7 @@
 #include "gui/workspace/runs/worlds.h"
 
 #include "gui/kit/platform/capabilities.h"
-#include "gui/kit/widgets/button_menu.h"
+#include "gui/kit/widgets/controls/button_menu.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/session/lab_controller.h"
 #include "share/link_lab.h"

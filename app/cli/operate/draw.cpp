@@ -1,0 +1,104 @@
+// halab draw PATH --output=FILE: draws the topology of a lab or a deployment, for a runbook or a slide.
+
+#include "cli/operate/draw.h"
+
+#include "base/flags.h"
+#include "cli/lab_play.h"
+#include "cluster/picture/svg.h"
+#include "common/command_line.h"
+#include "common/data_folder.h"
+#include "common/lab_names.h"
+#include "common/language.h"
+#include "common/open_cluster.h"
+#include "common/report_file.h"
+#include "common/terminal.h"
+#include "export/targets/writers.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
+
+#include <cstdlib>
+
+namespace halab::app {
+
+namespace {
+
+constexpr char drawDescription[] =
+    "Draws a lab, a saved cluster or your own deployment as SVG or PNG: its nodes, machines and zones, and the links "
+    "that its files name. No display is needed. Exit code: 0 success, 2 the picture could not be written.";
+
+int reportDrawError(const std::string& message)
+{
+    terminal::error("halab draw", message);
+    return exitUnknown;
+}
+
+Result<lab::Exercise> loadLabOrDeployment(
+    const std::vector<std::string>& paths, const DeploymentFileOptions& fileOptions)
+{
+    deploy::ClusterNotes notes;
+    auto folder = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {});
+    if (!folder && (paths.size() > 1 || isReadablePath(paths.front())))
+        folder = openAsCluster(paths, &notes, fileOptions);
+    for (const deploy::ClusterNote& note : notes)
+        if (note.kind == deploy::ClusterNote::Kind::OtherDeployment)
+            terminal::errorPage(note.text + "\n");
+    HALAB_TRY(folder);
+    return lab::loadExercise(makeMachineHost()->host().disk(), *folder);
+}
+
+} // namespace
+
+int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
+{
+    std::vector<std::string> paths;
+    std::string outputPath, title, theme = "light", language = "en";
+    Flags flags("halab draw", drawDescription);
+    flags.string("output", outputPath, "The file to write. Its name must end with .svg or .png. Alias: --to.");
+    flags.string("title", title, "A heading above the picture.");
+    flags.choice("theme", theme, {"light", "dark"}, "The colours.");
+    flags.choice("language", language, languageCodes(), "Language of the words in the picture.");
+    DeploymentFileOptions fileOptions;
+    fileOptions.registerFlags(flags);
+    flags.arguments("PATH", paths,
+        "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
+    addLabCompletions(flags, paths, arguments);
+    if (const auto status = parseCommandLine(flags, arguments, {{"--to", "--output"}}); !status)
+        return reportDrawError(status.error().toString() + ", try --help");
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return exitPass;
+    }
+    const auto endsWith = [&](const char* suffix) {
+        return QString::fromStdString(outputPath).endsWith(QLatin1String(suffix), Qt::CaseInsensitive);
+    };
+    if (paths.empty())
+        return reportDrawError("name a PATH, try --help");
+    if (!endsWith(".svg") && !endsWith(".png"))
+        return reportDrawError("--output must name a file that ends with .svg or .png");
+    if (const auto status = checkReportFile(outputPath); !status)
+        return reportDrawError(status.error().toString());
+    if (endsWith(".png") && !renderPng) {
+        ::setenv("QT_QPA_PLATFORM", "offscreen", 1);
+        auto windowArguments = arguments;
+        windowArguments.insert(windowArguments.begin(), "draw");
+        openWindow(windowArguments); // Returns only on failure, after printing the error.
+        return exitUnknown;
+    }
+    if (language != "en")
+        applyLanguage(resolveLanguage(QString::fromStdString(language)));
+    fileOptions.command = "halab draw --output=" + deploy::quotedForShell(outputPath);
+    const auto exercise = loadLabOrDeployment(paths, fileOptions);
+    if (!exercise)
+        return reportDrawError(exercise.error().toString());
+    const auto sheet = lab::picture::buildDiagramSheet(lab::staticSnapshotOf(*exercise), title);
+    const auto bytes =
+        endsWith(".png") ? renderPng(sheet, theme == "dark") : lab::picture::renderSvg(sheet, theme == "dark");
+    if (!bytes)
+        return reportDrawError(bytes.error().toString());
+    if (const auto status = writeReportFile(outputPath, *bytes); !status)
+        return reportDrawError(status.error().toString());
+    terminal::line(outputPath);
+    return exitPass;
+}
+
+} // namespace halab::app

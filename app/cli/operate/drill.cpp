@@ -1,0 +1,310 @@
+// halab drill PATH…: tries each failure on a simulated copy of a deployment, and reports which promises break.
+
+#include "base/flags.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/lab_play.h"
+#include "cli/operate/check_output.h"
+#include "cli/operate/drill_output.h"
+#include "cli/operate/server_query.h"
+#include "common/command_line.h"
+#include "common/data_folder.h"
+#include "common/deployment_files.h"
+#include "common/lab_names.h"
+#include "common/report_file.h"
+#include "common/terminal.h"
+#include "convert/selection.h"
+#include "deploy/paths.h"
+#include "host/branches.h"
+#include "host/world.h"
+#include "lab/live/drill_recording.h"
+#include "lint/formats.h"
+#include "observe/copy/cluster_copy.h"
+#include "rootcause/finding_aliases.h"
+
+#include <QDir>
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+#include <limits>
+#include <set>
+#include <unistd.h>
+
+namespace halab::app {
+
+namespace {
+
+constexpr char drillDescription[] =
+    "Finds the failure that loses your alert. It runs a simulated copy of your Prometheus servers and Alertmanagers "
+    "once without a failure, and then with each failure at each moment that matters. It judges six promises: notified, "
+    "in-time, once, truthful, silenced and noticed. It reads what halab check reads. Running servers are only read, "
+    "and no notification leaves the simulation. Ctrl+C prints what is known. To accept a finding, list its name in "
+    ".halab.yaml. Exit code: 0 nothing avoidable was found, 1 an avoidable promise is broken, 2 nothing could be "
+    "judged.";
+
+struct DrillArguments {
+    /// Paths, a lab name, or addresses of running servers.
+    std::vector<std::string> inputs;
+    std::string format = "text", timing, recordingFolder;
+    ServerQueryOptions queryOptions;
+    DeploymentFileOptions fileOptions{.command = "halab drill"};
+    lab::drill::DrillOptions options;
+    bool isVerbose = false;
+};
+
+int reportDrillError(const std::string& message)
+{
+    terminal::error("halab drill", message);
+    return exitUnknown;
+}
+
+Status parseShardFlag(std::string_view text, lab::drill::DrillOptions& options)
+{
+    constexpr std::size_t shardsMax = 1000;
+    const auto parseNumber = [](std::string_view digits, std::size_t& out) {
+        const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
+        return error == std::errc() && end == digits.data() + digits.size() && out >= 1 && out <= shardsMax;
+    };
+    const auto parts = splitAt(text, '/');
+    if (parts.size() != 2 || !parseNumber(parts[0], options.shard) || !parseNumber(parts[1], options.shards) ||
+        options.shard > options.shards)
+        return fail(ErrorKind::InvalidInput,
+            "--shard must be I/N, such as 2/4, with I from 1 to N and N at most " + std::to_string(shardsMax));
+    return {};
+}
+
+Result<deploy::DrillInput> readDrillInputFromServers(const DrillArguments& request)
+{
+    const auto cluster = queryServers(request.inputs, request.queryOptions);
+    HALAB_TRY(cluster);
+    const auto& servers = cluster->observation.servers;
+    if (std::ranges::none_of(servers, &running::ObservedServer::isAvailable))
+        return fail(ErrorKind::Network,
+            joined(servers, "\n", [](const auto& server) { return server.address.text() + ": " + server.error; }));
+    if (!cluster->unqueried.empty())
+        terminal::errorPage("Not asked, although they belong to the cluster (--follow asks them):\n" +
+            formatDiscoveredServers(cluster->unqueried));
+    auto input = running::copyClusterForDrill(cluster->observation);
+    HALAB_TRY(input);
+    for (const auto& server : cluster->unqueried)
+        input->untestedNotes.push_back(server.address.text() + " was not asked, so the drill runs without it.");
+    return input;
+}
+
+Result<deploy::DrillInput> readDrillInput(const Disk& disk, const DrillArguments& request)
+{
+    const auto& names = request.inputs;
+    if (const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {}))
+        return deploy::loadLabDrillInput(disk, *lab, request.timing);
+    if (!request.timing.empty())
+        return fail(ErrorKind::InvalidInput, "--timing is for labs, and " + names.front() + " is no lab");
+    if (std::ranges::any_of(names, looksLikeAddress))
+        return readDrillInputFromServers(request);
+    const auto source = readDeploymentFiles(disk, names, request.fileOptions);
+    HALAB_TRY(source);
+    auto input = deploy::makeDrillInput(*source);
+    for (const Error& error : source->errors)
+        if (input || error.toString() != input.error().toString())
+            reportDrillError(error.toString());
+    if (input)
+        return input;
+    if (const auto selected = deploy::selectDeployment(*source); selected && !selected->otherNames.empty())
+        input.error().message += "\nThis concerns " + selected->name +
+            ". For another deployment: " + deploy::commandForDeployment(source->options, selected->otherNames.front());
+    input.error().message += "\nTry: " + suggestNextCommand(*source, input.error());
+    return input;
+}
+
+void showDrillProgress(std::size_t done, std::size_t total, const std::string& label)
+{
+    constexpr std::size_t columns = 24;
+    const auto filled = total == 0 ? 0 : std::min(columns, columns * done / total);
+    if (::isatty(STDERR_FILENO) != 0)
+        terminal::statusOnStderr("[" + std::string(filled, '#') + std::string(columns - filled, '.') + "] " +
+            std::to_string(done) + " of " + std::to_string(total) + " " + label);
+}
+
+/// Records in `output` which findings .halab.yaml accepts, and warns about entries that match no finding.
+void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, const DrillArguments& request,
+    const deploy::DrillInput& input, DrillOutput& output)
+{
+    using deploy::lint::matchesAcceptPattern;
+    const auto& report = output.result.report;
+    if (file.entries.empty())
+        return;
+    output.acceptFileName = file.fileName;
+    const auto aliases = deploy::listFindingAliases(input, report.findings);
+    for (const auto& entry : file.entries) {
+        const auto matchesId = [&](const std::string& id) { return matchesAcceptPattern(entry.drill, id); };
+        const auto matchesPath = [&](const std::string& name) {
+            return matchesAcceptPattern(entry.path, file.relativePath(disk, name));
+        };
+        const bool matchesAllInputs = entry.path.empty() || std::ranges::all_of(request.inputs, matchesPath);
+        bool isUsed = false;
+        for (std::size_t i = 0; i < report.findings.size() && !entry.drill.empty(); ++i) {
+            const auto* cause = output.result.causeOf(i);
+            const bool matchesLocation = matchesAllInputs ||
+                (cause && !cause->locations.empty() && matchesPath(cause->locations.front().location.file));
+            if (!matchesLocation || report.findings[i].isUnavoidable() || std::ranges::none_of(aliases[i], matchesId))
+                continue;
+            output.acceptanceReasons.emplace(i, entry.reason);
+            isUsed = true;
+        }
+        if (!entry.drill.empty() && !isUsed && matchesAllInputs && report.isComplete && request.options.shards == 1)
+            reportDrillError(deploy::lint::formatCompilerLocation(entry.location) + ": this drill has no finding " +
+                entry.drill + " to accept");
+    }
+}
+
+/// Derives a file name such as "notified-kill-prometheus-1.halab" from a finding's `id`, so that names are stable
+/// across drills. Appends a number if the name is already in `usedNames`, then reserves the name there.
+std::string uniqueRecordingFileName(std::string id, std::set<std::string>& usedNames)
+{
+    constexpr std::size_t lengthMax = 120;
+    id.resize(std::min(id.size(), lengthMax));
+    std::ranges::replace_if(
+        id, [](unsigned char c) { return c > 127 || std::isalnum(c) == 0; }, '-');
+    std::string name = id;
+    for (int number = 2; !usedNames.insert(name).second; ++number)
+        name = id + "-" + std::to_string(number);
+    return name + ".halab";
+}
+
+Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& folder, DrillOutput& output)
+{
+    const auto& findings = output.result.report.findings;
+    std::set<std::string> usedNames;
+    std::vector<std::pair<std::string, std::string>> files; // Path and content of each recording.
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        showDrillProgress(i, findings.size(), "recordings");
+        const auto step = beginRecording(scenario, findings[i]);
+        std::optional<Result<std::string>> bytes;
+        while (!bytes && !wasInterrupted())
+            bytes = step();
+        if (!bytes)
+            return fail(ErrorKind::Io, "interrupted, so no recording was saved");
+        HALAB_TRY(*bytes);
+        files.emplace_back(
+            deploy::resolvePath(folder, uniqueRecordingFileName(findings[i].id, usedNames)), std::move(**bytes));
+    }
+    FileChanges changes;
+    for (const auto& [path, content] : files)
+        changes.files[path] = {content};
+    HALAB_TRY(makeMachineHost()->host().disk().apply(changes));
+    for (std::size_t i = 0; i < files.size(); ++i)
+        output.recordingPaths[i] = files[i].first;
+    return {};
+}
+
+/// Creates the --save folder and checks that it is writable, so that an error shows before the lengthy drill.
+Status prepareRecordingFolder(const std::string& folder)
+{
+    if (!QDir().mkpath(QString::fromStdString(folder)))
+        return fail(ErrorKind::Io, "--save: cannot make the folder " + folder);
+    return checkReportFile(folder + "/finding.halab");
+}
+
+int runDrill(const DrillArguments& request)
+{
+    const auto machine = makeMachineHost();
+    const Disk& disk = machine->host().disk();
+    auto input = readDrillInput(disk, request);
+    if (!input)
+        return reportDrillError(input.error().toString());
+    const auto accepted = readAcceptedFile(disk, request.inputs);
+    if (!accepted)
+        return reportDrillError(accepted.error().toString());
+    if (const auto status =
+            request.recordingFolder.empty() ? Status() : prepareRecordingFolder(request.recordingFolder);
+        !status)
+        return reportDrillError(status.error().toString());
+    const auto& servers = input->source.deployment.servers;
+    const auto firstPrometheus =
+        std::ranges::find(servers, deploy::ServerKind::Prometheus, &deploy::DeployedServer::kind);
+    const auto defaultLocation =
+        firstPrometheus == servers.end() ? SourceLocation{.file = request.inputs.front()} : firstPrometheus->location;
+
+    watchInterrupt();
+    deploy::DeploymentDrill drill(std::move(*input), request.options);
+    const auto progress = [&] {
+        showDrillProgress(
+            drill.completedRunCount(), drill.runCount(), drill.isAnalyzing() ? "runs; looking for causes" : "runs");
+    };
+    progress();
+    drill.finish(progress, wasInterrupted);
+    DrillOutput output{.result = drill.result(),
+        .options = request.options,
+        .defaultLocation = defaultLocation,
+        .isInterrupted = wasInterrupted(),
+        .isVerbose = request.isVerbose};
+    markAcceptedFindings(disk, *accepted, request, drill.input(), output);
+    const auto scenario = drill.scenario();
+    const auto saved = request.recordingFolder.empty() || !scenario
+        ? Status()
+        : saveRecordings(*scenario, request.recordingFolder, output);
+    terminal::page(output.render(request.format));
+    const int code = output.exitCode();
+    if (code != exitPass)
+        reportDrillError(code == exitUnknown && output.isInterrupted ? "interrupted" : output.result.report.headline);
+    if (!scenario && !output.isInterrupted && !drill.input().lab && !drill.input().source.deployment.isRunning)
+        terminal::errorPage("Try: " + suggestNextCommand(drill.input().source, {}) + "\n");
+    if (!saved)
+        reportDrillError(saved.error().toString());
+    return saved || code != exitPass ? code : exitUnknown;
+}
+
+} // namespace
+
+int drillDeployment(const Arguments& arguments)
+{
+    using namespace std::chrono_literals;
+    DrillArguments request;
+    auto& options = request.options;
+    long long failures = 1, seed = 1, cores = 0;
+    std::string shard = "1/1";
+    std::vector<std::string> formats;
+    formats.reserve(deploy::lint::outputFormats.size());
+    for (const auto& format : deploy::lint::outputFormats)
+        formats.emplace_back(format.name);
+    Flags flags("halab drill", drillDescription);
+    flags.integer("failures", failures, 1, 2, "How many failures at once: 1, or 2 to try pairs of them as well.");
+    flags.prometheusDuration(
+        "within", options.allowedDelay, "How much later than without a failure a notification may arrive.");
+    flags.choice("format", request.format, formats,
+        "Output format: for people, for scripts, for code scanning, for GitHub, or as a test report.");
+    flags.boolean("verbose", request.isVerbose,
+        "Also print each finding's timeline, the table of all failures, and what was assumed and not tried.");
+    flags.string("save", request.recordingFolder,
+        "Write a recording of each finding into this folder. The window and the web page open them.");
+    flags.integer("seed", seed, 0, std::numeric_limits<int>::max(), "The same input and seed give the same report.");
+    flags.prometheusDuration(
+        "budget", options.timeBudget, "End after this time, such as 5m, and say what was not tried. 0s: no limit.");
+    flags.string("shard", shard, "I/N: do only part I of N, to split a drill among the jobs of a pipeline.");
+    flags.integer("cores", cores, 0, maxConcurrentBranches, "How many runs at once. 0: one for each core.");
+    flags.string("timing", request.timing, "For a lab: its timing, such as workshop or classroom. Default: its first.");
+    request.queryOptions.registerFlags(flags);
+    request.fileOptions.registerFlags(flags);
+    flags.arguments("PATH", request.inputs,
+        "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
+        "Without a path: the current folder.");
+    addLabCompletions(flags, request.inputs, arguments);
+    if (const auto status = parseCommandLine(flags, arguments); !status)
+        return reportDrillError(status.error().toString() + ", try --help");
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return exitPass;
+    }
+    if (const auto status = parseShardFlag(shard, options); !status)
+        return reportDrillError(status.error().toString());
+    if (options.allowedDelay < 1s || options.allowedDelay > 5min)
+        return reportDrillError("--within must be from 1s to 5m");
+    options.simultaneousFailures = static_cast<int>(failures);
+    options.seed = static_cast<std::uint64_t>(seed);
+    options.cores = static_cast<std::size_t>(cores);
+    if (request.inputs.empty())
+        request.inputs.emplace_back(".");
+    return runDrill(request);
+}
+
+} // namespace halab::app

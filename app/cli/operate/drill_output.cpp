@@ -1,0 +1,632 @@
+#include "cli/operate/drill_output.h"
+
+#include "base/clock_text.h"
+#include "base/display_escape.h"
+#include "base/edit/annotated_line.h"
+#include "base/json.h"
+#include "base/text.h"
+#include "base/word_wrap.h"
+#include "cli/lab_play.h"
+#include "explain/cause_catalog.h"
+#include "lint/formats.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+using deploy::lint::formatCompilerLocation;
+using lab::drill::DrillCell, lab::drill::DrillFinding, lab::drill::promises, lab::drill::DrillReport,
+    lab::drill::DrillRow;
+
+/// Returns the indexes of the drill's findings, grouped by root cause. Omits unavoidable findings, and findings that
+/// the user has marked as accepted.
+std::vector<std::vector<std::size_t>> groupOpenFindings(const DrillOutput& output)
+{
+    const auto& result = output.result;
+    std::vector<std::vector<std::size_t>> out;
+    for (std::size_t i = 0; i < result.report.findings.size(); ++i) {
+        if (result.report.findings[i].isUnavoidable() || output.acceptanceReasons.contains(i))
+            continue;
+        const auto* cause = result.causeOf(i);
+        const auto sameCause = std::ranges::find_if(
+            out, [&](const auto& group) { return cause != nullptr && result.causeOf(group.front()) == cause; });
+        (sameCause == out.end() ? out.emplace_back() : *sameCause).push_back(i);
+    }
+    return out;
+}
+
+std::int64_t roundedSeconds(Duration duration) { return std::chrono::round<std::chrono::seconds>(duration).count(); }
+
+std::string wrapSanitizedParagraph(const std::string& prefix, std::string_view text)
+{
+    return wrapWithPrefix(prefix, escapeLineForDisplay(text));
+}
+
+/// Returns a sentence such as "If prometheus-1 is killed: The receiver pager does not get the alert DiskFull."
+std::string formatFindingSentence(const DrillFinding& finding)
+{
+    if (finding.run.failures.empty())
+        return "Without any failure: " + finding.headline;
+    const std::string failures = describeFailures(finding.run.failures);
+    if (finding.headline.find(failures) != std::string::npos)
+        return finding.headline;
+    return "If " + failures + (finding.isAfterRecovery ? ", and that ends: " : ": ") + finding.headline;
+}
+
+std::string formatRunCounts(const DrillOutput& output)
+{
+    const DrillReport& report = output.result.report;
+    const auto& options = output.options;
+    std::string out = output.isInterrupted ? "Interrupted after " : "";
+    out += std::to_string(report.runsDone) + " of " + std::to_string(report.runs) + " simulated runs";
+    if (options.shards > 1)
+        out += ", shard " + std::to_string(options.shard) + "/" + std::to_string(options.shards);
+    return out + ", seed " + std::to_string(options.seed) + ".";
+}
+
+std::string formatQuotedLocation(const deploy::QuotedLocation& quoted)
+{
+    return "         " +
+        escapeLineForDisplay(formatCompilerLocation(quoted.location) +
+            (quoted.lineText.empty() ? "" : ": " + trimSpace(quoted.lineText))) +
+        "\n";
+}
+
+std::string formatChangedLines(const deploy::DrillRepair& repair)
+{
+    std::string out;
+    for (const auto& lines : repair.changedLines) {
+        out += "         " + escapeLineForDisplay(formatCompilerLocation(lines.location)) + "\n";
+        for (const auto& line : lines.before)
+            out += "         - " + escapeLineForDisplay(line) + "\n";
+        for (const auto& line : lines.after)
+            out += "         + " + escapeLineForDisplay(line) + "\n";
+    }
+    return out;
+}
+
+std::string formatCause(const deploy::RootCause& cause)
+{
+    return wrapSanitizedParagraph("  Why:   ", cause.explanation.text) +
+        joined(cause.locations, "", formatQuotedLocation) + wrapSanitizedParagraph("  Helps: ", cause.advice) +
+        (cause.repair
+                ? formatChangedLines(*cause.repair) + wrapSanitizedParagraph("         ", cause.repair->resultText)
+                : "");
+}
+
+/// Returns the command that opens a finding's recording: "halab findings/once-nothing.halab (the story begins at
+/// 03:51)".
+std::string formatReplayCommand(const DrillOutput& output, std::size_t finding)
+{
+    const auto from = formatRoundedClock(output.result.report.findings[finding].storyStart);
+    return "halab " + escapeLineForDisplay(output.recordingPaths.at(finding)) + " (the story begins at " + from + ")";
+}
+
+std::string formatRecordingLine(const DrillOutput& output, std::size_t finding)
+{
+    return output.recordingPaths.contains(finding) ? "  Watch: " + formatReplayCommand(output, finding) + "\n" : "";
+}
+
+/// Formats findings that share a cause. The text has the timeline of the first finding, then the cause, and then one
+/// line for each other finding.
+std::string formatFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
+{
+    const auto& findings = output.result.report.findings;
+    const DrillFinding& first = findings[group.front()];
+    std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
+    for (const auto& line : first.story)
+        out += wrapSanitizedParagraph("  " + formatRoundedClock(line.at) + "  ", line.text);
+    if (const auto* cause = output.result.causeOf(group.front()))
+        out += formatCause(*cause);
+    out += formatRecordingLine(output, group.front());
+    for (std::size_t i = 1; i < group.size(); ++i)
+        out += wrapSanitizedParagraph(
+                   "  Also:  ", formatFindingSentence(findings[group[i]]) + " [" + findings[group[i]].id + "]") +
+            formatRecordingLine(output, group[i]);
+    return out;
+}
+
+/// Returns the first `count` lines of `text`, each cut to the width of the report. An ellipsis marks each cut.
+std::string clipLines(const std::string& text, std::size_t count)
+{
+    constexpr int columns = 100;
+    auto lines = edit::splitLines(text);
+    if (lines.size() > count) {
+        lines.resize(count);
+        lines.back() += " …";
+    }
+    return joined(lines, "", [](const std::string& line) {
+        const bool fits = edit::byteOffsetOfColumn(line, columns + 1) == line.size();
+        return (fits ? line : line.substr(0, edit::byteOffsetOfColumn(line, columns)) + "…") + "\n";
+    });
+}
+
+/// Drops leading folders from a long path, so that the file's name and line stay within the width of the report.
+void shortenPath(std::string& path)
+{
+    constexpr std::size_t lengthMax = 72;
+    if (const auto slash = path.size() > lengthMax ? path.find('/', path.size() - lengthMax / 2) : std::string::npos;
+        slash != std::string::npos)
+        path.replace(0, slash, "…");
+}
+
+std::optional<deploy::RootCause> withShortPaths(const deploy::RootCause* cause)
+{
+    if (cause == nullptr)
+        return std::nullopt;
+    deploy::RootCause out = *cause;
+    for (auto& quoted : out.locations)
+        shortenPath(quoted.location.file);
+    for (std::size_t i = 0; out.repair && i < out.repair->changedLines.size(); ++i)
+        shortenPath(out.repair->changedLines[i].location.file);
+    return out;
+}
+
+std::size_t countReportLines(const std::string& text)
+{
+    return static_cast<std::size_t>(std::ranges::count(text, '\n'));
+}
+
+/// Lists as many of `ids` as fit into `linesMax` lines, and counts the rest. Users copy IDs, so none is cut.
+std::string formatIdList(
+    const std::string& prefix, const std::vector<std::string>& ids, const char* separator, std::size_t linesMax)
+{
+    std::string out;
+    for (std::size_t count = 1; count <= ids.size(); ++count) {
+        const std::string rest = count == ids.size() ? "" : " and " + std::to_string(ids.size() - count) + " more";
+        std::string longer = wrapSanitizedParagraph(prefix, joined(std::span(ids).first(count), separator) + rest);
+        if (count > 1 && countReportLines(longer) > linesMax)
+            break;
+        out = std::move(longer);
+    }
+    return out;
+}
+
+/// Formats a cause in at most `linesMax` lines. A repair is shown only if it worked.
+std::string formatBriefCause(const deploy::RootCause& cause, std::size_t linesMax)
+{
+    std::string out;
+    for (std::size_t paragraphLines = 3; paragraphLines > 0; --paragraphLines) {
+        const auto paragraph = [&](const std::string& prefix, const std::string& text) {
+            return clipLines(wrapSanitizedParagraph(prefix, text), paragraphLines);
+        };
+        out = paragraph("  Why:   ", cause.explanation.text);
+        out += cause.locations.empty() ? "" : formatQuotedLocation(cause.locations.front());
+        out += paragraph("  Helps: ", cause.advice);
+        if (cause.repair && cause.repair->isEffective) {
+            const std::string change =
+                paragraph("  Tried: ", cause.repair->resultText) + formatChangedLines(*cause.repair);
+            out += countReportLines(out + change) <= linesMax
+                ? change
+                : paragraph("  Tried: ", "--verbose shows a change. " + cause.repair->resultText);
+        }
+        if (countReportLines(out) <= linesMax)
+            break;
+    }
+    return clipLines(out, linesMax);
+}
+
+/// Formats findings that share a cause in at most 12 lines.
+std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
+{
+    constexpr std::size_t linesMax = 12, causeLinesMin = 4;
+    const auto& findings = output.result.report.findings;
+    const DrillFinding& first = findings[group.front()];
+    std::vector<std::string> otherIds;
+    otherIds.reserve(group.size());
+    for (const std::size_t i : std::span(group).subspan(1))
+        otherIds.push_back("[" + findings[i].id + "]");
+    const std::string head = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
+    const std::string tail = formatIdList("  Also:  ", otherIds, " ", 3) + formatRecordingLine(output, group.front());
+    const std::size_t causeLines = linesMax - std::min(countReportLines(head + tail), linesMax - causeLinesMin);
+    const auto cause = withShortPaths(output.result.causeOf(group.front()));
+    return head + (cause ? formatBriefCause(*cause, causeLines) : "") + tail;
+}
+
+/// Formats who gets which alerts when nothing fails.
+std::string formatDeliveryTable(const DrillOutput& output)
+{
+    constexpr std::size_t briefRowsMax = 8, titleWidthMax = 30, countWidth = 11;
+    const auto& all = output.result.report.deliveries;
+    const auto rows = std::span(all).first(output.isVerbose ? all.size() : std::min(all.size(), briefRowsMax));
+    std::size_t width = 0;
+    for (const auto& row : rows)
+        width = std::max(width, std::min(row.title.size(), titleWidthMax));
+    const auto padded = [](std::string text, std::size_t size) {
+        return text.append(std::max(size, text.size() + 2) - text.size(), ' ');
+    };
+    std::string out = rows.empty() ? "" : "\nWho gets what when nothing fails:\n";
+    for (const auto& row : rows) {
+        const std::string lines = wrapSanitizedParagraph(
+            "  " + padded(escapeLineForDisplay(row.title), width + 2) + padded(describeRuleCount(row), countWidth),
+            describeOutcomes(row));
+        out += output.isVerbose ? lines + wrapSanitizedParagraph("      ", joined(row.rules)) : clipLines(lines, 3);
+    }
+    return rows.size() == all.size() ? out : out + "  and " + std::to_string(all.size() - rows.size()) + " more\n";
+}
+
+/// Formats one line for each overall verdict, with the promises that have it.
+std::string formatPromiseSummary(const DrillReport& report)
+{
+    using enum DrillCell::Verdict;
+    std::vector<std::string> broken, kept, open;
+    for (const auto promise : promises) {
+        const auto count = [&](DrillCell::Verdict verdict) {
+            return std::ranges::count(
+                report.rows, verdict, [&](const DrillRow& row) { return row.cells.at(indexOf(promise)).verdict; });
+        };
+        const std::string name(keywordOf(promise));
+        if (count(Broken) > 0)
+            broken.push_back(name + " (" + std::to_string(count(Broken)) + ")");
+        else if (count(Kept) > 0)
+            kept.push_back(name + " (" + std::to_string(count(Kept)) + ")");
+        else
+            open.push_back(name);
+    }
+    return "Promises, and in how many cases they were:\n" + wrapSanitizedParagraph("  broken:     ", joined(broken)) +
+        wrapSanitizedParagraph("  kept:       ", joined(kept)) + wrapSanitizedParagraph("  not judged: ", joined(open));
+}
+
+std::string formatVerdictCell(const DrillCell& cell)
+{
+    const auto textOr = [&](const char* fallback) {
+        return cell.text.empty() ? fallback : escapeLineForDisplay(cell.text);
+    };
+    switch (cell.verdict) {
+    case DrillCell::Verdict::Waiting:
+        return "?";
+    case DrillCell::Verdict::NotEvaluated:
+        return textOr("-");
+    case DrillCell::Verdict::Kept:
+        return textOr("kept");
+    case DrillCell::Verdict::Unavoidable:
+        return "(" + textOr("broken") + ")";
+    case DrillCell::Verdict::Broken:
+        break;
+    }
+    return "!" + textOr("broken");
+}
+
+/// Formats the drill's verdicts as a table, with a row per failure and a column per promise (a guarantee that the drill
+/// tests). The failure's name comes last, since it can have any length. Pairs of failures are numerous, so they are
+/// listed only if they break a promise.
+std::string formatVerdictTable(const DrillReport& report)
+{
+    std::vector<std::array<std::string, promises.size() + 1>> lines(1);
+    std::ranges::transform(
+        promises, lines.front().begin(), [](auto promise) { return std::string(keywordOf(promise)); });
+    lines.front().back() = "if this fails";
+    std::size_t otherPairs = 0;
+    for (const DrillRow& row : report.rows) {
+        if (row.section == DrillRow::Section::Pairs &&
+            std::ranges::count(row.cells, DrillCell::Verdict::Broken, &DrillCell::verdict) == 0) {
+            otherPairs += row.runsDone > 0 ? 1 : 0;
+        } else if (row.runsDone > 0) {
+            std::ranges::transform(row.cells, lines.emplace_back().begin(), formatVerdictCell);
+            lines.back().back() = escapeLineForDisplay(row.title);
+        }
+    }
+    if (lines.size() == 1)
+        return {};
+    for (std::size_t column = 0; column < promises.size(); ++column) {
+        std::size_t width = 0;
+        for (const auto& line : lines)
+            width = std::max(width, line.at(column).size());
+        for (auto& line : lines)
+            line.at(column).resize(width, ' ');
+    }
+    std::string out = "\n";
+    for (const auto& line : lines)
+        out += joined(line, "  ") + "\n";
+    if (otherPairs > 0)
+        out +=
+            "Other pairs of failures that were tried: " + std::to_string(otherPairs) + ". --format=json lists them.\n";
+    return out + "The worst found. !broken: a configuration can prevent it. (broken): none can. -: not judged.\n";
+}
+
+std::string formatBulletList(const std::string& title, const std::vector<std::string>& sentences)
+{
+    std::string out = sentences.empty() ? "" : "\n" + title + ":\n";
+    for (const auto& sentence : sentences)
+        out += wrapSanitizedParagraph("  - ", sentence);
+    return out;
+}
+
+/// Returns titled lists of the accepted findings, the unavoidable findings and the drill's assumptions.
+std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSections(const DrillOutput& output)
+{
+    const DrillReport& report = output.result.report;
+    std::vector<std::string> accepted, unavoidable;
+    for (std::size_t i = 0; i < report.findings.size(); ++i) {
+        const DrillFinding& finding = report.findings[i];
+        const auto watch = output.recordingPaths.contains(i) ? " Watch: " + formatReplayCommand(output, i) : "";
+        if (finding.isUnavoidable())
+            unavoidable.push_back(formatFindingSentence(finding) + " " + describeExemption(finding.exemption) + watch);
+        else if (output.acceptanceReasons.contains(i))
+            accepted.push_back(
+                formatFindingSentence(finding) + " [" + finding.id + "] " + output.acceptanceReasons.at(i) + watch);
+    }
+    return {{"Accepted in " + output.acceptFileName, accepted}, {"No configuration can prevent", unavoidable},
+        {"Assumed", report.assumptions}};
+}
+
+std::string formatDrillVerdict(const DrillReport& report)
+{
+    return wrapSanitizedParagraph("", report.headline) + joined(report.caveats, "", [](const std::string& caveat) {
+        return wrapSanitizedParagraph("  - ", caveat);
+    }) + wrapSanitizedParagraph("", report.summary);
+}
+
+/// Formats the end of the report: the notes, what was not tried, and the run counts.
+std::string formatDrillFooter(const DrillOutput& output)
+{
+    std::string out;
+    for (const auto& [title, sentences] : collectNoteSections(output))
+        out += formatBulletList(title, sentences);
+    return out + formatBulletList("Not tried", output.result.report.notTested) + "\n" + formatRunCounts(output) + "\n";
+}
+
+/// Formats the end of the short report, which counts what --verbose lists.
+std::string formatBriefFooter(const DrillOutput& output)
+{
+    const DrillReport& report = output.result.report;
+    std::string out = "\n" + (report.rows.empty() ? "" : formatPromiseSummary(report));
+    std::vector<std::string> acceptedIds;
+    acceptedIds.reserve(output.acceptanceReasons.size());
+    for (const auto& [index, reason] : output.acceptanceReasons)
+        acceptedIds.push_back(report.findings[index].id);
+    out += formatIdList("Accepted in " + output.acceptFileName + ": ", acceptedIds, ", ", 2);
+    const auto unavoidable = std::ranges::count_if(report.findings, &DrillFinding::isUnavoidable);
+    return out +
+        wrapSanitizedParagraph("",
+            formatRunCounts(output) + " --verbose lists each failure, what no configuration can prevent (" +
+                std::to_string(unavoidable) + "), what was assumed (" + std::to_string(report.assumptions.size()) +
+                ") and what was not tried (" + std::to_string(report.notTested.size()) + ").");
+}
+
+std::string renderDrillText(const DrillOutput& output)
+{
+    std::string out = formatDrillVerdict(output.result.report) + formatDeliveryTable(output);
+    for (const auto& group : groupOpenFindings(output))
+        out += "\n" + (output.isVerbose ? formatFindingGroup(output, group) : formatBriefFindingGroup(output, group));
+    return out +
+        (output.isVerbose ? formatVerdictTable(output.result.report) + formatDrillFooter(output)
+                          : formatBriefFooter(output));
+}
+
+void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
+{
+    out.key(key).beginArray();
+    for (const std::string& text : texts)
+        out.string(text);
+    out.endArray();
+}
+
+void writeFailures(json::Writer& out, const std::vector<lab::drill::DrillFailure>& failures)
+{
+    out.key("failures").beginArray();
+    for (const auto& failure : failures)
+        out.beginObject()
+            .field("kind", keywordOf(failure.kind))
+            .field("what", formatFailureTargets(failure))
+            .field("text", describeFailure(failure))
+            .endObject();
+    out.endArray();
+}
+
+void writeCause(json::Writer& out, const deploy::RootCause& cause)
+{
+    out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
+    out.field("why", cause.explanation.text).field("helps", cause.advice).key("places").beginArray();
+    for (const auto& [location, line] : cause.locations)
+        out.beginObject().field("file", location.file).field("line", location.line).field("text", line).endObject();
+    out.endArray();
+    if (!cause.repair)
+        return;
+    out.key("repair").beginObject().field("works", cause.repair->isEffective).field("tried", cause.repair->resultText);
+    out.key("changes").beginArray();
+    for (const auto& lines : cause.repair->changedLines) {
+        out.beginObject().field("file", lines.location.file).field("line", lines.location.line);
+        writeStringArray(out, "before", lines.before);
+        writeStringArray(out, "after", lines.after);
+        out.endObject();
+    }
+    out.endArray().endObject();
+}
+
+void writeFinding(json::Writer& out, const DrillOutput& output, std::size_t index)
+{
+    const DrillFinding& finding = output.result.report.findings[index];
+    out.beginObject().field("id", finding.id).field("promise", keywordOf(finding.promise));
+    out.field("unavoidable", finding.isUnavoidable())
+        .field("message", finding.headline)
+        .field("afterwards", finding.isAfterRecovery);
+    writeFailures(out, finding.run.failures);
+    writeStringArray(out, "alerts", finding.alerts);
+    writeStringArray(out, "receivers", finding.receivers);
+    out.key("story").beginArray();
+    for (const auto& line : finding.story)
+        out.beginObject()
+            .field("seconds", roundedSeconds(line.at))
+            .field("text", line.text)
+            .field("harm", line.isViolation)
+            .endObject();
+    out.endArray();
+    if (finding.isUnavoidable())
+        out.field("cause", keywordOf(finding.exemption))
+            .field("cause_name", keywordOf(finding.exemption))
+            .field("why", describeExemption(finding.exemption));
+    else if (const auto* cause = output.result.causeOf(index))
+        writeCause(out, *cause);
+    if (output.acceptanceReasons.contains(index))
+        out.field("reason", output.acceptanceReasons.at(index));
+    if (output.recordingPaths.contains(index))
+        out.field("recording", output.recordingPaths.at(index))
+            .field("storyBegins", roundedSeconds(finding.storyStart));
+    out.endObject();
+}
+
+void writeRow(json::Writer& out, const DrillReport& report, const DrillRow& row)
+{
+    static constexpr std::array verdicts{"not-tried", "not-judged", "kept", "unavoidable", "broken"};
+    writeFailures(out.beginObject(), row.failures);
+    out.key("runs")
+        .unsignedInteger(row.runs)
+        .key("runsDone")
+        .unsignedInteger(row.runsDone)
+        .key("promises")
+        .beginObject();
+    for (const auto promise : promises) {
+        const DrillCell& cell = row.cells.at(indexOf(promise));
+        out.key(keywordOf(promise)).beginObject().field("verdict", verdicts.at(static_cast<std::size_t>(cell.verdict)));
+        out.field("text", cell.text).field("seconds", roundedSeconds(cell.delay));
+        if (cell.findingIndex)
+            out.field("finding", report.findings.at(*cell.findingIndex).id);
+        out.endObject();
+    }
+    out.endObject().endObject();
+}
+
+void writeDelivery(json::Writer& out, const lab::drill::DeliveryRow& row)
+{
+    static constexpr std::array states{"arrives", "discarded", "not-judged", "not-sent", "not-received", "muted",
+        "inhibited", "send-fails", "cannot-fire"};
+    writeStringArray(out.beginObject().field("title", row.title), "rules", row.rules);
+    out.key("receivers").beginArray();
+    for (const auto& outcome : row.outcomes) {
+        out.beginObject()
+            .field("name", outcome.receiver)
+            .field("state", states.at(static_cast<std::size_t>(outcome.state)))
+            .field("detail", outcome.detail);
+        out.field("secondsMin", roundedSeconds(outcome.delayMin))
+            .field("secondsMax", roundedSeconds(outcome.delayMax))
+            .endObject();
+    }
+    out.endArray().endObject();
+}
+
+std::string renderDrillJson(const DrillOutput& output)
+{
+    static constexpr std::array outcomes{"nothing-found", "broken", "not-judged"};
+    const DrillReport& report = output.result.report;
+    const auto& options = output.options;
+    json::Writer out;
+    out.beginObject().field("version", 1).field("outcome", outcomes.at(static_cast<std::size_t>(output.exitCode())));
+    out.field("headline", report.headline).field("summary", report.summary).field("complete", report.isComplete);
+    out.key("runs").unsignedInteger(report.runs).key("runsDone").unsignedInteger(report.runsDone);
+    out.key("options")
+        .beginObject()
+        .field("failures", options.simultaneousFailures)
+        .field("within", roundedSeconds(options.allowedDelay));
+    out.key("seed").unsignedInteger(options.seed).key("shard").unsignedInteger(options.shard);
+    out.key("shards").unsignedInteger(options.shards).endObject();
+    for (const bool areAccepted : {false, true}) {
+        out.key(areAccepted ? "accepted" : "findings").beginArray();
+        for (std::size_t i = 0; i < report.findings.size(); ++i)
+            if (output.acceptanceReasons.contains(i) == areAccepted)
+                writeFinding(out, output, i);
+        out.endArray();
+    }
+    out.key("deliveries").beginArray();
+    for (const auto& row : report.deliveries)
+        writeDelivery(out, row);
+    writeStringArray(out.endArray(), "caveats", report.caveats);
+    out.key("rows").beginArray();
+    for (const DrillRow& row : report.rows)
+        writeRow(out, report, row);
+    writeStringArray(out.endArray(), "assumed", report.assumptions);
+    writeStringArray(out, "notTried", report.notTested);
+    return out.endObject().take() + "\n";
+}
+
+/// Returns a lint rule that represents the drill promise (a tested guarantee) named `id`. Code-scanning formats expect
+/// each finding to have a rule.
+const deploy::lint::LintRule* promiseRule(std::string_view id)
+{
+    static const auto meanings = [] {
+        std::array<std::string, promises.size()> out;
+        std::ranges::transform(promises, out.begin(), lab::drill::describePromise);
+        return out;
+    }();
+    static const auto rules = [] {
+        std::vector<deploy::lint::LintRule> out;
+        out.reserve(promises.size());
+        for (const auto promise : promises)
+            out.push_back({.id = keywordOf(promise),
+                .severity = deploy::lint::Severity::Error,
+                .description = meanings.at(indexOf(promise)),
+                .consequence = "A simulated run broke this promise.",
+                .fix = "halab drill --save FOLDER writes a recording of that run.",
+                .evidence = {},
+                .requirements = deploy::lint::RuleRequirements()});
+        return out;
+    }();
+    return &rules.at(indexOf(*lab::drill::parsePromise(id)));
+}
+
+/// Converts the drill result to the common input of the SARIF, GitHub and JUnit writers.
+deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
+{
+    const DrillReport& report = output.result.report;
+    const bool isJudged = output.exitCode() != exitUnknown;
+    deploy::lint::CiReport out{.tool = "halab drill",
+        .findings = {},
+        .lookUpRule = promiseRule,
+        .actionVerb = "tried",
+        .notes = {trimSpace(trimSpace(report.headline + " " + joined(report.caveats, " ")) + " " + report.summary),
+            formatRunCounts(output)},
+        .summary = formatDrillVerdict(report) + formatDrillFooter(output),
+        .placeholderTestName = isJudged ? "all failures that were tried" : "nothing could be judged",
+        .hasVerdict = isJudged};
+    for (const auto& group : groupOpenFindings(output)) {
+        const auto* cause = output.result.causeOf(group.front());
+        const auto describeFinding = [&](std::size_t i) {
+            return formatFindingSentence(report.findings[i]) + " [" + report.findings[i].id + "]";
+        };
+        const auto tried = cause != nullptr && cause->repair ? cause->repair->resultText : "";
+        out.findings.push_back({.rule = std::string(keywordOf(report.findings[group.front()].promise)),
+            .severity = deploy::lint::Severity::Error,
+            .location = cause != nullptr && !cause->locations.empty() ? cause->locations.front().location
+                                                                      : output.defaultLocation,
+            .message = joined(group, " ", describeFinding),
+            .fix = cause == nullptr ? "" : trimSpace(cause->explanation.text + " " + cause->advice + " " + tried),
+            .repair = {}});
+    }
+    for (const auto& [title, sentences] : collectNoteSections(output))
+        for (const auto& sentence : sentences)
+            out.notes.push_back(title + ": " + sentence);
+    for (const auto& sentence : report.notTested)
+        out.skippedItems.push_back({.location = {}, .name = sentence, .text = sentence});
+    return out;
+}
+
+} // namespace
+
+int DrillOutput::exitCode() const
+{
+    const auto& report = result.report;
+    if (report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated)
+        return exitUnknown;
+    if (!groupOpenFindings(*this).empty())
+        return exitFail;
+    return isInterrupted || report.notifiesNobody ? exitUnknown : exitPass;
+}
+
+std::string DrillOutput::render(std::string_view format) const
+{
+    if (format == "text")
+        return renderDrillText(*this);
+    if (format == "json")
+        return renderDrillJson(*this);
+    const auto listing = buildDrillListing(*this);
+    return format == "sarif" ? renderSarif(listing)
+        : format == "github" ? renderGithubCommands(listing)
+                             : renderJunit(listing);
+}
+
+} // namespace halab::app

@@ -1,0 +1,197 @@
+#include "gui/shell/clusters/lab_drill.h"
+
+#include "convert/running_lab.h"
+#include "drill/failure_effects.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/elided_label.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/cluster/finding_highlights.h"
+#include "gui/operate/cluster/node_changes.h"
+#include "gui/operate/drill/async_drill_runner.h"
+#include "gui/operate/drill/drill_page.h"
+#include "gui/operate/watching/watch_page.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/weak_spot_finder.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/opening/run_files.h"
+#include "gui/shell/opening/temporary_lab_folder.h"
+#include "gui/shell/window_pages.h"
+#include "gui/views/topology/topology_view.h"
+#include "gui/workspace/recordings/recording_page.h"
+#include "host/world.h"
+#include "lab/runner/drill_action_runner.h"
+#include "rootcause/deployment_drill.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+LabDrill::LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs)
+    : QObject(&pages)
+    , m_controller(controller)
+    , m_pages(pages)
+    , m_runs(runs)
+    , m_weakSpots(new WeakSpotFinder(controller, *pages.lab(), *this))
+{
+    connect(pages.lab(), &LabPage::drillRequested, this, &LabDrill::show);
+    connect(pages.lab()->guide(), &GuidePanel::watchTrialRequested, this, &LabDrill::watchTrial);
+}
+
+void LabDrill::watchTrial(int step, int trial)
+{
+    const auto snapshot = m_controller.snapshot();
+    const auto trials = snapshot && step < std::ssize(snapshot->guide.steps)
+        ? snapshot->guide.steps[std::size_t(step)].trialRuns
+        : nullptr;
+    if (!trials || trial >= std::ssize(trials->runs))
+        return;
+    const auto& run = trials->runs[std::size_t(trial)];
+    watch([run] { return lab::drill::beginRecording(run); }, run.finding, std::nullopt);
+}
+
+void LabDrill::watch(const std::function<lab::drill::RecordingSteps()>& begin, const lab::drill::DrillFinding& finding,
+    const std::optional<deploy::RootCause>& cause)
+{
+    delete std::exchange(m_trialRecorder, new AsyncDrillRunner(this));
+    connect(m_trialRecorder, &AsyncDrillRunner::recordingFailed, &m_controller, &LabController::refused);
+    connect(m_trialRecorder, &AsyncDrillRunner::recorded, this, [this, finding, cause](const QByteArray& recording) {
+        if (m_pages.isInLab())
+            openFindingRecording(recording, finding, cause);
+    });
+    Q_EMIT m_controller.notice(tr("The trial is being recorded. It opens in a few seconds."));
+    m_trialRecorder->record(begin);
+}
+
+DrillPage* LabDrill::page()
+{
+    if (m_page)
+        return m_page;
+    m_page = m_pages.addOverlay<DrillPage>();
+    m_pages.setStackable(m_page);
+    connect(m_page, &DrillPage::recordingReady, this,
+        [this](const auto& recording, const auto& finding, const auto& cause) {
+            if (m_pages.currentWidget() == m_page)
+                openFindingRecording(recording, finding, cause);
+        });
+    connect(m_page, &DrillPage::copyLinkRequested, this, &LabDrill::linkRequested);
+    connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
+        if (m_pages.currentWidget() == m_page)
+            m_page->focusFirst();
+        else if (!m_pages.isCovered(m_page))
+            m_page->cancel();
+    });
+    return m_page;
+}
+
+bool LabDrill::isShown() const
+{
+    const auto* recording = m_runs.page();
+    const bool showsFindingRecording =
+        m_folder && m_pages.currentWidget() == recording && recording->path().startsWith(m_folder->path());
+    return m_page && (m_pages.currentWidget() == m_page || showsFindingRecording);
+}
+
+void LabDrill::show()
+{
+    if (auto* watchPage = qobject_cast<WatchPage*>(m_pages.currentWidget()))
+        return watchPage->requestDrill();
+    if (!m_pages.isInLab())
+        return m_pages.currentWidget() == m_page
+            ? void()
+            : showMessageBox(m_pages.window(), tr("Open an exercise or a cluster first."));
+    const auto* tools = m_pages.lab()->cluster();
+    const auto title = m_pages.lab()->header()->title()->text();
+    fetchInput([this, title, isCluster = tools->isCluster()](Result<deploy::DrillInput> input) {
+        if (m_pages.isInLab())
+            open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
+    });
+}
+
+void LabDrill::fetchInput(const std::function<void(Result<deploy::DrillInput>)>& done)
+{
+    const auto* tools = m_pages.lab()->cluster();
+    const auto& start = tools->panel()->start();
+    m_timed = m_untimed = {};
+    // so that findings refer to lines in the user's files
+    if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
+        return done(deploy::makeDrillInput(start.files->input()));
+    const auto notes = tools->isCluster() ? deploy::textsOf(start.lab.notes) : std::vector<std::string>();
+    m_controller.fetchLabFiles(this, [this, notes, done](const std::map<std::string, std::string>& files) {
+        auto input = deploy::loadLabDrillInput(untimedLabFiles(m_controller.options(), files));
+        if (const auto timed = deploy::loadLabDrillInput(files); input && timed) {
+            input->cluster.notes = notes;
+            m_timed = timed->cluster;
+            m_untimed = input->cluster;
+        }
+        done(std::move(input));
+    });
+}
+
+void LabDrill::showCopy(const QString& title, const deploy::DrillInput& input) { open(title, input, false); }
+
+void LabDrill::open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes)
+{
+    if (!input)
+        return showMessageBox(
+            m_pages.window(), tr("This cluster cannot be drilled: %1").arg(sanitizeText(input.error().toString())));
+    if (m_pages.isInLab())
+        input->cluster.notes.push_back(tr("Each run starts the cluster again, with its current files and flags. The "
+                                          "faults, alerts and silences that you made in the window are left out.")
+                                           .toStdString());
+    const auto applyToLab = [this](const auto& before, const auto& after) { return applyFix(before, after); };
+    page()->begin(
+        title, std::move(*input), canApplyFixes ? DrillPage::ClusterUpdater(applyToLab) : DrillPage::ClusterUpdater());
+    m_pages.showOverlay(m_page);
+}
+
+bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after)
+{
+    const auto hasSameStructure = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {
+        return a.name == b.name && a.names == b.names && a.machine == b.machine && a.hasVolume == b.hasVolume &&
+            a.blocked == b.blocked && a.environment == b.environment &&
+            std::ranges::equal(
+                a.files, b.files, [](const auto& fileA, const auto& fileB) { return fileA.first == fileB.first; });
+    };
+    if (!m_controller.isOpen() || !std::ranges::equal(before.nodes, after.nodes, hasSameStructure))
+        return false;
+    for (auto& nodeChange : changesBetween(before.nodes, after.nodes)) {
+        const auto *timed = nodeNamed(m_timed, nodeChange.node), *untimed = nodeNamed(m_untimed, nodeChange.node);
+        if (timed && untimed && timed->files.contains(nodeChange.file))
+            nodeChange.after = deploy::reapplyTiming(
+                nodeChange.after, untimed->files.at(nodeChange.file), timed->files.at(nodeChange.file));
+        for (const auto& command : commandsFor(nodeChange))
+            m_controller.perform(command);
+    }
+    return true;
+}
+
+void LabDrill::openFindingRecording(
+    const QByteArray& recording, const lab::drill::DrillFinding& finding, const std::optional<deploy::RootCause>& cause)
+{
+    auto folder = TemporaryLabFolder::make();
+    const auto path = folder ? (*folder)->path() + QStringLiteral("/finding.halab") : QString();
+    const auto written = folder ? makeMachineHost()->host().disk().replace(path.toStdString(), recording.toStdString())
+                                : Status(tl::unexpected(folder.error()));
+    if (!written)
+        return showMessageBox(m_pages.window(), sanitizeText(written.error().toString()));
+    m_folder = std::move(*folder);
+    m_runs.open(path);
+    auto* page = m_runs.page();
+    if (m_pages.currentWidget() != page)
+        return;
+    page->showFinding(finding);
+    page->goToViolation(finding);
+    auto* topology = page->panes()->topology();
+    if (!cause || !topology->snapshot())
+        return;
+    page->showCause(sanitizeText(cause->explanation.text));
+    const auto highlights = highlightsForFinding(cause->keyword, cause->explanation.subjects, *topology->snapshot());
+    topology->setMarks(highlights.nodes);
+    topology->setMissingLinks(highlights.missingLinks);
+}
+
+} // namespace halab::app

@@ -1,0 +1,73 @@
+#include "gui/shell/clusters/lab_export.h"
+
+#include "convert/imported_cluster.h"
+#include "convert/running_lab.h"
+#include "convert/selection.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/learn/course/lab_info.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/window_pages.h"
+#include "host/world.h"
+
+#include <utility>
+
+namespace halab::app {
+
+LabExport::LabExport(LabController& controller, WindowPages& pages)
+    : QObject(&pages)
+    , m_controller(controller)
+    , m_pages(pages)
+{
+    connect(pages.lab(), &LabPage::exportRequested, this, &LabExport::show);
+    connect(pages.lab()->guide(), &GuidePanel::exportRequested, this, &LabExport::show);
+}
+
+namespace {
+
+/// Restores the settings that the nodes lack, if `lab` was opened from the user's deployment.
+Result<deploy::Deployment> withImportedSettings(
+    const deploy::Deployment& lab, const ClusterTools& tools, const Disk& disk, const std::string& folder)
+{
+    const auto& files = tools.panel()->start().files;
+    if (!tools.isCluster() || !files || files->isLab())
+        return deploy::restoreImportedSettings(disk, folder, lab);
+    const auto source = deploy::selectDeployment(files->input());
+    HALAB_TRY(source);
+    return deploy::applyClusterEdits(source->deployment, lab);
+}
+
+} // namespace
+
+void LabExport::show()
+{
+    if (!m_pages.isInLab())
+        return;
+    const auto& options = m_controller.options();
+    const auto title = m_pages.lab()->cluster()->isCluster()
+        ? m_pages.lab()->header()->title()->text()
+        : readLabInfo(QString::fromStdString(options.labFolder)).title;
+    // Export the current state, including edits that have not been applied to a node yet.
+    const auto unappliedEdits = m_pages.lab()->inspector()->configurationPage()->unsentCommands();
+    m_controller.fetchLabFiles(
+        this, [this, title, options, unappliedEdits](const std::map<std::string, std::string>& files) {
+            if (!m_page)
+                m_page = m_pages.addOverlay<ExportPage>();
+            const auto machine = makeMachineHost();
+            auto lab = deploy::readRunningLab(
+                machine->host().disk(), options.labFolder, options.timing, files, unappliedEdits);
+            if (lab)
+                lab = withImportedSettings(*lab, *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);
+            if (!m_page->showDeployment(title, std::move(lab)))
+                return;
+            m_pages.showOverlay(m_page);
+            m_page->focusFirst();
+        });
+}
+
+} // namespace halab::app

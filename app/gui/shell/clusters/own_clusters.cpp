@@ -1,0 +1,137 @@
+#include "gui/shell/clusters/own_clusters.h"
+
+#include "convert/cluster.h"
+#include "gui/kit/platform/capabilities.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/platform/storage.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/operate/cluster/own_files.h"
+#include "gui/operate/cluster/recent_clusters.h"
+#include "gui/shell/opening/lab_consent.h"
+#include "gui/shell/opening/temporary_lab_folder.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
+
+#include <QCoreApplication>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFileInfo>
+#include <QSettings>
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+struct ClustersText {
+    Q_DECLARE_TR_FUNCTIONS(OwnClusters)
+};
+
+/// Marks a saved cluster as approved, so that its author gets no consent dialog when opening it. Grants no network
+/// access beyond the lab.
+void recordConsent(const QString& folder, const Disk& disk)
+{
+    const auto saved = lab::loadExercise(disk, folder.toStdString());
+    for (const auto& timing : saved ? saved->timings : std::vector<std::string>())
+        if (const auto exercise = lab::loadExercise(disk, folder.toStdString(), timing))
+            LabConsent(*exercise).save(Reach::Lab);
+}
+
+QString digestOf(const std::string& text)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(QByteArrayView(text), QCryptographicHash::Sha256).toHex().left(16));
+}
+
+/// Returns the settings key for the digests of the files that HA Lab last wrote to `folder`.
+QString writtenFilesKey(const QString& folder)
+{
+    return QStringLiteral("writtenFiles/") + digestOf(QDir(folder).canonicalPath().toStdString());
+}
+
+void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidget* window,
+    const OwnClusters::SavedCallback& onSaved, bool isQuiet)
+{
+    const auto machine = makeMachineHost();
+    const auto written =
+        deploy::writeCluster(machine->host().disk(), folder.toStdString(), {.files = files, .notes = {}});
+    if (!written)
+        return app::showMessageBox(
+            window, ClustersText::tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
+    QStringList digests;
+    for (const auto& [path, text] : files)
+        digests << digestOf(path + text);
+    QSettings().setValue(writtenFilesKey(folder), digests);
+    recordConsent(folder, machine->host().disk());
+    RecentClusters::rememberFolder(folder);
+    deliverSavedFile(folder);
+    syncStorage();
+    onSaved(folder);
+    if (isQuiet)
+        return;
+    if (!hasCapability(Capability::Folders))
+        return app::showMessageBox(window,
+            ClustersText::tr("The cluster is in your downloads, as one .zip, and in the list of recent clusters."));
+    app::showMessageBox(window,
+        ClustersText::tr(
+            "The cluster is saved as the lab %1. Open it again from the list of recent clusters, or with: halab %2")
+            .arg(sanitizeLine(QFileInfo(folder).fileName()), sanitizeLine(folder)));
+}
+
+} // namespace
+
+OwnClusters::OwnClusters() { TemporaryLabFolder::removeLeftovers(); }
+OwnClusters::~OwnClusters() = default;
+
+Result<std::string> OwnClusters::writeToTemporaryFolder(const Files& files)
+{
+    auto folder = TemporaryLabFolder::make();
+    HALAB_TRY(folder);
+    const auto path = (*folder)->path().toStdString();
+    const auto machine = makeMachineHost();
+    HALAB_TRY(deploy::writeCluster(machine->host().disk(), path, {.files = files, .notes = {}}));
+    m_folder = std::move(*folder);
+    return path;
+}
+
+void OwnClusters::save(const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
+{
+    chooseNewFolder(window,
+        {.title = ClustersText::tr("Choose an empty folder for this cluster"),
+            .initialPath = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+                QStringLiteral("/halab/saved/cluster")},
+        [=](const QString& folder) { saveTo(folder, files, window, onSaved, isQuiet); });
+}
+
+void OwnClusters::saveInPlace(const QString& folder, const Files& files, QWidget* window, const SavedCallback& onSaved)
+{
+    const auto machine = makeMachineHost();
+    const auto digests = QSettings().value(writtenFilesKey(folder)).toStringList();
+    const auto isEditedElsewhere = [&](const auto& file) {
+        const auto existing = machine->host().disk().read(folder.toStdString() + '/' + file.first);
+        return existing && *existing != file.second && !digests.contains(digestOf(file.first + *existing));
+    };
+    if (std::ranges::none_of(files, isEditedElsewhere))
+        return writeCluster(folder, files, window, onSaved, true);
+    saveTo(folder, files, window, onSaved, true);
+}
+
+void OwnClusters::saveTo(
+    const QString& folder, const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
+{
+    const QDir dir(folder);
+    if (!dir.exists() || dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
+        return writeCluster(folder, files, window, onSaved, isQuiet);
+    if (labFolderOf(folder).isEmpty())
+        return showMessageBox(window,
+            ClustersText::tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
+    askConfirmation(window, ClustersText::tr("Replace the lab in this folder?"),
+        ClustersText::tr("%1 already contains a lab. Saving replaces its lab.yaml and its configuration files.")
+            .arg(sanitizeLine(folder)),
+        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, onSaved, isQuiet); });
+}
+
+} // namespace halab::app

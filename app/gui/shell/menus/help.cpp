@@ -1,0 +1,141 @@
+#include "gui/shell/menus/help.h"
+
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/platform/capabilities.h"
+#include "gui/kit/platform/keys.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/markup.h"
+#include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/drill/drill_page.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/opening/lab_opener.h"
+#include "gui/shell/window_pages.h"
+#include "gui/views/accessibility/context_help.h"
+#include "gui/views/story/story_page.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+namespace halab::app {
+
+namespace {
+
+struct WindowHelp {
+    Q_DECLARE_TR_FUNCTIONS(WindowHelp)
+};
+
+/// Returns the F1 help for a page other than a running lab.
+ContextHelp contextHelpOutsideLab(const QWidget* page, const QList<LabInfo>& labs)
+{
+    if (qobject_cast<const ExportPage*>(page))
+        return {.overview = WindowHelp::tr("The configuration files of this lab, adapted to real servers."),
+            .availableActions = WindowHelp::tr("Answer the questions on the left, check the files and save them."),
+            .currentActivity = WindowHelp::tr("The lab is paused."),
+            .nextSteps = WindowHelp::tr("Ctrl+S saves the files. Alt+Left goes back to the lab.")};
+    if (qobject_cast<const DrillPage*>(page))
+        return {.overview = WindowHelp::tr("A drill: each failure of the cluster, and the promises that it breaks."),
+            .availableActions = WindowHelp::tr("Choose a cell of the table to read what happens, why, and what helps."),
+            .currentActivity = WindowHelp::tr("The drill runs on a simulated copy of the cluster."),
+            .nextSteps = WindowHelp::tr("F8 goes to the next finding. Alt+Left goes back.")};
+    if (qobject_cast<const StoryPage*>(page))
+        return {.overview = WindowHelp::tr(
+                    "For each group of alerts: why its notification was sent once, twice or not at all."),
+            .availableActions = WindowHelp::tr("Choose a group. The table shows what happened to its alerts."),
+            .currentActivity = WindowHelp::tr("Nothing. This page explains what has already happened."),
+            .nextSteps = WindowHelp::tr("Press Enter on a row to see that moment in the lab. Alt+Left goes back.")};
+    if (qobject_cast<const ClusterPage*>(page))
+        return {.overview = WindowHelp::tr("The start page for your own cluster."),
+            .availableActions =
+                WindowHelp::tr("Choose how many servers of each kind you want, or open your configuration files."),
+            .currentActivity = WindowHelp::tr("Nothing is running yet."),
+            .nextSteps = WindowHelp::tr("Press Start. Alt+Left goes back to the exercises.")};
+    int done = 0, exercises = 0, challenges = 0;
+    for (const auto& lab : labs) {
+        done += int(lab.isInCourse() && LabProgress::load(lab.id).finished);
+        exercises += int(lab.isInCourse() && !lab.isChallenge);
+        challenges += int(lab.isChallenge);
+    }
+    return {.overview = WindowHelp::tr("The course has %1 exercises and %2 challenges. You have finished %3 of them.")
+                            .arg(exercises)
+                            .arg(challenges)
+                            .arg(done),
+        .availableActions = WindowHelp::tr("Open an exercise or your own cluster. Ctrl+F searches the exercises."),
+        .currentActivity = WindowHelp::tr("Nothing is running yet."),
+        .nextSteps = WindowHelp::tr("Press the first button on the page to continue the course.")};
+}
+
+} // namespace
+
+void showHelpForCurrentPage(const WindowPages& pages, const LabOpener& labs)
+{
+    const auto snapshot = pages.isInLab() ? pages.lab()->snapshot() : nullptr;
+    auto* window = pages.window();
+    showContextHelp(window,
+        snapshot ? contextHelpForLab(*snapshot, pages.lab()->inspector()->node())
+                 : contextHelpOutsideLab(pages.currentWidget(), labs.labs()),
+        [window] { showKeyboardShortcuts(window); });
+}
+
+void showKeyboardShortcuts(QWidget* window)
+{
+    auto keys = WindowHelp::tr(
+        "<table cellspacing=6>"
+        "<tr><td><b>Tab, Shift+Tab</b></td><td>next or previous control</td></tr>"
+        "<tr><td><b>F1, Shift+F1</b></td><td>say where you are; show this list</td></tr>"
+        "<tr><td><b>F6, Shift+F6</b></td><td>next or previous pane</td></tr>"
+        "<tr><td><b>F7</b></td><td>in an exercise: show or hide the details</td></tr>"
+        "<tr><td><b>Arrows</b></td><td>in the picture: select a node; in tabs: change the page</td></tr>"
+        "<tr><td><b>M</b> or the menu key</td><td>actions for the node: stop, kill, pause, start</td></tr>"
+        "<tr><td><b>L, G</b></td><td>in the picture: select the node's next link; the next machine or zone</td></tr>"
+        "<tr><td><b>+ − 0</b></td><td>in the picture: zoom in, zoom out, fit</td></tr>"
+        "<tr><td><b>Delete</b></td><td>stop the node; in your own cluster: remove the node or link</td></tr>"
+        "<tr><td><b>Esc</b></td><td>in the picture: deselect the node</td></tr>"
+        "<tr><td><b>Ctrl+L</b></td><td>picture or table</td></tr>"
+        "<tr><td><b>Ctrl+1 to 5</b></td><td>picture, node, sequence, events, runs</td></tr>"
+        "<tr><td><b>Ctrl+Shift+E</b></td><td>query a Prometheus</td></tr>"
+        "<tr><td><b>Ctrl and + − 0</b></td><td>larger, smaller, normal text</td></tr>"
+        "<tr><td><b>F9</b> or Ctrl+E</td><td>solve this step</td></tr>"
+        "<tr><td><b>Ctrl+Space</b></td><td>pause or continue</td></tr>"
+        "<tr><td><b>Alt+End</b></td><td>return from the past to live</td></tr>"
+        "<tr><td><b>Ctrl+G</b></td><td>in the past of a simulated lab: continue from here</td></tr>"
+        "<tr><td><b>Ctrl+.</b></td><td>run to the next event and pause there</td></tr>"
+        "<tr><td><b>Ctrl+Shift+N, D, K</b></td><td>run until a notification is sent, an Alertmanager decides, or a "
+        "check passes or fails</td></tr>"
+        "<tr><td><b>Ctrl+Shift+A</b></td><td>replay the last packet slowly</td></tr>"
+        "<tr><td><b>Ctrl+R</b></td><td>start over</td></tr>"
+        "<tr><td><b>Ctrl+F</b></td><td>search the exercises; in a lab: filter the events</td></tr>"
+        "<tr><td><b>Alt+Left, Alt+Right</b></td><td>go back; open the next exercise</td></tr>"
+        "<tr><td><b>Ctrl+N, Ctrl+O</b></td><td>your own cluster: build one; open its files</td></tr>"
+        "<tr><td><b>Insert, F8, Ctrl+Shift+F</b></td><td>in your own cluster: add a node, go to the next finding, "
+        "fire an alert</td></tr>"
+        "<tr><td><b>C, F2, Ctrl+C, Ctrl+V, Ctrl+Z</b></td><td>in your own cluster: add a link, rename, copy, paste a "
+        "replica, undo</td></tr>"
+        "<tr><td><b>Ctrl+S</b></td><td>save your own cluster as a lab folder</td></tr>"
+        "<tr><td><b>F5</b></td><td>present the lab on a projector; Space or a clicker continues, N shows the "
+        "notes</td></tr>"
+        "<tr><td><b>Ctrl+T</b></td><td>light or dark</td></tr>"
+        "<tr><td><b>Ctrl+D</b></td><td>drill the cluster: try each failure</td></tr>"
+        "<tr><td><b>Ctrl+Shift+S</b></td><td>export the lab for real servers</td></tr>"
+        "<tr><td><b>Ctrl+Alt+S, Ctrl+Alt+O</b></td><td>save a recording of the run; open a recording</td></tr>"
+        "<tr><td><b>Ctrl+Alt+R</b></td><td>save a report of the run</td></tr>"
+        "<tr><td><b>Ctrl+Shift+O</b></td><td>open a folder with configuration files or a lab</td></tr>"
+        "<tr><td><b>Ctrl+Shift+W</b></td><td>explain why notifications were sent or not</td></tr>"
+        "<tr><td><b>Ctrl+Shift+L</b></td><td>explain notifications from the logs of your own "
+        "Alertmanagers</td></tr>"
+        "</table>");
+    if (!hasCapability(Capability::Windows)) // presenting needs multiple windows
+        keys.remove(QRegularExpression(QStringLiteral("<tr><td><b>F5</b>.*?</tr>")));
+    showTrustedHtmlDialog(window, WindowHelp::tr("Keyboard shortcuts"), platformKeys(keys));
+}
+
+void showAboutQt(QWidget* window)
+{
+    showTrustedHtmlDialog(window, WindowHelp::tr("About Qt"),
+        WindowHelp::tr("<p><b>HA Lab uses Qt %1.</b></p>"
+                       "<p>Qt is a cross-platform application framework by The Qt Company and its contributors. It is "
+                       "available under the GNU LGPL version 3 and other licences: qt.io/licensing</p>")
+            .arg(QString::fromLatin1(qVersion())));
+}
+
+} // namespace halab::app

@@ -1,0 +1,353 @@
+#include "gui/shell/opening/lab_opener.h"
+
+#include "common/open_cluster.h"
+#include "convert/imported_cluster.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/platform/capabilities.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/learn/course/lab_list.h"
+#include "gui/learn/course/recommendation.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/cluster/recent_clusters.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/own_clusters.h"
+#include "gui/shell/history/tab_session_store.h"
+#include "gui/shell/home_page.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/opening/lab_consent.h"
+#include "gui/shell/opening/lab_consent_dialog.h"
+#include "gui/shell/window_pages.h"
+#include "gui/workspace/panes/time_buttons.h"
+#include "host/world.h"
+#include "lab/journal/replay.h"
+#include "lab/loading/lab_footprint.h"
+#include "lab/loading/loader.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& list)
+    : QObject(&pages)
+    , m_controller(controller)
+    , m_pages(pages)
+    , m_list(list)
+    , m_clusters(std::make_unique<OwnClusters>())
+{
+    connect(pages.home(), &HomePage::openRequested, this,
+        [this](const QString& id, const QString& timing) { open(id, {.timing = timing}); });
+    connect(pages.home(), &HomePage::continueRequested, this, &LabOpener::resume);
+    connect(pages.home(), &HomePage::buildClusterRequested, this, &LabOpener::showClusterPage);
+    connect(pages.lab(), &LabPage::backRequested, this, &LabOpener::goHome);
+    connect(pages.lab()->guide(), &GuidePanel::nextExerciseRequested, this, &LabOpener::openNext);
+    connect(pages.cluster(), &ClusterPage::backRequested, this, &LabOpener::goHome);
+    connect(
+        pages.cluster(), &ClusterPage::startRequested, this, [this](const ClusterStart& start) { openCluster(start); });
+    connect(pages.cluster(), &ClusterPage::openLabRequested, this,
+        [this](const QString& folder) { openFolder(folder, {}); });
+    connect(pages.cluster(), &ClusterPage::openFailed, this, [this](const QString& message) {
+        if (m_pages.currentWidget() != m_pages.cluster()) // the current page stays open
+            showMessageBox(m_pages.window(), message);
+    });
+}
+
+LabOpener::~LabOpener() = default;
+
+const QList<LabInfo>& LabOpener::labs() const { return m_list.labs(); }
+
+void LabOpener::open(const QString& labId, const OpenOptions& overrides)
+{
+    if (!m_list.find(labId))
+        m_list.refresh();
+    if (const auto lab = m_list.find(labId))
+        return openLab(*lab, overrides);
+    showMessageBox(m_pages.window(), tr("There is no lab named %1.").arg(sanitizeLine(labId)));
+}
+
+void LabOpener::openFolder(const QString& folder, const OpenOptions& overrides)
+{
+    if (!m_list.findByFolder(folder))
+        m_list.refresh();
+    const auto listed = m_list.findByFolder(folder);
+    openLab(listed ? *listed : readLabInfo(folder), overrides);
+}
+
+void LabOpener::openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location)
+{
+    auto lab = readLabInfo(folder);
+    lab.id += QStringLiteral("@link");
+    startAndShowLab(lab, lab::journal::replayOptions(journal, optionsFor(lab, {})), location);
+}
+
+void LabOpener::resume(const QString& labId)
+{
+    const auto run = SavedRuns::load(labId);
+    open(labId, run ? OpenOptions{.timing = QString::fromStdString(run->timing), .resume = *run} : OpenOptions());
+}
+
+lab::SessionOptions LabOpener::optionsFor(const LabInfo& lab, const QString& timing) const
+{
+    auto options = m_options;
+    options.labPauses = TimeButtons::areExercisePausesEnabled();
+    if (!supportsRuntime(options.runtime))
+        options.runtime = "simulated";
+    options.labFolder = lab.folder.toStdString();
+    // the same default however the lab is opened
+    const auto preferredTiming = timing.isEmpty() ? m_pages.home()->timing() : timing;
+    options.timing = (lab.timings.contains(preferredTiming) ? preferredTiming : lab.timings.value(0)).toStdString();
+    return options;
+}
+
+void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
+{
+    auto options = optionsFor(lab, overrides.timing);
+    options.hidesByChance = true;
+    if (overrides.speed > 0)
+        options.speed = overrides.speed;
+    options.resume = overrides.resume;
+    if (!overrides.runtime.empty())
+        options.runtime = overrides.runtime;
+    const auto machine = makeMachineHost();
+    const auto exercise = lab::loadExercise(machine->host().disk(), options.labFolder, options.timing);
+    const auto opening = exercise ? lab::footprintOf(*exercise) : lab::LabFootprint();
+    PageLocation location{.link = overrides.link};
+    if (exercise && exercise->isCluster())
+        location.page = PageLocation::cluster;
+    else if (lab.origin == LabInfo::Origin::Unlisted)
+        location.page = PageLocation::ownLab;
+    else
+        location.lab = lab.id;
+    if (!exercise && isLabOpen())
+        return showMessageBox(m_pages.window(),
+            tr("%1 cannot be opened. The current lab keeps running.").arg(sanitizeLine(lab.title)) +
+                QStringLiteral("\n\n") + sanitizeText(exercise.error().toString()));
+    const bool isListed = lab.origin != LabInfo::Origin::Unlisted;
+    const bool isHarmless = !hasCapability(Capability::Sockets) ||
+        (opening.externalAddresses.empty() && lab.origin != LabInfo::Origin::Class);
+    const bool isTrusted = isListed ? isHarmless : isGeneratedCluster(options.labFolder);
+    if (!exercise || isTrusted)
+        return startAndShowLab(lab, options, location); // the lab page reports load errors
+    const LabConsent consent(*exercise);
+    auto shown = lab;
+    if (!isListed)
+        shown.id += u'@' + consent.shortDigest(); // keeps its progress apart from a listed lab of the same name
+    if (const auto reach = consent.load()) {
+        options.reach = std::max(options.reach, *reach);
+        return startAndShowLab(shown, options, location);
+    }
+    auto* dialog = new LabConsentDialog(shown, opening, m_pages.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [=, this]() mutable {
+        consent.save(dialog->reach());
+        options.reach = std::max(options.reach, dialog->reach());
+        if (dialog->shouldImport())
+            Q_EMIT importRequested(lab.folder, overrides);
+        else
+            startAndShowLab(shown, options, location);
+    });
+    dialog->open();
+}
+
+void LabOpener::startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location)
+{
+    leaveFor(location, [=, this] {
+        startSession(lab.id, options, location);
+        m_openLabId = location.page == PageLocation::cluster ? QString() : lab.id;
+        if (location.page == PageLocation::cluster) {
+            if (location.link.isEmpty())
+                RecentClusters::rememberFolder(lab.folder);
+            m_pages.lab()->begin(clusterFromSavedFolder(lab.folder, lab.title));
+        } else {
+            m_pages.lab()->begin(lab, m_list.countInCategory(lab));
+        }
+        show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title), location);
+        const auto ending = m_pages.home()->trackEndingAfter(lab.id);
+        m_pages.lab()->guide()->setTrackEnding(ending);
+        const auto nextLab = ending.isEmpty() ? nextExercise() : std::nullopt;
+        m_pages.lab()->guide()->setNextExercise(nextLab && nextLab->id != lab.id ? nextLab->title : QString());
+    });
+}
+
+void LabOpener::startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location)
+{
+    if (m_sessionStore)
+        m_sessionStore->begin(labId, location, options);
+    m_controller.open(options);
+}
+
+void LabOpener::show(QWidget* page, const QString& title, const PageLocation& location)
+{
+    m_pages.window()->setWindowTitle(title);
+    m_pages.showPage(page, location);
+}
+
+std::optional<LabInfo> LabOpener::nextExercise() const
+{
+    QList<LabProgress> progress;
+    int openIndex = -1;
+    for (const auto& lab : labs()) {
+        openIndex = m_pages.isInLab() && lab.id == m_openLabId ? int(progress.size()) : openIndex;
+        progress << LabProgress::load(lab.id);
+    }
+    const int next = nextLabAfter(openIndex, labs(), progress, m_pages.home()->level(), m_pages.home()->trackLabIds());
+    return next < 0 ? std::nullopt : std::optional(labs()[next]);
+}
+
+void LabOpener::openNext()
+{
+    const auto lab = nextExercise();
+    if (!lab)
+        return goHome(); // the start page shows that all are finished
+    if (SavedRuns::load(lab->id))
+        return resume(lab->id);
+    open(lab->id, {.timing = m_pages.isInLab() ? QString::fromStdString(m_controller.options().timing) : QString()});
+}
+
+bool LabOpener::isLabOpen() const { return m_controller.isOpen(); }
+
+bool LabOpener::hasUnsavedWork() const { return m_pages.lab()->cluster()->hasUnsavedWork(); }
+
+bool LabOpener::wouldPromptForUnsavedWork() const
+{
+    return hasUnsavedWork() && (!m_sessionStore || m_pages.lab()->cluster()->isCluster());
+}
+
+void LabOpener::leaveLab(const std::function<void()>& then)
+{
+    if (m_sessionStore && m_sessionStore->save())
+        return then();
+    askToLeave(then);
+}
+
+/// Calls `then` once `location` may be opened. A browser tab stores only one cluster. If the stored cluster has unsaved
+/// changes, the user must confirm that a new cluster replaces it.
+void LabOpener::leaveFor(const PageLocation& location, const std::function<void()>& then)
+{
+    const PageLocation cluster{.page = PageLocation::cluster};
+    if (!m_sessionStore || location != cluster)
+        return leaveLab(then);
+    if (isLabOpen() && m_pages.location() == cluster)
+        return askToLeave(then);
+    if (!m_sessionStore->hasUnsavedClosedCluster())
+        return leaveLab(then);
+    askToChoose(m_pages.window(), tr("Replace the cluster that you left?"),
+        tr("You changed it, and did not save it. This tab keeps only one cluster."),
+        {{QStringLiteral("back"), tr("Open the old one"), [this, cluster] { m_sessionStore->reopen(cluster); }},
+            {QStringLiteral("yes"), tr("Replace"), [this, then] { leaveLab(then); }}},
+        tr("Cancel"));
+}
+
+void LabOpener::askToLeave(const std::function<void()>& then)
+{
+    if (!hasUnsavedWork())
+        return then();
+    const auto leave = [this, then] {
+        m_pages.lab()->cluster()->confirmDiscard(); // don't ask again
+        if (m_sessionStore)
+            m_sessionStore->discard();
+        then();
+    };
+    if (m_pages.lab()->cluster()->isCluster())
+        return askToChoose(m_pages.window(), tr("Save this cluster before you leave?"),
+            tr("You changed its files, flags or nodes. If you do not save them, these changes are lost."),
+            {{QStringLiteral("save"), tr("Save and leave"), [this, leave] { saveAndThen(leave); }},
+                {QStringLiteral("yes"), tr("Leave without saving"), leave}},
+            tr("Stay"));
+    askToChoose(m_pages.window(), tr("Leave this exercise?"),
+        m_pages.location().link.isEmpty()
+            ? tr("You changed files or flags in this step. These changes are lost when you leave. The steps that you "
+                 "have finished are kept.")
+            : tr("You changed files or flags. Nothing of a link is kept when you leave."),
+        {{QStringLiteral("yes"), tr("Leave"), leave}}, tr("Stay"));
+}
+
+void LabOpener::showClusterPage()
+{
+    leaveLab([this] {
+        m_controller.close();
+        show(m_pages.cluster(), tr("Your own cluster — HA Lab"), {.page = PageLocation::clusters});
+        m_pages.cluster()->reset();
+    });
+}
+
+void LabOpener::openCluster(const ClusterStart& start, const QString& link)
+{
+    const PageLocation location{.page = PageLocation::cluster, .link = link};
+    leaveFor(location, [=, this] { beginCluster(start, location); });
+}
+
+void LabOpener::beginCluster(const ClusterStart& start, const PageLocation& location)
+{
+    const auto folder = m_clusters->writeToTemporaryFolder(start.lab.files);
+    if (!folder)
+        return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
+    auto options = optionsFor(readLabInfo(QString::fromStdString(*folder)), {});
+    options.reach = Reach::Lab; // whatever addresses the files have
+    m_openLabId.clear();
+    startSession({}, options, location);
+    m_pages.lab()->begin(start);
+    show(m_pages.lab(), tr("%1 — HA Lab").arg(sanitizeLine(start.title)), location);
+}
+
+void LabOpener::saveAndThen(const std::function<void()>& then, bool asksForFolder)
+{
+    if (!isLabOpen() || !m_pages.lab()->cluster()->isCluster())
+        return;
+    const auto invalidFlags = m_pages.lab()->inspector()->configurationPage()->firstFlagsError();
+    if (invalidFlags.isEmpty())
+        return writeCluster(then, asksForFolder);
+    askConfirmation(m_pages.window(), tr("Save the cluster without these flags?"),
+        invalidFlags + QStringLiteral("\n\n") +
+            tr("Its flags are saved as they were before. Everything else is saved as you see it."),
+        tr("Save the rest"), [=, this] { writeCluster(then, asksForFolder); });
+}
+
+/// Saves the cluster and calls `then`. Edited files are saved as shown in the editor, even if
+/// no node has loaded them.
+void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFolder)
+{
+    m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
+    m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& running) {
+        const auto machine = makeMachineHost();
+        const auto& options = m_controller.options();
+        const auto files = deploy::labFilesToSave(machine->host().disk(), options.labFolder, options.timing, running);
+        const auto saved = [this, then](const QString& folder) {
+            m_pages.lab()->cluster()->markSaved(folder);
+            Q_EMIT m_pages.lab()->cluster()->statusMessage(tr("The cluster is saved."));
+            if (then)
+                then();
+        };
+        if (const auto folder = m_pages.lab()->cluster()->savedFolder(); !folder.isEmpty() && !asksForFolder)
+            return OwnClusters::saveInPlace(folder, files, m_pages.window(), saved);
+        OwnClusters::save(files, m_pages.window(), saved, bool(then));
+    });
+}
+
+void LabOpener::goHome()
+{
+    if (m_pages.isOverlayShown())
+        return m_pages.goBack();
+    if (m_pages.isInLab() && m_pages.lab()->cluster()->isCluster())
+        return showClusterPage();
+    if (m_pages.currentWidget() != m_pages.home())
+        showStartPage();
+}
+
+void LabOpener::showStartPage()
+{
+    leaveLab([this] {
+        m_controller.close();
+        show(m_pages.home(), tr("HA Lab"), {});
+        m_pages.home()->refresh();
+        m_pages.home()->focusFirst();
+    });
+}
+
+} // namespace halab::app

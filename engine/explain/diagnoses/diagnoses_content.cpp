@@ -1,0 +1,145 @@
+// Diagnoses legitimate repeats: updates and reminders. The reason that the sender recorded is trusted only if the
+// sender knew of the previous notification. In a split cluster, even a duplicate has a reason that is valid for its own
+// half.
+
+#include "base/durations.h"
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "explain/diagnoses/contents.h"
+#include "explain/diagnoses/diagnoses.h"
+#include "explain/diagnoses/peer_wait.h"
+#include "explain/formatting.h"
+#include "explain/notification_kind.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <cassert>
+#include <chrono>
+#include <iterator>
+
+namespace halab::explain::diagnoses {
+
+namespace {
+
+/// Counts the elements of `current` that are not in `previous`. Both must be sorted.
+std::size_t countAdded(const std::vector<std::string>& current, const std::vector<std::string>& previous)
+{
+    assert(std::ranges::is_sorted(current) && std::ranges::is_sorted(previous));
+    std::vector<std::string> out;
+    std::set_difference(current.begin(), current.end(), previous.begin(), previous.end(), std::back_inserter(out));
+    return out.size();
+}
+
+Diagnosis expectedDiagnosis(const RepeatedNotification& repeat, const std::string& description)
+{
+    return {.applies = Certainty::Yes, .summary = notificationSubject(repeat) + " " + description, .isExpected = true};
+}
+
+std::string allResolvedText() { return I18n::tr("says that all alerts of the group are resolved."); }
+std::string firingAgainText(std::size_t alerts)
+{
+    return formatText(I18n::tr("reports %1 firing again after “resolved”."), {formatCount(alerts, "alert")});
+}
+
+/// Describes the newly firing or newly resolved alerts in the notification `current`, compared with `previous`. Returns
+/// an empty string if there are none.
+std::string describeContentChange(const NotificationContent& previous, const NotificationContent& current)
+{
+    const auto firing = countAdded(current.firing, previous.firing);
+    const auto resolved = countAdded(current.resolved, previous.resolved);
+    if (firing > 0)
+        return current.firing.size() - countAdded(current.firing, previous.resolved) == firing
+            ? firingAgainText(firing)
+            : formatText(I18n::tr("reports %1 in the group."), {formatCount(firing, "more alert")});
+    if (resolved == 0)
+        return {};
+    return current.firing.empty() ? allResolvedText()
+                                  : formatText(I18n::tr("reports that some alerts of the group are resolved: %1."),
+                                        {formatCount(resolved, "alert")});
+}
+
+/// Describes how the firing or resolved status changed between the two notifications in `repeat`. Used if their alerts
+/// are not fully known. Returns an empty string if no change is found.
+std::string describeStatusChange(const RepeatedNotification& repeat)
+{
+    const auto& previous = repeat.previous;
+    const auto& current = repeat.current;
+    if (const auto alerts = alertsFiringAgain(repeat); !alerts.empty())
+        return firingAgainText(alerts.size());
+    if (!previous.isAllResolved || !current.isAllResolved || previous.isAllResolved == current.isAllResolved)
+        return {};
+    return *current.isAllResolved ? allResolvedText() : I18n::tr("reports new alerts in the group.");
+}
+
+std::string describeChangeFromReason(const std::string& senderReason)
+{
+    if (senderReason == reason::allResolved)
+        return allResolvedText();
+    if (senderReason == reason::newResolved)
+        return I18n::tr("says that some alerts of the group are resolved.");
+    return senderReason == reason::newAlerts ? I18n::tr("reports new alerts in the group.") : std::string();
+}
+
+Duration sinceSameSender(const RepeatedNotification& repeat)
+{
+    const auto& current = repeat.current;
+    const auto* candidate = &current;
+    while (candidate != repeat.history.notifications.data() &&
+        (candidate == &current || candidate->member != current.member || candidate->senderError))
+        --candidate;
+    return current.deliveryTime() - candidate->deliveryTime();
+}
+
+} // namespace
+
+Diagnosis checkContentChanged(const RepeatedNotification& repeat)
+{
+    const auto [previous, current] = contentsOf(repeat);
+    const bool areKnown = !previous.isEmpty() && !current.isEmpty();
+    auto description = areKnown ? describeContentChange(previous, current) : describeStatusChange(repeat);
+    // Fall back to the sender's reason. With send_resolved off, alerts can end and fire again unseen, so identical
+    // content may still be new.
+    if (description.empty() && (!areKnown || repeat.previous.isAllResolved != true) && senderHadPreviousEntry(repeat))
+        description = describeChangeFromReason(repeat.current.reason);
+    if (!description.empty())
+        return expectedDiagnosis(repeat, description);
+    if (!areKnown)
+        return inconclusive(I18n::tr("whether both notifications say the same"));
+    return ruledOut(previous == current ? formatText(I18n::tr("Both notifications say the same: %1"),
+                                              {formatCount(current.firing.size() + current.resolved.size(), "alert")})
+                                        : I18n::tr("The later notification has nothing new"));
+}
+
+Diagnosis checkReminder(const RepeatedNotification& repeat)
+{
+    const auto& current = repeat.current;
+    const auto gap = current.deliveryTime() - repeat.previous.deliveryTime();
+    const auto interval = repeat.history.repeatInterval;
+    const bool knewPrevious = senderHadPreviousEntry(repeat);
+    // Infer the reason of an unconfirmed notification, which has none recorded. If the sender knowingly repeats the
+    // same content, the notification must be a reminder.
+    const bool isRepeated = current.logCheckedAt && current.reason.empty() && knewPrevious &&
+        current.isAllResolved == false && !current.alerts.empty() && current.alerts == repeat.previous.alerts;
+    const NotificationKind classified = classify({.repeatsPrevious = true,
+        .senderSaysReminder = current.reason == reason::repeatInterval || isRepeated,
+        .senderKnewPrevious = knewPrevious,
+        .sincePrevious = gap,
+        .sinceSameSender = sinceSameSender(repeat),
+        .repeatInterval = interval});
+    if (classified == NotificationKind::Reminder) {
+        return expectedDiagnosis(repeat,
+            formatText(I18n::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
+                {(interval ? ", " + formatDuration(*interval) : std::string())}));
+    }
+    if (interval)
+        return ruledOut(formatText(I18n::tr("Not a reminder: repeat_interval is %1"), {formatDuration(*interval)}));
+    if (current.logCheckedAt) // a trace would have shown a reminder
+        return ruledOut();
+    static constexpr Duration plausibleIntervalMin = std::chrono::seconds{30};
+    return gap < plausibleIntervalMin
+        ? ruledOut(
+              formatText(I18n::tr("Not a reminder: the second came %1 after the first"), {formatHumanDuration(gap)}))
+        : inconclusive(I18n::tr("whether repeat_interval had passed"));
+}
+
+} // namespace halab::explain::diagnoses

@@ -1,0 +1,195 @@
+// Prepares alertmanager.yml and its templates for an export. Keeps the user's text, and adds production timings.
+
+#include "alertmanager/defaults.h"
+#include "base/durations.h"
+#include "deploy/sources/kubernetes/operator_keys.h"
+#include "deploy/yaml_values.h"
+#include "export/configuration/disabled_settings.h"
+#include "export/configuration/reasons.h"
+#include "export/documents/markdown.h"
+#include "export/plan.h"
+#include "export/targets/yaml_nodes.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+using std::chrono::minutes;
+
+/// A timing setting of Alertmanager's root route, such as group_wait. Holds the production value and the YAML comment
+/// that the export writes for it.
+struct RouteTiming {
+    std::string_view key, productionValue, comment;
+    EditReason reason;
+};
+
+constexpr std::array<RouteTiming, 3> routeTimings{{
+    {"group_wait", "30s", "", reasons::groupWait},
+    {"group_interval", "5m",
+        "Longer than the last Alertmanager waits for the others: (Alertmanagers - 1) x --cluster.peer-timeout.",
+        reasons::groupInterval},
+    {"repeat_interval", "4h",
+        "Shorter than --data.retention (@R@). Then Alertmanager forgets a notification, and sends it again.",
+        reasons::repeatInterval},
+}};
+
+/// Alertmanager's own defaults for the keys that kube-prometheus-stack has values for.
+constexpr char keysThatTheChartSets[] = R"(global: {resolve_timeout: 5m}
+route: {group_by: [], group_wait: 30s, group_interval: 5m, repeat_interval: 4h, routes: []}
+inhibit_rules: []
+templates: []
+)";
+
+Duration durationAt(const YamlEditor& file, const YamlPath& path, Duration fallback)
+{
+    const yaml::Node* value = file.at(path);
+    return value != nullptr ? parseDuration(value->scalar).value_or(fallback) : fallback;
+}
+
+/// Sets the root route's intervals to production values in two cases:
+/// - The configuration comes from a lab, and the interval is unrealistically short.
+/// - repeat_interval is at least as long as --data.retention, which cannot work.
+/// Otherwise a user's own intervals are kept, because they are deliberate.
+Status applyProductionTimings(YamlEditor& file, const ExportPlan& plan)
+{
+    constexpr Duration realisticIntervalMin = std::chrono::hours{1};
+    const std::string retention = plan.alertmanager.flagValue("data.retention", "120h");
+    const Duration retentionDuration = parseGoDuration(retention).value_or(alertmanager::defaultRetention);
+    for (const RouteTiming& timing : routeTimings) {
+        const YamlPath path{"route", std::string(timing.key)};
+        const Duration recommended = *parseDuration(timing.productionValue);
+        const Duration current = durationAt(file, path, recommended);
+        const bool exceedsRetention = timing.key == "repeat_interval" && current >= retentionDuration;
+        const bool isLabTiming = plan.isLab && current < recommended && current < realisticIntervalMin;
+        if (!isLabTiming && !exceedsRetention)
+            continue;
+        const EditReason& reason = exceedsRetention ? reasons::notificationRetention : timing.reason;
+        HALAB_TRY(file.replace(path, timing.productionValue, reason));
+        if (!timing.comment.empty())
+            file.addCommentAbove(path, fillPlaceholders(timing.comment, {{"R", retention}}), reason);
+    }
+    return {};
+}
+
+/// Raises each group_interval in `route` and its descendants that is not longer than `peerWaitMax`. `peerWaitMax` is
+/// how long the last Alertmanager waits for its peers before notifying. A user's heartbeat route is left unchanged,
+/// because an external service relies on its interval.
+Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlPath& route, Duration peerWaitMax)
+{
+    const YamlPath interval = route / "group_interval", list = route / "routes";
+    const bool isPreserved = !plan.isLab && isHeartbeatRoute(file, plan, route);
+    if (!isPreserved && file.at(interval) != nullptr && durationAt(file, interval, minutes{5}) <= peerWaitMax)
+        HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(2 * peerWaitMax), reasons::groupInterval));
+    const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
+    for (std::size_t i = 0; i < count; ++i)
+        HALAB_TRY(raiseGroupIntervals(file, plan, list / i, peerWaitMax));
+    return {};
+}
+
+/// The chart always sets alertmanagerConfigSelector, with which the operator parses the file itself.
+void commentOutKeysRefusedByOperator(AnnotatedLines& lines, ExportPlan& plan)
+{
+    for (std::size_t steps = 0; steps < lines.size() + 100; ++steps) { // one edit per pass, since positions shift
+        const auto root = yaml::load(textOf(lines), {}, yaml::Dialect::GoV2);
+        const yaml::Node* key =
+            root ? kubernetes::findKeyRefusedByOperator(*root, kubernetes::OperatorRelease::Current) : nullptr;
+        const auto element = key != nullptr
+            ? findElementByKey(*root, [&](const yaml::Node& other) { return &other == key; })
+            : std::nullopt;
+        if (!element)
+            return;
+        addNoteOnce(plan.omissionNotes,
+            markdownCode(key->scalar) +
+                " in alertmanager.yml: the chart's operator does not know it, so it was taken out. The target "
+                "`operator` keeps it.");
+        disableElement(lines, *element, reasons::notInOperator);
+    }
+}
+
+Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServer& server, bool isShared)
+{
+    const ServerFile* main = mainConfigFile(server);
+    auto file = YamlEditor::open(main->document.text, main->path);
+    HALAB_TRY(file);
+    ConfigFiles out;
+    for (const ServerFile* referenced : filesReferencedBy(server, *main))
+        out.push_back({.path = exportedRelativePath(plan.platform, *main, referenced->path),
+            .lines = linesOf(referenced->document.text),
+            .isGenerated = false});
+    for (std::size_t i = 0; file->at({"templates", std::to_string(i)}) != nullptr; ++i) {
+        const YamlPath path{"templates", std::to_string(i)};
+        const std::string relativePath = exportedRelativePath(plan.platform, *main, file->at(path)->scalar);
+        HALAB_TRY(file->replace(path, plan.platform.templatesFolder + relativePath, reasons::exportedPath));
+    }
+    const std::string ownFolder = isShared ? "" : plan.alertmanager.members[plan.alertmanager.files.size()].name;
+    HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
+    HALAB_TRY(moveSecretsToFiles(*file, plan, server.kind, ownFolder));
+    if (!plan.options->keepLabTimings) {
+        HALAB_TRY(applyProductionTimings(*file, plan));
+        const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));
+        HALAB_TRY(raiseGroupIntervals(*file, plan, {"route"},
+            static_cast<std::int64_t>(plan.alertmanager.size() - 1) *
+                timeout.value_or(alertmanager::defaultPeerTimeout)));
+    }
+    HALAB_TRY(connectWebhooks(*file, plan, ownFolder));
+    if (plan.platform.isForChart())
+        HALAB_TRY(addMissingMembers(*file, parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));
+    if (isShared && plan.alertmanager.size() > 1)
+        file->addHeaderComment(
+            "Use the same file on all Alertmanagers. Their shared notification log refers to its routes and receivers.",
+            reasons::sharedFile);
+    out.push_back({.path = "alertmanager.yml", .lines = file->lines(), .isGenerated = false});
+    for (ExportedFile& written : out)
+        redactRemainingSecrets(written.lines, plan, written.path);
+    if (plan.platform.isForDebian)
+        commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Alertmanager, "alertmanager.yml");
+    else if (plan.platform.isForChart())
+        commentOutKeysRefusedByOperator(out.back().lines, plan);
+    return out;
+}
+
+} // namespace
+
+bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t clusterSize)
+{
+    constexpr Duration defaultTimeout = alertmanager::defaultPeerTimeout;
+    const Duration peerWaitMax = static_cast<std::int64_t>(clusterSize - 1) *
+        lint::durationOfFlag(alertmanager, "cluster.peer-timeout", defaultTimeout).value_or(defaultTimeout);
+    const std::function<bool(const DeployedRoute&)> fits = [&](const DeployedRoute& route) {
+        return route.groupInterval > peerWaitMax && std::ranges::all_of(route.routes, fits);
+    };
+    return !alertmanager.alertmanager || fits(alertmanager.alertmanager->route);
+}
+
+Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan)
+{
+    plan.labReceiverHost = findLabReceiver(deployment, plan);
+    std::vector<const DeployedServer*> servers;
+    for (const PlannedServer& member : plan.alertmanager.members)
+        if (member.server != nullptr)
+            servers.push_back(member.server);
+    const auto textsOf = [](const DeployedServer& server) {
+        return std::pair(mainConfigFile(server)->document.text, auxiliaryFileTexts(server));
+    };
+    const bool isSame = std::ranges::all_of(
+        servers, [&](const DeployedServer* server) { return textsOf(*server) == textsOf(*servers.front()); });
+    if (!isSame && plan.platform.isKubernetes)
+        plan.omissionNotes.push_back("The files of the other Alertmanagers: they differ from those of " +
+            servers.front()->name + ", but all pods of a kind use the same files.");
+    if (isSame || plan.platform.isKubernetes)
+        servers.resize(std::min<std::size_t>(servers.size(), 1));
+    for (const DeployedServer* server : servers) {
+        auto files = buildAlertmanagerFiles(plan, *server, servers.size() == 1);
+        HALAB_TRY(files);
+        plan.alertmanager.files.push_back(std::move(*files));
+    }
+    return {};
+}
+
+} // namespace halab::deploy

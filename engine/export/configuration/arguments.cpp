@@ -1,0 +1,244 @@
+// Decides which command-line flags of a deployment are carried over to its export.
+
+#include "alertmanager/options.h"
+#include "export/plan.h"
+#include "export/targets/writers.h"
+#include "prometheus/flags/release_flags.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <set>
+
+namespace halab::deploy {
+
+namespace {
+
+/// How to export the flags with a given name or prefix. The first matching rule applies. Other flags are handled by
+/// flagActionByRelease().
+struct FlagRule {
+    enum class Action {
+        SetByTarget, ///< The flag is not copied, because each export format (such as Compose) sets its own value.
+        /// The flag sets a gossip cluster timing. It is dropped when a lab is exported, because the defaults suit real
+        /// networks.
+        DropIfLab,
+        Keep,
+        /// Exports for Debian omit the flag, because Debian 12's package lacks it. Debian 13's package supports it.
+        NeedsDebian13,
+        NotInDebian, ///< Only the container images support the flag, so Debian exports omit it.
+        Obsolete, ///< Current releases do not need the flag and reject it.
+        AgentOnly, ///< The flag is for Prometheus' agent mode. It is dropped, because the export runs full servers.
+        HaLabOnly, ///< The flag is dropped from the export, because only HA Lab's emulated servers support it.
+    };
+    std::string_view name;
+    Action action = Action::Keep;
+    bool isPrefix = false;
+    bool isSetByKubernetesTargets = false;
+};
+
+constexpr auto prometheusFlagRules = std::to_array<FlagRule>({
+    {"config.file", FlagRule::Action::SetByTarget}, {"storage.tsdb.path", FlagRule::Action::SetByTarget},
+    {"web.listen-address", FlagRule::Action::SetByTarget}, {"web.external-url", FlagRule::Action::SetByTarget},
+    {"web.console.templates", FlagRule::Action::SetByTarget}, {"web.console.libraries", FlagRule::Action::SetByTarget},
+    {"web.config.file", FlagRule::Action::SetByTarget}, {"web.local-assets", FlagRule::Action::Obsolete},
+    {"agent", FlagRule::Action::AgentOnly}, {"storage.agent.", FlagRule::Action::AgentOnly, true},
+    {"storage.tsdb.retention"}, // exported under its new name
+    {"storage.tsdb.no-lockfile", FlagRule::Action::NotInDebian}, // Debian's builds have use-lockfile
+});
+
+constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
+    {"config.file", FlagRule::Action::SetByTarget},
+    {"storage.path", FlagRule::Action::SetByTarget},
+    {"web.listen-address", FlagRule::Action::SetByTarget},
+    {"web.external-url", FlagRule::Action::SetByTarget},
+    {"cluster.listen-address", FlagRule::Action::SetByTarget},
+    {"cluster.advertise-address", FlagRule::Action::SetByTarget},
+    {"cluster.peer", FlagRule::Action::SetByTarget},
+    {"cluster.peer-name", FlagRule::Action::SetByTarget},
+    {"cluster.label", FlagRule::Action::NeedsDebian13, false, true},
+    {"cluster.reconnect-timeout", FlagRule::Action::DropIfLab, false, true},
+    {"cluster.allow-insecure-public-advertise-address-discovery", FlagRule::Action::SetByTarget},
+    {"mesh.", FlagRule::Action::SetByTarget, true},
+    {"web.systemd-socket", FlagRule::Action::SetByTarget},
+    {"cluster.forget-left-nodes", FlagRule::Action::HaLabOnly},
+    {"cluster.thorough-gossip", FlagRule::Action::HaLabOnly},
+    {"cluster.tls-config", FlagRule::Action::SetByTarget},
+    {"web.config.file", FlagRule::Action::SetByTarget},
+    {"web.ui-path", FlagRule::Action::Obsolete},
+    {"cluster.peers-resolve-timeout", FlagRule::Action::NotInDebian},
+    {"cluster.", FlagRule::Action::DropIfLab, true},
+});
+
+/// Decides how to export a flag, based on which releases support it. Debian 12 and 13 ship Prometheus 2.42 and 2.53,
+/// and Alertmanager 0.25 and 0.28. An unknown flag worked on the user's server, so the current images are assumed to
+/// support it.
+FlagRule::Action flagActionByRelease(ServerKind kind, std::string_view name)
+{
+    const bool isPrometheus = kind == ServerKind::Prometheus;
+    const auto flag = isPrometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
+    const int older = isPrometheus ? 242 : 25, newer = isPrometheus ? 253 : 28;
+    if (flag && flag->isLabOnly())
+        return FlagRule::Action::HaLabOnly;
+    if (flag && flag->until != ReleaseFlag::never)
+        return FlagRule::Action::Obsolete;
+    if (!flag || !flag->existsIn(newer))
+        return FlagRule::Action::NotInDebian;
+    return flag->existsIn(older) ? FlagRule::Action::Keep : FlagRule::Action::NeedsDebian13;
+}
+
+FlagRule findFlagRule(ServerKind kind, std::string_view flag)
+{
+    const auto baseName = flag.starts_with("no-") ? flag.substr(3) : flag;
+    const auto matches = [baseName](const FlagRule& candidate) {
+        return candidate.isPrefix ? baseName.starts_with(candidate.name) : baseName == candidate.name;
+    };
+    const auto firstMatch = [&](const auto& rules) {
+        const auto* found = std::ranges::find_if(rules, matches);
+        return found == rules.end() ? FlagRule{baseName, flagActionByRelease(kind, baseName)} : *found;
+    };
+    return kind == ServerKind::Prometheus ? firstMatch(prometheusFlagRules) : firstMatch(alertmanagerFlagRules);
+}
+
+/// Values of --enable-feature that the export drops without a warning. Each is empty, specific to HA Lab, set by the
+/// export target itself, or always enabled.
+constexpr std::array<std::string_view, 7> ignoredFeatures{
+    "", "agent", "expand-external-labels", "pass-over-unsupported", "promql-3", "utf8-mode", "utf8-names"};
+
+/// Returns true for a flag that the operator sets for its own needs.
+bool isOperatorDetail(const ServerGroup& group, const DeployedServer& server, const ServerFlag& flag)
+{
+    if (!server.isOperatorManaged)
+        return false;
+    if (flag.name == "web.route-prefix")
+        return flag.value.value == "/" && externalUrlPath(group).empty();
+    return flag.value.origin() == ValueOrigin::Default &&
+        (flag.name == "web.enable-lifecycle" || flag.name.starts_with("cluster."));
+}
+
+std::string formatFlag(const ServerFlag& flag)
+{
+    return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
+}
+
+/// Returns a message that tells the user why a flag matched by `rule` is left out of the export. Returns an empty
+/// string if there is nothing to report.
+std::string flagOmissionReason(const FlagRule& rule, bool isForDebian)
+{
+    using Action = FlagRule::Action;
+    if (rule.action == Action::HaLabOnly)
+        return "only nodes of HA Lab have this flag.";
+    if (rule.action == Action::Obsolete)
+        return "current releases no longer have this flag, and do not need it.";
+    if (rule.action == Action::AgentOnly)
+        return "the export runs complete servers. They do everything that an agent does.";
+    if (isForDebian && rule.action == Action::NotInDebian)
+        return "the programs of Debian 12 and 13 do not know this flag.";
+    if (isForDebian && rule.action == Action::NeedsDebian13)
+        return "Debian 12 does not know this flag. On Debian 13, add it by hand.";
+    return {};
+}
+
+/// Converts an --enable-feature value to arguments for the exported release. A feature that has become a flag is
+/// replaced by that flag. Ignored and unsupported features are dropped. The rest stay in one --enable-feature argument.
+std::vector<std::string> convertFeatureFlags(
+    std::string_view value, bool isForDebian, const std::function<void(const std::string& sentence)>& reportOmission)
+{
+    const auto& release = isForDebian ? prometheus::releaseFor("2.53") : prometheus::newestRelease();
+    std::string kept;
+    std::vector<std::string> out;
+    for (std::size_t at = 0; at <= value.size();) {
+        const auto end = std::min(value.find(',', at), value.size());
+        const std::string feature(value.substr(at, end - at));
+        at = end + 1;
+        const auto kind = prometheus::featureSupport(feature, release);
+        const auto* known = prometheus::releaseFeature(feature);
+        const bool isUnknownToRelease = known != nullptr && kind == prometheus::FeatureSupport::Unknown;
+        if (std::ranges::find(ignoredFeatures, feature) != ignoredFeatures.end() ||
+            kind == prometheus::FeatureSupport::AlwaysOn)
+            continue;
+        if (known != nullptr && !known->replacement.empty() && !(isForDebian && isUnknownToRelease))
+            out.push_back("--" + std::string(known->replacement));
+        else if (isForDebian && kind == prometheus::FeatureSupport::Unknown)
+            reportOmission(
+                "`--enable-feature=" + feature + "`: the programs of Debian 12 and 13 do not know this feature.");
+        else if (!isUnknownToRelease)
+            kept.append(kept.empty() ? "" : ",").append(feature);
+    }
+    if (!kept.empty())
+        out.push_back("--enable-feature=" + kept);
+    return out;
+}
+
+} // namespace
+
+std::string ServerGroup::flagValue(std::string_view flag, std::string_view fallback) const
+{
+    const std::string prefix = "--" + std::string(flag) + "=";
+    const auto found =
+        std::ranges::find_if(arguments, [&](const std::string& candidate) { return candidate.starts_with(prefix); });
+    return found == arguments.end() ? std::string(fallback) : found->substr(prefix.size());
+}
+
+void planArguments(
+    ServerGroup& group, const PlatformTraits& platform, bool isLab, std::vector<std::string>& omissionNotes)
+{
+    std::set<std::string> reported; // report each omission only once
+    bool hasTimings = false;
+    const auto reportOmission = [&](const std::string& sentence) {
+        if (reported.insert(sentence).second)
+            omissionNotes.push_back(sentence);
+    };
+    const auto isOnAllMembers = [&](const ServerFlag& flag) {
+        return std::ranges::all_of(group.members, [&](const PlannedServer& member) {
+            const auto isSameFlag = [&](const ServerFlag& candidate) {
+                return candidate.name == flag.name && candidate.value.value == flag.value.value;
+            };
+            return member.server == nullptr || std::ranges::any_of(member.server->flags, isSameFlag);
+        });
+    };
+    const auto add = [&](const std::string& argument) {
+        if (std::ranges::find(group.arguments, argument) == group.arguments.end())
+            group.arguments.push_back(argument);
+    };
+    for (const PlannedServer& member : group.members) {
+        if (member.server == nullptr)
+            continue;
+        for (const ServerFlag& flag : member.server->flags) {
+            const bool isSuperseded = // both flags existed until 3.0
+                flag.name == "storage.tsdb.retention" && member.server->flag("storage.tsdb.retention.time") != nullptr;
+            if (flag.name == "like" || isSuperseded || isOperatorDetail(group, *member.server, flag))
+                continue; // --like means nothing to a real program
+            const FlagRule rule = findFlagRule(group.kind, flag.name);
+            const std::string text = formatFlag(flag);
+            if (const std::string reason = flagOmissionReason(rule, platform.isForDebian); !reason.empty())
+                reportOmission("`" + text + "`: " + reason);
+            else if (rule.action == FlagRule::Action::DropIfLab && isLab)
+                hasTimings = true;
+            else if (rule.action == FlagRule::Action::SetByTarget ||
+                (rule.isSetByKubernetesTargets && platform.isKubernetes) ||
+                std::ranges::find(group.arguments, text) != group.arguments.end())
+                continue;
+            else if (!flag.value.known)
+                reportOmission("`" + text + "`: your files do not give its value. Add the flag by hand.");
+            else if (!isOnAllMembers(flag))
+                reportOmission("`" + text + "`: only " + member.name +
+                    " has this flag, but all servers of a kind use the same flags.");
+            else if (platform.isForDebian && text.find_first_of(" \"'\\$`") != std::string::npos)
+                reportOmission("`" + text + "`: systemd would not pass this value on unchanged. Add the flag by hand.");
+            else if (flag.name == "storage.tsdb.retention")
+                add("--storage.tsdb.retention.time=" + flag.value.value);
+            else if (flag.name != "enable-feature")
+                add(text);
+            else
+                for (const std::string& argument :
+                    convertFeatureFlags(flag.value.value, platform.isForDebian, reportOmission))
+                    add(argument);
+        }
+    }
+    if (hasTimings)
+        omissionNotes.emplace_back(
+            "The lab's short cluster timings (`--cluster.*-interval` and `--cluster.*-timeout`): the "
+            "defaults suit real networks.");
+}
+
+} // namespace halab::deploy

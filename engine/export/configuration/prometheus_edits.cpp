@@ -1,0 +1,438 @@
+#include "export/configuration/prometheus_edits.h"
+
+#include "base/ranges.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "deploy/yaml_values.h"
+#include "export/configuration/reasons.h"
+#include "export/targets/writers.h"
+#include "export/targets/yaml_nodes.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+const std::string* findScalarMember(const yaml::Node& node, std::string_view key)
+{
+    const yaml::Node* value = node.find(key);
+    return value != nullptr && value->kind == yaml::Node::Kind::Scalar ? &value->scalar : nullptr;
+}
+
+/// Returns the YAML path of every `targets` list under static_configs. Searches the entries of the YAML list at the
+/// path `list`, such as scrape_configs.
+std::vector<YamlPath> staticTargetPaths(const YamlEditor& file, const YamlPath& list)
+{
+    std::vector<YamlPath> out;
+    const yaml::Node* jobs = file.at(list);
+    for (std::size_t i = 0; jobs != nullptr && i < jobs->items.size(); ++i) {
+        const YamlPath configs = list / i / "static_configs";
+        const yaml::Node* staticConfigs = file.at(configs);
+        for (std::size_t k = 0; staticConfigs != nullptr && k < staticConfigs->items.size(); ++k)
+            if (file.at(configs / k / "targets") != nullptr)
+                out.push_back(configs / k / "targets");
+    }
+    return out;
+}
+
+std::set<std::string> listValuesAt(const YamlEditor& file, const YamlPath& list)
+{
+    std::set<std::string> out;
+    if (const yaml::Node* node = file.at(list))
+        for (const yaml::Node& item : node->items)
+            out.insert(item.scalar);
+    return out;
+}
+
+/// Returns whether the job rewrites __address__, so that its targets are probed through an exporter.
+bool isProbeJob(const yaml::Node& job)
+{
+    return std::ranges::any_of(itemsOf(memberOf(&job, "relabel_configs")),
+        [](const yaml::Node& rule) { return scalarOf(memberOf(&rule, "target_label"), {}).value == "__address__"; });
+}
+
+/// Returns true if the exported servers can be added to this target list. The list must have no extra labels. Its job
+/// must have only basic settings: no relabelling, TLS or authentication.
+bool isPlainTargetList(const YamlEditor& file, const YamlPath& list)
+{
+    static const std::set<std::string> plainKeys{
+        "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "honor_timestamps"};
+    const auto isPlain = [](const yaml::Member& member) {
+        return plainKeys.contains(member.key.scalar) ||
+            (member.key.scalar == "scheme" && member.value.scalar == "http");
+    };
+    return std::ranges::all_of(file.at({list[0], list[1]})->members, isPlain) &&
+        file.at(YamlPath(list.begin(), list.end() - 1) / "labels") == nullptr;
+}
+
+const YamlPath alertmanagersPath{"alerting", "alertmanagers"};
+const YamlPath scrapeConfigsPath{"scrape_configs"};
+const YamlPath externalLabelsPath{"global", "external_labels"};
+
+} // namespace
+
+/// Converts an address from the original configuration to its equivalent in the export. Loopback addresses are
+/// converted too. In a container they reach no other server, and on a machine the exported servers listen only on the
+/// machine's own address.
+std::string PrometheusConfigEditor::translateAddress(const std::string& address) const
+{
+    const auto [host, port] = lint::parseHostAndPort(address);
+    if (!lint::isLoopback(host))
+        return exportedAddress(plan, address);
+    if (port == lint::webPortOf(server) && !plan.platform.isForDebian)
+        return host + ":" + std::to_string(defaultWebPort(ServerKind::Prometheus));
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members)
+            if (member.server != nullptr && port == lint::webPortOf(*member.server) &&
+                (member.server == &server || port != lint::webPortOf(server)))
+                return member.host + ":" + std::to_string(defaultWebPort(group->kind));
+    return exportedAddress(plan, address);
+}
+
+Status PrometheusConfigEditor::rewriteAddresses()
+{
+    for (const YamlPath& list : {alertmanagersPath, scrapeConfigsPath}) {
+        for (const YamlPath& targets : staticTargetPaths(file, list)) {
+            const std::size_t count = file.at(targets)->items.size();
+            for (std::size_t i = 0; i < count; ++i)
+                if (const auto newAddress = translateAddress(file.at(targets)->items[i].scalar); !newAddress.empty())
+                    HALAB_TRY(file.replace(targets / i, newAddress, reasons::exportedName));
+        }
+    }
+    for (const std::string key : {"remote_write", "remote_read"}) {
+        const yaml::Node* list = file.at({key});
+        for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i, list = file.at({key})) {
+            const std::string* text = findScalarMember(list->items[i], "url");
+            auto url = text != nullptr ? parseUrl(*text) : fail(ErrorKind::NotFound, {});
+            const auto newAddress =
+                url ? splitHostPort(exportedAddress(plan, url->authority())) : fail(ErrorKind::NotFound, {});
+            if (!newAddress || newAddress->first.empty())
+                continue;
+            url->host = newAddress->first;
+            HALAB_TRY(file.replace(YamlPath{key} / i / "url", url->toString(), reasons::exportedName));
+        }
+    }
+    return {};
+}
+
+Status PrometheusConfigEditor::migrateObsoleteSettings()
+{
+    const auto count = [this](const YamlPath& path) {
+        return file.at(path) == nullptr ? std::size_t{0} : file.at(path)->items.size();
+    };
+    for (std::size_t i = 0; i < count(alertmanagersPath); ++i)
+        if (const YamlPath version = alertmanagersPath / i / "api_version"; file.at(version) != nullptr)
+            HALAB_TRY(file.replace(version, "v2", reasons::obsoleteSetting));
+    for (std::size_t i = 0; !plan.platform.isForDebian && i < count(scrapeConfigsPath); ++i)
+        if (const YamlPath old = scrapeConfigsPath / i / "scrape_classic_histograms"; file.at(old) != nullptr)
+            HALAB_TRY(file.replaceMember(
+                old, "always_scrape_classic_histograms", std::string(file.at(old)->scalar), reasons::obsoleteSetting));
+    return {};
+}
+
+Status PrometheusConfigEditor::addEvaluationInterval()
+{
+    const yaml::Node* global = file.at({"global"});
+    const std::string* scrape = global != nullptr ? findScalarMember(*global, "scrape_interval") : nullptr;
+    if (scrape == nullptr || global->find("evaluation_interval") != nullptr)
+        return {};
+    return file.addMembers({"global"},
+        "# As often as new samples arrive. The default is 1m.\nevaluation_interval: " + *scrape + "\n",
+        reasons::evaluationInterval);
+}
+
+bool PrometheusConfigEditor::isReplicaLabel(const std::string& label, const std::string& value) const
+{
+    const auto variables = lint::variablesIn(value);
+    const auto differs = [&](const std::string& name) {
+        std::set<std::string> values;
+        for (const PlannedServer& member : plan.prometheus.members)
+            if (member.server != nullptr && member.server->environment.contains(name))
+                values.insert(member.server->environment.at(name).value);
+        return values.size() > 1 || name == "REPLICA" || name == "HOSTNAME" || name == "POD_NAME";
+    };
+    model::Labels alert{{"alertname", "Any"}, {label, "any"}};
+    const bool isDropped =
+        server.prometheus && prometheus::relabel(alert, server.prometheus->alertRelabelling) && !alert.has(label);
+    return !variables.empty() &&
+        (isDropped || label.find("replica") != std::string::npos || std::ranges::any_of(variables, differs));
+}
+
+Status PrometheusConfigEditor::resolveLabelVariables()
+{
+    const auto expandedLabels = lint::externalLabelsOf(server);
+    const auto pod = server.environment.find("POD_NAME");
+    for (const auto& [name, value] : stringMapOf(file.at(externalLabelsPath))) {
+        const YamlPath path = externalLabelsPath / name;
+        const bool expandsVariables = lint::expandsExternalLabels(server) == Tristate::Yes;
+        const bool isPod = server.isOperatorManaged && pod != server.environment.end() &&
+            (value == pod->second.value || value.find("$(POD_NAME)") != std::string::npos);
+        const auto names = lint::variablesIn(value);
+        const auto isSet = [&](const std::string& variable) {
+            return lint::hasVariable(server, variable) == Tristate::Yes;
+        };
+        if (isPod || (expandsVariables && isReplicaLabel(name, value))) {
+            replicaLabelNames.insert(name);
+            if (names != std::vector<std::string>{"REPLICA"})
+                HALAB_TRY(file.replace(path, "${REPLICA}", reasons::replicaLabel));
+        } else if (!expandsVariables && !replicaLabelNames.contains(name)) {
+            std::string escaped = value;
+            replaceAll(escaped, "$", "$$");
+            HALAB_TRY(file.replace(path, escaped, reasons::escapedDollar));
+        } else if (!names.empty() && expandedLabels && expandedLabels->contains(name) &&
+            std::ranges::all_of(names, isSet)) {
+            HALAB_TRY(file.replace(path, expandedLabels->at(name), reasons::expandedVariable));
+        }
+    }
+    return {};
+}
+
+Status PrometheusConfigEditor::removeEmptySections()
+{
+    for (const YamlPath& path :
+        {YamlPath{"rule_files"}, scrapeConfigsPath, alertmanagersPath, YamlPath{"alerting", "alert_relabel_configs"}})
+        if (file.at(path) == nullptr)
+            HALAB_TRY(file.removeMember(path));
+    return {};
+}
+
+/// A glob for another folder is replaced with the names of its files. They end up next to prometheus.yml, which the
+/// glob would match, too.
+Status PrometheusConfigEditor::rewritePathList(const YamlPath& list, const std::string& folder)
+{
+    const ServerFile& main = *mainConfigFile(server);
+    const std::size_t count = itemsOf(file.at(list)).size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::string pattern = file.at(list)->items[i].scalar;
+        const auto matches = filesMatching(server, pattern);
+        if (matches.empty())
+            missingFiles.push_back(pattern);
+        const auto pathOf = [&](const std::string& path) {
+            return folder + exportedRelativePath(plan.platform, main, path);
+        };
+        const std::string relative = exportedRelativePath(plan.platform, main, pattern);
+        if (!relative.starts_with('*') || relative == pattern) {
+            HALAB_TRY(file.replace(list / i, folder + relative, reasons::exportedPath));
+            continue;
+        }
+        for (const ServerFile* match : matches)
+            HALAB_TRY(match == matches.front()
+                    ? file.replace(list / i, pathOf(match->path), reasons::exportedPath)
+                    : file.addItem(list, "- " + quotedForYaml(pathOf(match->path)) + "\n", reasons::exportedPath));
+    }
+    return {};
+}
+
+Status PrometheusConfigEditor::rewriteFilePaths()
+{
+    HALAB_TRY(rewritePathList({"rule_files"}, {}));
+    HALAB_TRY(rewritePathList({"scrape_config_files"}, {}));
+    for (const YamlPath& entries : {alertmanagersPath, scrapeConfigsPath})
+        for (std::size_t i = 0; i < itemsOf(file.at(entries)).size(); ++i)
+            for (std::size_t k = 0; k < itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
+                const YamlPath list = entries / i / "file_sd_configs" / k / "files";
+                HALAB_TRY(rewritePathList(list, plan.platform.targetsFolder));
+            }
+    return {};
+}
+
+Status PrometheusConfigEditor::ensureReplicaLabel(bool isShared)
+{
+    const yaml::Node* labels = file.at(externalLabelsPath);
+    std::vector<std::pair<std::string, std::string>> existingLabels;
+    for (std::size_t i = 0; labels != nullptr && i < labels->members.size(); ++i)
+        existingLabels.emplace_back(labels->members[i].key.scalar, labels->members[i].value.scalar);
+    for (const auto& [name, value] : existingLabels)
+        if (replicaLabelNames.contains(name) && isShared && value.find("${REPLICA}") == std::string::npos)
+            HALAB_TRY(file.replace(externalLabelsPath / name, "${REPLICA}", reasons::replicaLabel));
+    if (hasUniqueSiteLabels ||
+        std::ranges::any_of(existingLabels, [&](const auto& label) { return replicaLabelNames.contains(label.first); }))
+        return {};
+    replicaLabelNames.insert("replica");
+    if (file.at(externalLabelsPath / "replica") != nullptr) // it has the same value on all servers
+        return file.replace(externalLabelsPath / "replica", "${REPLICA}", reasons::replicaLabel);
+    return file.addMembers(externalLabelsPath,
+        (existingLabels.empty() ? "cluster: " + yaml::quoteScalar(plan.clusterName) + "\n" : "") +
+            "# Tells the servers apart in remote write, Thanos and federation. It also makes them scrape at different\n"
+            "# times.\nreplica: ${REPLICA}\n",
+        reasons::replicaLabel);
+}
+
+Status PrometheusConfigEditor::dropReplicaLabelsFromAlerts()
+{
+    const YamlPath path{"alerting", "alert_relabel_configs"};
+    const yaml::Node* list = file.at(path);
+    std::string missing;
+    for (const std::string& label : replicaLabelNames) {
+        const auto drops = [&](const yaml::Node& rule) {
+            const std::string* action = findScalarMember(rule, "action");
+            const std::string* pattern = findScalarMember(rule, "regex");
+            const auto regex = Regex::compileAnchored(pattern != nullptr ? *pattern : ".*");
+            return action != nullptr && *action == "labeldrop" && regex && regex->matches(label);
+        };
+        if (list == nullptr || std::ranges::none_of(list->items, drops))
+            missing.append(missing.empty() ? "" : "|").append(label);
+    }
+    if (missing.empty())
+        return {};
+    const std::string item =
+        "# Removes the label from alerts. Otherwise Alertmanager sees two different alerts, and notifies twice.\n"
+        "- regex: " +
+        missing + "\n  action: labeldrop\n";
+    return list != nullptr ? file.addItem(path, item, reasons::labelDrop, YamlEditor::InsertAt::First)
+                           : file.addMembers({"alerting"}, "alert_relabel_configs:\n" + item, reasons::labelDrop,
+                                 YamlEditor::InsertAt::First);
+}
+
+std::vector<std::string> PrometheusConfigEditor::missingAddresses(
+    const ServerGroup& group, const std::set<std::string>& listedAddresses) const
+{
+    std::vector<std::string> out;
+    for (const PlannedServer& member : group.members)
+        if (const auto address = member.host + ":" + std::to_string(defaultWebPort(group.kind));
+            !listedAddresses.contains(address))
+            out.push_back(address);
+    return out;
+}
+
+Status PrometheusConfigEditor::addMissingAlertmanagers()
+{
+    const std::string commentText =
+        "List every Alertmanager here. Do not use a load balancer: Alertmanagers do not share alerts with each other.";
+    const auto lists = staticTargetPaths(file, alertmanagersPath);
+    std::set<std::string> configured;
+    for (const YamlPath& list : lists)
+        configured.merge(listValuesAt(file, list));
+    auto missing = missingAddresses(plan.alertmanager, configured);
+    if (lists.empty()) {
+        const std::string path = routePrefixOf(plan.alertmanager);
+        std::string block = (path.empty() ? "- " : "- path_prefix: " + path + "\n  ") + "static_configs:\n  # " +
+            commentText + "\n  - targets:\n";
+        for (const std::string& address : missing)
+            block += "    - " + address + "\n";
+        block += indentedText(plan.alertmanager.web.clientYaml, 2);
+        return file.at(alertmanagersPath) != nullptr
+            ? file.addItem(alertmanagersPath, block, reasons::everyAlertmanager)
+            : file.addMembers({"alerting"}, "alertmanagers:\n" + block, reasons::everyAlertmanager);
+    }
+    // Replace load balancers and other proxies with the Alertmanagers' own addresses.
+    for (std::size_t i = 0; i < file.at(lists.front())->items.size() && !missing.empty(); ++i) {
+        const auto parts = splitHostPort(file.at(lists.front())->items[i].scalar);
+        const DeployedServer* proxy = parts ? deployment.server(parts->first) : nullptr;
+        const auto isServiceOfServers = [&](const ServiceFrontend& frontend) {
+            return parts &&
+                (containsValue(frontend.names, parts->first) ||
+                    (frontend.names.size() == 1 &&
+                        parts->first.starts_with(frontend.names.front() + "."))) && // without a namespace
+
+                containsValue(frontend.servers, plan.alertmanager.members.front().server->name);
+        };
+        if (proxy != nullptr ? proxy->kind != ServerKind::Other
+                             : std::ranges::none_of(deployment.frontends, isServiceOfServers))
+            continue;
+        HALAB_TRY(file.replace(lists.front() / i, missing.front(), reasons::everyAlertmanager));
+        missing.erase(missing.begin());
+    }
+    for (const std::string& address : missing)
+        HALAB_TRY(file.addItem(lists.front(), "- " + address + "\n", reasons::everyAlertmanager));
+    if (plan.alertmanager.size() > 1)
+        file.addCommentAbove(
+            YamlPath(lists.front().begin(), lists.front().end() - 1), commentText, reasons::everyAlertmanager);
+    return {};
+}
+
+Status PrometheusConfigEditor::addSelfMonitoringTargets()
+{
+    const bool isPair = plan.prometheus.size() == 2;
+    std::string commentText = "Each Prometheus watches the other one";
+    if (plan.prometheus.size() > 2)
+        commentText = "Each Prometheus watches the others";
+    if (!plan.alertmanager.empty())
+        commentText += std::string(isPair ? ", and both" : ", and all") + " watch the Alertmanagers";
+    if (plan.prometheus.size() == 1)
+        commentText = "Prometheus watches itself and the Alertmanagers";
+    auto lists = staticTargetPaths(file, scrapeConfigsPath);
+    std::erase_if(lists, [&](const YamlPath& list) { return isProbeJob(*file.at({list[0], list[1]})); });
+    std::set<std::string> scraped;
+    for (const YamlPath& list : lists)
+        scraped.merge(listValuesAt(file, list));
+    // Both programs can share a job if they have the same route prefix, TLS settings and credentials.
+    struct MissingTargets {
+        std::string path, clientYaml;
+        std::vector<std::string> addresses = {};
+    };
+    std::vector<MissingTargets> missing;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+        const std::string path = routePrefixOf(*group) + "/metrics";
+        if (missing.empty() || missing.back().path != path || missing.back().clientYaml != group->web.clientYaml)
+            missing.push_back({.path = path, .clientYaml = group->web.clientYaml});
+        std::ranges::move(missingAddresses(*group, scraped), std::back_inserter(missing.back().addresses));
+    }
+    for (const auto& [path, clientYaml, addresses] : missing) {
+        const bool isFirst = &path == &missing.front().path;
+        if (const YamlPath* bestList = clientYaml.empty() ? findListWithMostServers(lists, path) : nullptr) {
+            for (const std::string& address : addresses)
+                HALAB_TRY(file.addItem(*bestList, "- " + address + "\n", reasons::selfMonitoring));
+            if (isFirst)
+                file.addCommentAbove(
+                    YamlPath(bestList->begin(), bestList->end() - 1), commentText + ".", reasons::selfMonitoring);
+        } else if (!addresses.empty()) {
+            std::string name = isFirst ? "high-availability" : "high-availability-alertmanagers";
+            const auto hasName = [&](const yaml::Node& job) {
+                return scalarOf(memberOf(&job, "job_name"), {}).value == name;
+            };
+            while (std::ranges::any_of(itemsOf(file.at(scrapeConfigsPath)), hasName))
+                name += "-2";
+            std::string block = "- job_name: " + name + "\n" +
+                (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
+                "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") + "  - targets:\n";
+            for (const std::string& address : addresses)
+                block += "    - " + address + "\n";
+            HALAB_TRY(file.at(scrapeConfigsPath) != nullptr
+                    ? file.addItem(scrapeConfigsPath, "\n" + block, reasons::selfMonitoring)
+                    : file.addMembers({}, "\nscrape_configs:\n" + block, reasons::selfMonitoring));
+        }
+    }
+    return {};
+}
+
+const YamlPath* PrometheusConfigEditor::findListWithMostServers(
+    const std::vector<YamlPath>& lists, const std::string& metricsPath) const
+{
+    const YamlPath* bestList = nullptr;
+    std::size_t fewestMissing = plan.prometheus.size() + plan.alertmanager.size();
+    for (const YamlPath& list : lists) {
+        if (!isPlainTargetList(file, list))
+            continue;
+        const yaml::Node* jobMetricsPath = file.at({list[0], list[1], "metrics_path"});
+        const auto texts = listValuesAt(file, list);
+        const auto missing =
+            missingAddresses(plan.prometheus, texts).size() + missingAddresses(plan.alertmanager, texts).size();
+        if (missing < fewestMissing &&
+            (jobMetricsPath == nullptr ? "/metrics" : jobMetricsPath->scalar) == metricsPath) {
+            fewestMissing = missing;
+            bestList = &list;
+        }
+    }
+    return bestList;
+}
+
+Status PrometheusConfigEditor::addRuleFile(const std::string& fileName)
+{
+    const YamlPath path{"rule_files"};
+    const auto patterns = listValuesAt(file, path);
+    const auto matches = [&](const std::string& pattern) {
+        return pattern == fileName || pattern == "*.yml" || pattern == "*";
+    };
+    if (std::ranges::any_of(patterns, matches))
+        return {};
+    return file.at(path) != nullptr ? file.addItem(path, "- " + fileName + "\n", reasons::haRules)
+                                    : file.addMembers({}, "\nrule_files:\n- " + fileName + "\n", reasons::haRules);
+}
+
+} // namespace halab::deploy

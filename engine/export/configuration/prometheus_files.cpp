@@ -1,0 +1,250 @@
+// Builds the exported prometheus.yml and rule files: the user's text, plus the settings for high availability.
+
+#include "base/durations.h"
+#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/yaml_editor.h"
+#include "deploy/yaml_values.h"
+#include "export/configuration/prometheus_edits.h"
+#include "export/configuration/reasons.h"
+#include "export/documents/markdown.h"
+#include "export/plan.h"
+#include "export/review/missing_values.h"
+#include "export/targets/writers.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Adapts a YAML file referenced by prometheus.yml, such as a rule file, for export. If the source is a lab, raises
+/// short `for` durations to `minForDuration`, unless the lab's timings are to be kept. Records in `plan` whether the
+/// file defines the heartbeat alert. Moves the secrets of scrape jobs to separate files.
+Result<AnnotatedLines> adaptReferencedYamlFile(
+    const ServerFile& file, Duration minForDuration, ExportPlan& plan, const std::string& ownFolder)
+{
+    auto editor = YamlEditor::open(file.document.text, file.path);
+    if (!editor)
+        editor.error().message += "; Prometheus 2 and 3 need this file in YAML";
+    HALAB_TRY(editor);
+    const yaml::Node* groups = editor->at({"groups"});
+    for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
+        const YamlPath path = YamlPath{"groups"} / i / "rules";
+        const yaml::Node* list = editor->at(path);
+        for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = editor->at(path)) {
+            const yaml::Node* name = memberOf(&list->items[k], "alert");
+            plan.hasOwnHeartbeat = plan.hasOwnHeartbeat || (name != nullptr && name->scalar == plan.heartbeatAlert);
+            const auto forDuration = durationOf(memberOf(&list->items[k], "for"));
+            if (forDuration && *forDuration > Duration{} && *forDuration < minForDuration && plan.isLab &&
+                !plan.options->keepLabTimings)
+                HALAB_TRY(editor->replace(path / k / "for", formatDuration(minForDuration), reasons::forDuration));
+        }
+    }
+    if (editor->at({"scrape_configs"}) == nullptr) // otherwise it is one of scrape_config_files
+        return editor->lines();
+    HALAB_TRY(moveSecretsToFiles(*editor, plan, ServerKind::Prometheus, ownFolder));
+    return editor->lines();
+}
+
+Duration scrapeInterval(const YamlEditor& file)
+{
+    const yaml::Node* value = file.at({"global", "scrape_interval"});
+    return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
+}
+
+/// Renames holt_winters() to its Prometheus 3.0 name, and enables the experimental feature that it needs there.
+void migrateHoltWinters(AnnotatedLines& lines, ExportPlan& plan)
+{
+    constexpr std::string_view oldName = "holt_winters(", newName = "double_exponential_smoothing(";
+    const std::string flag = "--enable-feature=promql-experimental-functions";
+    for (AnnotatedLine& line : lines)
+        for (auto at = line.text.find(oldName); at != std::string::npos;
+             at = line.text.find(oldName, at + newName.size())) {
+            if (line.origin == AnnotatedLine::Origin::Unchanged)
+                line.originalText = line.text;
+            line.origin = AnnotatedLine::Origin::Changed;
+            line.reason = reasons::obsoleteSetting;
+            line.text.replace(at, oldName.size(), newName);
+            if (auto& arguments = plan.prometheus.arguments; std::ranges::find(arguments, flag) == arguments.end())
+                arguments.push_back(flag);
+        }
+}
+
+/// Returns the number of exported Alertmanagers. If none is exported, counts the external Alertmanagers listed in
+/// `file`. An entry without static targets counts as one.
+std::size_t countConfiguredAlertmanagers(const YamlEditor& file, const ExportPlan& plan)
+{
+    std::size_t out = plan.alertmanager.size();
+    const yaml::Node* entries = out > 0 ? nullptr : file.at({"alerting", "alertmanagers"});
+    for (const yaml::Node& entry : itemsOf(entries)) {
+        std::size_t staticTargetCount = 0;
+        for (const yaml::Node& group : itemsOf(memberOf(&entry, "static_configs")))
+            staticTargetCount += itemsOf(memberOf(&group, "targets")).size();
+        out += std::max<std::size_t>(staticTargetCount, 1);
+    }
+    return out;
+}
+
+/// Returns all exported files of one server, with prometheus.yml last.
+Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPlan& plan, const DeployedServer& server,
+    const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
+{
+    const ServerFile* main = mainConfigFile(server);
+    auto opened = YamlEditor::open(replaceDnsDiscovery(deployment, plan, main->document.text), main->path);
+    HALAB_TRY(opened);
+    if (plan.isLab && !plan.options->keepLabTimings)
+        HALAB_TRY(applyProductionScrapeTimings(*opened, server, plan));
+    const std::string ownFolder = isShared ? "" : plan.prometheus.members[plan.prometheus.files.size()].name;
+    const Duration minForDuration = 2 * scrapeInterval(*opened);
+    ConfigFiles out;
+    std::string haRulesFile = "ha.yml";
+    for (const ServerFile* file : filesReferencedBy(server, *main)) {
+        const std::string path = exportedRelativePath(plan.platform, *main, file->path);
+        const bool isGenerated = file->document.text.starts_with(kubernetes::generatedRulesHeader);
+        if (isGenerated)
+            continue; // regenerated below
+        haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;
+        const bool isRules = path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules");
+        auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, ownFolder)
+                             : Result<AnnotatedLines>(linesOf(file->document.text));
+        HALAB_TRY(lines);
+        redactRemainingSecrets(*lines, plan, path);
+        if (isRules && plan.platform.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
+            commentOutKeysUnknownToDebian(*lines, plan, ServerKind::Prometheus, path);
+        else if (isRules && !plan.platform.isForDebian)
+            migrateHoltWinters(*lines, plan);
+        out.push_back({.path = path, .lines = std::move(*lines), .isGenerated = false});
+    }
+    PrometheusConfigEditor editor{.deployment = deployment,
+        .plan = plan,
+        .server = server,
+        .file = std::move(*opened),
+        .replicaLabelNames = labels.replicas,
+        .hasUniqueSiteLabels = hasUniqueSiteLabels};
+    HALAB_TRY(editor.removeEmptySections());
+    HALAB_TRY(editor.rewriteAddresses());
+    HALAB_TRY(editor.migrateObsoleteSettings());
+    HALAB_TRY(editor.rewriteFilePaths());
+    for (const std::string& pattern : editor.missingFiles)
+        addMissingValue(plan.missingValues,
+            {.kind = MissingValue::Kind::File,
+                .name = pattern,
+                .text = exportedRelativePath(plan.platform, *main, pattern),
+                .instruction = markdownCode(pattern) +
+                    " is not among your files, but prometheus.yml takes rules or targets from it. Add it."});
+    HALAB_TRY(editor.addEvaluationInterval());
+    HALAB_TRY(editor.resolveLabelVariables());
+    if (plan.prometheus.size() > 1)
+        HALAB_TRY(editor.ensureReplicaLabel(isShared));
+    // the operator drops the pod name label even for a single server
+    if (plan.prometheus.size() > 1 || server.isOperatorManaged)
+        HALAB_TRY(editor.dropReplicaLabelsFromAlerts());
+    if (!plan.alertmanager.empty())
+        HALAB_TRY(editor.addMissingAlertmanagers());
+    HaRuleOptions ruleOptions{.alertmanagerCount = countConfiguredAlertmanagers(editor.file, plan),
+        .forDuration = std::max<Duration>(minForDuration, std::chrono::minutes{2})};
+    if (ruleOptions.alertmanagerCount > 0)
+        HALAB_TRY(editor.addRuleFile(haRulesFile));
+    HALAB_TRY(keepLabelsOfServerMonitors(editor));
+    HALAB_TRY(editor.addSelfMonitoringTargets());
+    if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
+        plan.prometheusDownAlert =
+            ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1 ? "PrometheusDown" : "";
+    } else if (ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1) {
+        plan.prometheusDownAlert = findPrometheusDownAlert(plan, editor.file.root(), out);
+        ruleOptions.upSelector = plan.prometheusDownAlert.empty() ? prometheusUpSelector(plan, editor.file.root()) : "";
+        plan.prometheusDownAlert = plan.prometheusDownAlert.empty() ? "PrometheusDown" : plan.prometheusDownAlert;
+    } else if (plan.prometheus.size() > 1 && findPrometheusDownAlert(plan, editor.file.root(), out).empty()) {
+        // visible only on the servers' /alerts pages
+        ruleOptions.upSelector = prometheusUpSelector(plan, editor.file.root());
+        HALAB_TRY(editor.addRuleFile(haRulesFile));
+    }
+    if (ruleOptions.alertmanagerCount > 0 || !ruleOptions.upSelector.empty())
+        out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(renderHaRules(plan, ruleOptions))});
+    HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
+    HALAB_TRY(moveSecretsToFiles(editor.file, plan, server.kind, ownFolder));
+    if (isShared && plan.prometheus.size() > 1)
+        editor.file.addHeaderComment("Use the same file on " + bothOrAll(plan.prometheus.size()) +
+                " Prometheus servers. Only the variable REPLICA differs.",
+            reasons::sharedFile);
+    out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
+    redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
+    if (plan.platform.isForDebian)
+        commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Prometheus, "prometheus.yml");
+    return out;
+}
+
+/// Serializes a prometheus.yml without its external labels, for comparison.
+std::string settingsWithoutLabels(const yaml::Node& root)
+{
+    const yaml::Node* global = memberOf(&root, "global");
+    return canonicalYaml(root, {"global"}) + (global != nullptr ? canonicalYaml(*global, {"external_labels"}) : "");
+}
+
+/// Returns whether there are several servers and no two have the same values for `labels`.
+bool haveUniqueSiteLabels(const std::vector<const DeployedServer*>& servers, const std::set<std::string>& labels)
+{
+    std::set<std::string> siteKeys;
+    for (const DeployedServer* server : servers) {
+        const auto values =
+            stringMapOf(memberOf(memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
+        std::string siteKey;
+        for (const std::string& label : labels)
+            siteKey.append(values.contains(label) ? values.at(label) : "").append("\n");
+        siteKeys.insert(siteKey);
+    }
+    return servers.size() > 1 && siteKeys.size() == servers.size();
+}
+
+/// Returns whether the files of two servers are equal apart from external labels.
+bool haveEquivalentConfigs(const DeployedServer& a, const DeployedServer& b)
+{
+    const auto contentsByPath = [](const DeployedServer& server) {
+        const ServerFile& main = *mainConfigFile(server);
+        return std::pair(main.document.root ? settingsWithoutLabels(*main.document.root) : main.document.text,
+            auxiliaryFileTexts(server));
+    };
+    return contentsByPath(a) == contentsByPath(b);
+}
+
+} // namespace
+
+Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan)
+{
+    std::vector<const DeployedServer*> servers;
+    for (const PlannedServer& member : plan.prometheus.members)
+        if (member.server != nullptr)
+            servers.push_back(member.server);
+    if (servers.empty())
+        return {};
+    const DistinguishingLabels labels = findDistinguishingLabels(deployment, servers);
+    const bool hasUniqueSiteLabels = haveUniqueSiteLabels(servers, labels.sites);
+    const bool areEquivalent = labels.replicas.size() < 2 && labels.sites.empty() &&
+        std::ranges::all_of(
+            servers, [&](const DeployedServer* server) { return haveEquivalentConfigs(*server, *servers.front()); });
+    if (!areEquivalent && plan.platform.isKubernetes)
+        plan.omissionNotes.push_back("The files of the other Prometheus servers: they differ from those of " +
+            servers.front()->name + ", but all pods of a kind use the same files.");
+    const bool isShared = areEquivalent || plan.platform.isKubernetes;
+    if (isShared)
+        servers.resize(1);
+    for (const DeployedServer* server : servers) {
+        auto files = buildPrometheusFiles(deployment, plan, *server, labels, hasUniqueSiteLabels, isShared);
+        HALAB_TRY(files);
+        plan.prometheus.files.push_back(std::move(*files));
+    }
+    if (plan.prometheus.size() > 1 && plan.prometheusDownAlert.empty())
+        plan.omissionNotes.emplace_back(
+            "Notifications: there is no Alertmanager. If a Prometheus stops, only the page `/alerts` "
+            "of the others shows it.");
+    if (!plan.platform.isKubernetes && usesInClusterDiscovery(plan))
+        plan.omissionNotes.emplace_back(
+            "`kubernetes_sd_configs` in prometheus.yml: outside a cluster, it finds no targets "
+            "without `api_server` or `kubeconfig_file`. Add one of them.");
+    return {};
+}
+
+} // namespace halab::deploy

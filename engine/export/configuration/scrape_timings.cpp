@@ -1,0 +1,43 @@
+// Replaces the scrape and evaluation intervals that a lab has shortened for the classroom.
+
+#include "base/regex.h"
+#include "deploy/yaml_values.h"
+#include "export/configuration/reasons.h"
+#include "export/plan.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+Status applyProductionScrapeTimings(YamlEditor& file, const DeployedServer& server, ExportPlan& plan)
+{
+    static constexpr Duration realisticIntervalMin = std::chrono::seconds{5};
+    static const Regex rangeInSeconds = *Regex::compile(R"(\[\d\d?s[\]:])");
+    const auto isShort = [&](const YamlPath& path) {
+        return durationOf(file.at(path)).value_or(realisticIntervalMin) < realisticIntervalMin;
+    };
+    const auto hasShortRange = [](const ServerFile& rules) {
+        return rangeInSeconds.replaceAll(rules.document.text, "") != rules.document.text;
+    };
+    std::vector<YamlPath> sections{{"global"}};
+    for (std::size_t i = 0; i < itemsOf(file.at({"scrape_configs"})).size(); ++i)
+        sections.push_back(YamlPath{"scrape_configs"} / i);
+    for (const YamlPath& section : sections) {
+        if (!isShort(section / "scrape_interval"))
+            continue;
+        if (std::ranges::any_of(server.files, hasShortRange)) {
+            addNoteOnce(plan.omissionNotes,
+                "Production timings for scrapes: `scrape_interval` stays at " +
+                    file.at(section / "scrape_interval")->scalar +
+                    ", because a rule has a range of seconds. Raise both by hand.");
+            return {};
+        }
+        HALAB_TRY(file.replace(section / "scrape_interval", "30s", reasons::scrapeTiming));
+        HALAB_TRY(file.replace(section / "scrape_timeout", "10s", reasons::scrapeTiming));
+        if (isShort(section / "evaluation_interval"))
+            HALAB_TRY(file.replace(section / "evaluation_interval", "30s", reasons::scrapeTiming));
+    }
+    return {};
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,310 @@
+// Keeps secrets out of exports. The redaction library finds them; this file knows which ones the servers can read from
+// files.
+
+#include "base/text.h"
+#include "base/url.h"
+#include "deploy/sources/kubernetes/operator_keys.h"
+#include "export/configuration/reasons.h"
+#include "export/documents/markdown.h"
+#include "export/plan.h"
+#include "export/review/missing_values.h"
+#include "export/targets/yaml_nodes.h"
+#include "redact/field.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <map>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns true if Alertmanager can read the setting `key` from a file, as with api_key_file for api_key. If
+/// `isForDebian` is true, only the settings of Debian 12's Alertmanager 0.25 count.
+bool alertmanagerHasFileVariant(std::string_view key, bool isForDebian)
+{
+    static constexpr auto inDebian = std::to_array<std::string_view>({"api_key", "api_url", "bearer_token", "ca",
+        "cert", "chat_id", "client_secret", "credentials", "password", "routing_key", "service_key", "username"});
+    static constexpr auto inLaterReleases =
+        std::to_array<std::string_view>({"client_certificate_key", "token", "token_id", "url", "user_key"});
+    const auto isSuffix = [&](std::string_view suffix) {
+        return key == suffix || key.ends_with("_" + std::string(suffix));
+    };
+    return key == "key" || std::ranges::any_of(inDebian, isSuffix) ||
+        (!isForDebian && std::ranges::any_of(inLaterReleases, isSuffix));
+}
+
+/// Returns true if the secret setting `key` has a KEY_file alternative in every Prometheus release. `parent` is the
+/// enclosing YAML key, such as basic_auth. The secrets without such an alternative are vendor-specific options, either
+/// of service discovery or of remote write.
+bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
+{
+    constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>({{"basic_auth", "password"},
+        {"authorization", "credentials"}, {"oauth2", "client_secret"}, {"tls_config", "key"},
+        {"tls_server_config", "key"}, {"marathon_sd_configs", "auth_token"}, {"scaleway_sd_configs", "secret_key"}});
+    return key == "bearer_token" || std::ranges::find(known, std::pair(parent, key)) != known.end();
+}
+
+struct SecretSetting {
+    YamlPath path;
+    std::string value;
+    /// True if the setting already names a file, as password_file does. `value` is then a path instead of the secret.
+    bool isFile = false;
+};
+
+/// The folder with a pod's service account credentials. Kubernetes mounts it into each pod automatically.
+constexpr std::string_view serviceAccountSecretsPath = "/var/run/secrets/kubernetes.io/";
+
+/// Returns the last mapping key in `path`, ignoring list indexes. With `levelsUp` = 1, returns the parent key, and so
+/// on. Returns an empty string if there is no such key.
+std::string mappingKeyOf(const YamlPath& path, std::size_t levelsUp = 0)
+{
+    const auto isNumber = [](const std::string& segment) {
+        return segment.find_first_not_of("0123456789") == std::string::npos;
+    };
+    for (std::size_t i = path.size(); i > 0; --i)
+        if (!isNumber(path[i - 1]) && levelsUp-- == 0)
+            return path[i - 1];
+    return {};
+}
+
+/// Returns true for configuration keys such as `ca_file`. Their files are not secret, but the export does not include
+/// them.
+bool isNonSecretFileKey(std::string_view key)
+{
+    constexpr auto known =
+        std::to_array<std::string_view>({"ca_file", "client_ca_file", "cert_file", "username_file", "chat_id_file"});
+    return std::ranges::find(known, key) != known.end();
+}
+
+/// Collects the settings whose entire value is a secret, and the `_file` settings for credentials and certificates.
+/// Skips aliases and anchored values, because other settings may share them. redactRemainingSecrets() handles those
+/// later.
+void collectSecretSettings(const YamlEditor& file, const yaml::Node& node, const YamlPath& path,
+    const redact::ConfigField& field, std::vector<SecretSetting>& out)
+{
+    if (node.anchorLine != 0 || !field.holdsSettings())
+        return;
+    for (std::size_t i = 0; i < node.items.size(); ++i)
+        collectSecretSettings(file, node.items[i], path / i, field, out);
+    for (const auto& [name, value] : node.members) {
+        const std::string& key = name.scalar;
+        if (name.part != 0)
+            continue;
+        if (value.kind != yaml::Node::Kind::Scalar) {
+            collectSecretSettings(file, value, path / key, field.child(key), out);
+            continue;
+        }
+        const bool isFile = key.ends_with("_file") && !value.scalar.starts_with(serviceAccountSecretsPath);
+        const auto setting = field.child(isFile ? key.substr(0, key.size() - 5) : key);
+        const bool isSecret =
+            setting.isSecret(value.scalar, redact::RedactionScope::Recognized) || (isFile && isNonSecretFileKey(key));
+        if (isSecret && !value.scalar.empty() && value.anchorLine == 0 && !file.hasAnchor(value))
+            out.push_back({.path = path / key, .value = value.scalar, .isFile = isFile});
+    }
+}
+
+/// Returns the placeholder for a secret. For URL settings it is a URL, so that the servers accept the file.
+std::string placeholderFor(const std::string& key)
+{
+    return key.ends_with("url") ? "https://" + std::string(secretPlaceholder) + "/" : std::string(secretPlaceholder);
+}
+
+/// Returns the name of the file that holds `secret` in the export. The name is the setting's YAML key. For a receiver's
+/// setting, the receiver's name is prepended: "pager-routing_key".
+std::string secretFileName(const YamlEditor& file, const SecretSetting& secret)
+{
+    std::string name;
+    if (secret.path.size() > 2 && secret.path.front() == "receivers")
+        if (const yaml::Node* receiver = file.at({"receivers", secret.path[1], "name"}))
+            for (const char c : receiver->scalar)
+                name += (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ? c : '-';
+    return name.empty() ? secret.path.back() : name + "-" + secret.path.back();
+}
+
+/// Returns a text such as "the `routing_key` of the receiver `pager`".
+std::string describeSecret(const YamlEditor& file, const SecretSetting& secret, const std::string& key)
+{
+    std::string out = key.ends_with("url") ? "the URL (" + markdownCode(key) + ")" : "the " + markdownCode(key);
+    if (secret.path.size() < 3)
+        return out;
+    const yaml::Node* owner = file.at({secret.path[0], secret.path[1]});
+    if (secret.path.front() == "receivers")
+        return out + " of the receiver " + markdownCode(memberText(owner, "name"));
+    if (secret.path.front() == "scrape_configs")
+        return out + " of the job " + markdownCode(memberText(owner, "job_name"));
+    return out + " of " + markdownCode(secret.path.front());
+}
+
+/// Returns true if a receiver's URL can be exported as it is. The URL must contain no recognized secret. It must also
+/// point to the lab's receiver, to another service in the deployment, or to a public API such as Slack's (an `api_url`
+/// with a path under /api/).
+bool isPublicUrl(const ExportPlan& plan, const SecretSetting& secret)
+{
+    const auto url = parseUrl(secret.value);
+    const std::string& key = secret.path.back();
+    if (!url)
+        return false;
+    const bool isInternalService =
+        isLabReceiverUrl(plan, secret.value) || std::ranges::count(plan.otherServiceNames, url->host) > 0;
+    return (key == "url" ? isInternalService : key.ends_with("api_url") && url->path.starts_with("/api/")) &&
+        redact::Redactor({.scope = redact::RedactionScope::Recognized}).redactValue({}, "webhook_url", secret.value) ==
+        secret.value;
+}
+
+/// Returns whether the exported server can read the secret from a file.
+bool canReadSecretFromFile(const SecretSetting& secret, const std::string& key, ServerKind kind, bool isForDebian)
+{
+    if (kind == ServerKind::Prometheus)
+        return secret.isFile || prometheusHasFileVariant(key, mappingKeyOf(secret.path, 1));
+    return (secret.isFile && !isForDebian) || alertmanagerHasFileVariant(key, isForDebian);
+}
+
+/// Returns what stands for the secret file `name` in the setting `key`, until the installation inserts its content.
+std::string dummyFor(const std::string& key, const std::string& name)
+{
+    return key.ends_with("url") ? "https://" + name + ".invalid/" : "<" + name + ">";
+}
+
+/// Returns the folder in the export for the secret files of a program, or of one server.
+std::string exportedSecretsFolder(ServerKind kind, const std::string& ownFolder)
+{
+    return std::string(exportSecretsFolder) + (ownFolder.empty() ? programName(kind) : ownFolder) + "/";
+}
+
+/// Returns `name` as a file name that `folder` does not have yet.
+std::string chooseSecretName(const ExportPlan& plan, const std::string& folder, std::string name)
+{
+    std::ranges::replace_if(
+        name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
+    const std::string stem = name;
+    for (int n = 2; std::ranges::count(plan.missingValues, folder + name, &MissingValue::name) +
+             std::ranges::count(plan.givenSecrets, folder + name, &GivenSecret::path) >
+         0;
+         ++n)
+        name = stem + "-" + std::to_string(n);
+    return name;
+}
+
+/// Replaces the secret with a dummy, over which `helm --set-file` writes the content of a secret file.
+Status passSecretThroughHelm(YamlEditor& file, ExportPlan& plan, const SecretSetting& secret, const std::string& key,
+    const std::string& description)
+{
+    requestSecretFile(plan, ServerKind::Alertmanager, {}, secretFileName(file, secret), description);
+    MissingValue& value = plan.missingValues.back();
+    value.text = dummyFor(key, std::string(fileNameOf(value.name)));
+    std::string path = "alertmanager.config";
+    for (const std::string& segment : YamlPath(secret.path.begin(), secret.path.end() - 1) / key)
+        path += segment.find_first_not_of("0123456789") == std::string::npos ? "[" + segment + "]" : "." + segment;
+    plan.secretChartValues[path] = value.name;
+    return file.replaceMember(secret.path, key, value.text, reasons::secret);
+}
+
+} // namespace
+
+void redactFlags(Deployment& deployment, redact::Redactor& redactor)
+{
+    for (DeployedServer& server : deployment.servers)
+        if (server.kind != ServerKind::Other)
+            for (ServerFlag& flag : server.flags)
+                flag.value.value = redactor.redactValue(server.name, flag.name, flag.value.value);
+}
+
+void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& path)
+{
+    auto redacted = splitLines(plan.redactor.redactFile(path, textOf(lines)));
+    redacted.resize(lines.size());
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        AnnotatedLine& line = lines[i];
+        if (line.origin == AnnotatedLine::Origin::Added || redacted[i] == line.text) // HA Lab's own text stays
+            continue;
+        if (line.origin == AnnotatedLine::Origin::Unchanged)
+            line.originalText = line.text;
+        line.text = std::move(redacted[i]);
+        line.origin = AnnotatedLine::Origin::Changed;
+        line.reason = reasons::secret;
+    }
+}
+
+std::string requestSecretFile(
+    ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content)
+{
+    const std::string folder = exportedSecretsFolder(kind, ownFolder);
+    name = chooseSecretName(plan, folder, std::move(name));
+    plan.groupOf(kind).secretFiles.push_back(name);
+    plan.missingValues.push_back({.kind = MissingValue::Kind::SecretFile,
+        .name = folder + name,
+        .text = plan.platform.secretsFolderOf(kind) + name,
+        .instruction = "Create " + markdownCode(folder + name) + " with " + content + "."});
+    return plan.missingValues.back().text;
+}
+
+std::string storeIfSecret(
+    ExportPlan& plan, const std::string& ownFolder, const std::string& name, const std::string& url)
+{
+    if (plan.redactor.redactValue(name, "webhook_url", url) == url)
+        return {};
+    const std::string folder = exportedSecretsFolder(ServerKind::Alertmanager, ownFolder);
+    for (const GivenSecret& secret : plan.givenSecrets)
+        if (secret.url == url && secret.path.starts_with(folder))
+            return secret.reference;
+    const std::string file = chooseSecretName(plan, folder, name);
+    plan.alertmanager.secretFiles.push_back(file);
+    plan.givenSecrets.push_back({.path = folder + file,
+        .url = url,
+        .reference = plan.platform.isForDebian ? dummyFor("url", file)
+                                               : plan.platform.secretsFolderOf(ServerKind::Alertmanager) + file});
+    return plan.givenSecrets.back().reference;
+}
+
+Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder)
+{
+    std::vector<SecretSetting> secrets;
+    collectSecretSettings(file, file.root(), {}, {}, secrets);
+    std::map<std::string, std::string> moved; // original path or password -> exported path
+    for (const SecretSetting& secret : secrets) {
+        if (isPublicUrl(plan, secret))
+            continue;
+        if (!secret.isFile) // people note the previous password next to the current one
+            file.removeCommentAfter(secret.path, reasons::secret);
+        const std::string key =
+            secret.isFile ? secret.path.back().substr(0, secret.path.back().size() - 5) : mappingKeyOf(secret.path);
+        const std::string description = describeSecret(file, secret, key);
+        // An older operator may be in the cluster, so only a key that the input has may rely on the chart's own.
+        const auto release = secret.isFile ? kubernetes::OperatorRelease::Current : kubernetes::OperatorRelease::Oldest;
+        if (plan.platform.isForChart() && kind == ServerKind::Alertmanager &&
+            kubernetes::isRefusedByOperator(mappingKeyOf(secret.path, 1), key + "_file", release)) {
+            HALAB_TRY(passSecretThroughHelm(file, plan, secret, key, description));
+            continue;
+        }
+        const bool canUseFile = canReadSecretFromFile(secret, key, kind, plan.platform.isForDebian);
+        if (!canUseFile) {
+            const std::string text = placeholderFor(key);
+            HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, text, reasons::secret)
+                                    : file.replace(secret.path, text, reasons::secret));
+            continue;
+        }
+        const bool keepsOriginalPath = plan.platform.isForDebian && secret.value.starts_with('/') &&
+            secret.value.find("/secrets/") == std::string::npos;
+        if (secret.isFile && keepsOriginalPath) { // on a machine, the existing path remains valid
+            addMissingValue(plan.missingValues,
+                {.kind = MissingValue::Kind::SecretFile,
+                    .name = secret.value,
+                    .text = secret.value,
+                    .instruction = "Each machine needs " + markdownCode(secret.value) + " with " + description + "."});
+            continue;
+        }
+        // The jobs that scrape the servers repeat the password with which Prometheus sends alerts.
+        std::string& path = moved[secret.isFile || kind == ServerKind::Prometheus ? secret.value : joined(secret.path)];
+        if (path.empty())
+            path = requestSecretFile(plan, kind, ownFolder,
+                secret.isFile ? std::string(fileNameOf(secret.value)) : secretFileName(file, secret), description);
+        HALAB_TRY(secret.isFile ? file.replace(secret.path, path, reasons::secret)
+                                : file.replaceMember(secret.path, key + "_file", path, reasons::secret));
+    }
+    return {};
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,194 @@
+// Connects an exported alertmanager.yml to the outside: replaces the lab's webhooks with the URLs that the user gave,
+// and routes the heartbeat.
+
+#include "base/gotext.h"
+#include "base/ranges.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "export/configuration/reasons.h"
+#include "export/plan.h"
+#include "export/targets/yaml_nodes.h"
+#include "prometheus/rules/heartbeat.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+
+namespace halab::deploy {
+
+namespace {
+
+bool yamlContainsText(const yaml::Node& node, std::string_view word)
+{
+    return node.scalar.find(word) != std::string::npos ||
+        std::ranges::any_of(node.items, [&](const yaml::Node& item) { return yamlContainsText(item, word); }) ||
+        std::ranges::any_of(
+            node.members, [&](const yaml::Member& member) { return yamlContainsText(member.value, word); });
+}
+
+/// Returns true if `server` is a lab node, or the busybox container that replaces such a node in an export. Returns
+/// false for a user's own service.
+bool isStandIn(const DeployedServer& server) { return server.image.empty() || server.image.starts_with("busybox:"); }
+
+/// Where the user's routes send the heartbeat.
+struct HeartbeatRouting {
+    bool hasOwnRoute = false; ///< The routes name the alert, or it takes a route that no other alert takes.
+    bool isDiscarded =
+        false; ///< None of its receivers has an integration, as with the defaults of kube-prometheus-stack.
+    std::set<std::string> receivers = {}; ///< The receivers that get nothing but the heartbeat.
+};
+
+HeartbeatRouting findHeartbeatRouting(const YamlEditor& file, const ExportPlan& plan)
+{
+    const auto setup =
+        readAlertmanagerSetup({.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(file.root())});
+    std::set<const DeployedRoute*> heartbeatRoutes, otherRoutes{&setup.route};
+    const auto addRoutes = [&](const std::string& alert, std::map<std::string, std::string> labels) {
+        labels["alertname"] = alert;
+        for (const DeployedRoute* route : setup.matchingRoutes(labels))
+            (alert == plan.heartbeatAlert ? heartbeatRoutes : otherRoutes).insert(route);
+    };
+    const DeployedServer* server = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
+    if (server != nullptr && server->prometheus)
+        for (const AlertRule& alert : server->prometheus->alerts)
+            addRoutes(alert.name.value, alert.labels);
+    HeartbeatRouting out{.hasOwnRoute = yamlContainsText(*file.at({"route"}), plan.heartbeatAlert) ||
+            !std::ranges::includes(otherRoutes, heartbeatRoutes)};
+    if (out.hasOwnRoute && heartbeatRoutes.empty()) // the export adds the alert
+        addRoutes(plan.heartbeatAlert, {});
+    for (const DeployedRoute* route : heartbeatRoutes)
+        out.receivers.insert(route->receiver.value);
+    out.isDiscarded = !out.receivers.empty() && std::ranges::all_of(out.receivers, [&](const std::string& name) {
+        return setup.receiver(name) != nullptr && setup.receiver(name)->integrations.empty();
+    });
+    for (const DeployedRoute* route : otherRoutes)
+        out.receivers.erase(route->receiver.value);
+    return out;
+}
+
+/// The key and the value with which a webhook reaches a URL of the options.
+struct WebhookAddress {
+    std::string key, value;
+};
+
+WebhookAddress useGivenUrl(ExportPlan& plan, const std::string& ownFolder, bool isHeartbeat)
+{
+    (isHeartbeat ? plan.usesHeartbeatUrl : plan.usesNotificationUrl) = true;
+    const std::string& url = isHeartbeat ? plan.options->heartbeatUrl : plan.options->notificationUrl;
+    if (isLabReceiverUrl(plan, url))
+        (isHeartbeat ? plan.labHeartbeatUrls : plan.labNotificationUrls).insert(url);
+    const std::string reference =
+        storeIfSecret(plan, ownFolder, isHeartbeat ? "heartbeat-url" : "notification-url", url);
+    if (reference.empty())
+        return {"url", url};
+    return {plan.platform.isForDebian ? "url" : "url_file", reference};
+}
+
+/// Returns whether `url` leads to a receiver node of the lab.
+bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
+{
+    const auto parsed = parseUrl(url);
+    return isLabReceiverUrl(plan, url) || (plan.isLab && parsed && containsValue(plan.otherServiceNames, parsed->host));
+}
+
+Status replaceLabWebhooks(
+    YamlEditor& file, ExportPlan& plan, const std::string& ownFolder, const HeartbeatRouting& routing)
+{
+    for (std::size_t i = 0; i < itemsOf(file.at({"receivers"})).size(); ++i) {
+        const YamlPath receiver = YamlPath{"receivers"} / i, configs = receiver / "webhook_configs";
+        const bool isHeartbeat = routing.receivers.contains(memberText(file.at(receiver), "name"));
+        const std::string& givenUrl = isHeartbeat ? plan.options->heartbeatUrl : plan.options->notificationUrl;
+        for (std::size_t k = 0; k < itemsOf(file.at(configs)).size(); ++k) {
+            const std::string url = memberText(file.at(configs / k), "url");
+            if (!givenUrl.empty() && (isHeartbeat ? isLabNodeUrl(plan, url) : isLabReceiverUrl(plan, url))) {
+                const auto [key, value] = useGivenUrl(plan, ownFolder, isHeartbeat);
+                HALAB_TRY(key == "url" ? file.replace(configs / k / "url", value, reasons::givenUrl)
+                                       : file.replaceMember(configs / k / "url", key, value, reasons::givenUrl));
+            } else if (isLabReceiverUrl(plan, url)) {
+                (isHeartbeat ? plan.labHeartbeatUrls : plan.labNotificationUrls).insert(url);
+            }
+        }
+    }
+    return {};
+}
+
+WebhookAddress chooseHeartbeatAddress(ExportPlan& plan, const std::string& ownFolder)
+{
+    if (!plan.options->heartbeatUrl.empty())
+        return useGivenUrl(plan, ownFolder, true);
+    std::string url = plan.labNotificationUrls.empty() ? "http://" + plan.labReceiverHost + ":8080/"
+                                                       : *plan.labNotificationUrls.begin();
+    url += url.ends_with('/') ? "heartbeat/" : "/heartbeat/";
+    plan.labHeartbeatUrls.insert(url);
+    return {"url", url};
+}
+
+Status addHeartbeatRoute(YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
+{
+    std::string name = "heartbeat";
+    while (yamlContainsText(*file.at({"receivers"}), name))
+        name += "-of-the-pair";
+    const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than the last member's peer wait
+    std::string matcher = "alertname = " + goQuote(plan.heartbeatAlert);
+    replaceAll(matcher, "'", "''");
+    const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
+        "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
+    if (file.at({"route", "routes"}) == nullptr) // the key may be there without a value
+        HALAB_TRY(file.removeMember({"route", "routes"}));
+    HALAB_TRY(file.at({"route", "routes"}) != nullptr
+            ? file.addItem({"route", "routes"}, item, reasons::heartbeat, YamlEditor::InsertAt::First)
+            : file.addMembers({"route"}, "routes:\n" + item, reasons::heartbeat));
+    const std::string comment = plan.options->heartbeatUrl.empty()
+        ? "Use a service outside your network here. It must alert you when no heartbeat has come for 15 minutes."
+        : "This service must alert you when no heartbeat has come for 15 minutes.";
+    const auto [key, value] = chooseHeartbeatAddress(plan, ownFolder);
+    return file.addItem({"receivers"},
+        "\n- name: " + name + "\n  webhook_configs:\n  # " + comment + "\n  - " + key + ": '" + value +
+            "'\n    send_resolved: false\n",
+        reasons::heartbeat);
+}
+
+} // namespace
+
+Status connectWebhooks(YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
+{
+    if (file.at({"route"}) == nullptr || file.at({"receivers"}) == nullptr)
+        return {};
+    const HeartbeatRouting routing = findHeartbeatRouting(file, plan);
+    HALAB_TRY(replaceLabWebhooks(file, plan, ownFolder, routing));
+    const bool needsRoute = !routing.hasOwnRoute || (routing.isDiscarded && !plan.options->heartbeatUrl.empty());
+    return needsRoute && !plan.prometheus.empty() ? addHeartbeatRoute(file, plan, ownFolder) : Status();
+}
+
+bool isHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan, const YamlPath& route)
+{
+    return std::ranges::any_of(std::array{"matchers", "match", "match_re"}, [&](const char* key) {
+        const yaml::Node* matchers = file.at(route / key);
+        return matchers != nullptr &&
+            (yamlContainsText(*matchers, plan.heartbeatAlert) ||
+                prometheus::mentionsHeartbeat(canonicalYaml(*matchers)));
+    });
+}
+
+std::string findLabReceiver(const Deployment& deployment, const ExportPlan& plan)
+{
+    for (const PlannedServer& member : plan.alertmanager.members) {
+        const ServerFile* main = member.server != nullptr ? mainConfigFile(*member.server) : nullptr;
+        for (const DeployedServer* other : deployment.serversOfKind(ServerKind::Other))
+            if (isStandIn(*other) && main != nullptr && main->document.root &&
+                yamlContainsText(*main->document.root, "//" + other->name + ":"))
+                return other->name;
+    }
+    return "webhook";
+}
+
+bool isLabReceiverUrl(const ExportPlan& plan, std::string_view url)
+{
+    return url.starts_with("http://" + plan.labReceiverHost + ":8080");
+}
+
+bool usesLabReceiver(const ExportPlan& plan) { return notifiesLabReceiver(plan) || !plan.labHeartbeatUrls.empty(); }
+
+bool notifiesLabReceiver(const ExportPlan& plan) { return !plan.labNotificationUrls.empty(); }
+
+} // namespace halab::deploy

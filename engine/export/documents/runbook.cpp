@@ -1,0 +1,105 @@
+// Writes the parts of a runbook that all export targets share.
+
+#include "export/documents/runbook.h"
+
+#include "base/text.h"
+#include "export/documents/markdown.h"
+#include "export/targets/writers.h"
+#include "export/versions.h"
+
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns what the user needs, with the needs that all targets share.
+std::vector<std::string> allPrerequisites(
+    const ExportTarget& target, const ExportPlan& plan, std::vector<std::string> items)
+{
+    if (target.needsMachineAddresses && plan.machineCount() > 1)
+        items.emplace_back("Open ports between the machines: 9090, 9093 and 9094 for TCP, and 9094 for UDP.");
+    if (const std::string size = plan.prometheus.flagValue("storage.tsdb.retention.size", "");
+        !plan.platform.isKubernetes && !plan.prometheus.empty())
+        items.push_back("For each Prometheus: a local disk for " +
+            (size.empty() ? retentionTime(plan.prometheus) + " of samples."
+                          : size + " of samples, and a quarter more for compaction."));
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (group->web.hasTls)
+            items.push_back("A certificate for " + joined(group->members, ", ", [](const PlannedServer& member) {
+                return markdownCode(member.host);
+            }) + ", or for the `server_name` that your configuration sets.");
+    if (!plan.isLab)
+        items.emplace_back(
+            "A copy of your samples and silences, if you want to keep them. The export contains no data.");
+    return items;
+}
+
+/// Lists the machines with their servers. For a target without machines, lists those of the user's design.
+std::string describeMachines(const ExportTarget& target, const ExportPlan& plan)
+{
+    std::vector<std::string> items;
+    for (std::size_t i = 0; i < plan.machineCount(); ++i) {
+        const ServerPlacement& placement = plan.machinePlacements[i];
+        std::vector<std::string> servers;
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+            if (const PlannedServer* member = group->memberOnMachine(i))
+                servers.push_back(member->name);
+        const std::string rest = (placement.zone.empty() ? "" : " in " + markdownCode(placement.zone)) + " runs " +
+            joined(servers, " and ") + ".";
+        if (target.needsMachineAddresses)
+            items.push_back(markdownCode(plan.machineNames[i]) + rest);
+        else if (!placement.machine.empty())
+            items.push_back("In your design, " + markdownCode(placement.machine) + rest);
+    }
+    std::string out = markdownList(items);
+    if (plan.platform.hasTestReceiver && plan.machineCount() > 1)
+        out += std::string(out.empty() ? "" : "\n") +
+            "Here all servers run on one machine, so they fail together. This is fine for a test. For production, "
+            "export "
+            "again with `--target=compose-two-machines`, `debian` or `kubernetes`.\n";
+    else if (!target.needsMachineAddresses && !out.empty())
+        out += "\nThis target does not tie a server to one of these machines.\n";
+    return out;
+}
+
+/// Names the releases that the files are for, and those that our tests run.
+std::string describeReleases(const PlatformTraits& platform)
+{
+    if (platform.isForDebian)
+        return "These files are for the packages of Debian 12 and 13: Prometheus 2.42 or 2.53, and Alertmanager 0.25 "
+               "or "
+               "0.28. Use the same release on all machines. HA Lab's own tests run pairs like this one with the "
+               "programs of "
+               "Debian 12. Those of Debian 13 only check their files and flags.\n";
+    return "These files name Prometheus " + std::string(versions::prometheus) + " and Alertmanager " +
+        std::string(versions::alertmanager) +
+        ". To use a newer patch release, replace that number wherever it is in this folder. HA Lab has not tried these "
+        "two releases. Its own tests let Prometheus 3.5 and Alertmanager 0.33 check files and flags like these." +
+        (platform.hasOperator ? " They also apply such files with prometheus-operator 0.87.1, without running the pods."
+                              : "") +
+        "\n";
+}
+
+} // namespace
+
+void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook& runbook)
+{
+    runbook.title = describeServerCounts(plan) + ", for " + std::string(target.name);
+    runbook.machines = describeMachines(target, plan);
+    if (!plan.prometheus.empty() && !plan.alertmanager.empty())
+        runbook.heartbeat = "The alert " + escapeMarkdownLine(markdownCode(plan.heartbeatAlert)) +
+            " always fires. It is the heartbeat: a service outside your network should get it regularly, and warn you "
+            "when it stops. Check there that it arrives.\n";
+    runbook.releases = describeReleases(plan.platform);
+    runbook.prerequisites = allPrerequisites(target, plan, std::move(runbook.prerequisites));
+    if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||
+        (!plan.alertmanager.empty() && !plan.alertmanager.web.hasTls))
+        runbook.advice =
+            "By default, both programs work without passwords and without encryption. "
+            "[`--web.config.file`](https://prometheus.io/docs/prometheus/latest/configuration/https/) adds TLS and "
+            "passwords. [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) encrypts the "
+            "traffic between the Alertmanagers. An export keeps both if your input has them.\n";
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,169 @@
+#include "export/documents/summary.h"
+
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "base/text.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+using Tone = ExportSummaryLine::Tone;
+
+constexpr std::size_t summaryDetailsMax = 3;
+
+int asCount(std::size_t count) { return static_cast<int>(count); }
+
+std::vector<std::string> firstFew(std::vector<std::string> items)
+{
+    if (items.size() > summaryDetailsMax) {
+        const std::size_t rest = items.size() - summaryDetailsMax;
+        items.resize(summaryDetailsMax);
+        items.push_back(
+            I18n::tr("REPORT.md has %n more reason.|REPORT.md has %n more reasons.", nullptr, asCount(rest)));
+    }
+    return items;
+}
+
+ExportSummaryLine summarizeAlerts(const AlertVerdicts& verdicts)
+{
+    if (const std::size_t waiting = verdicts.count(AlertFate::Waiting); !verdicts.hasLosses() && waiting > 0)
+        return {Tone::Plain,
+            formatText(I18n::tr("No alert is lost, but %n of %1 needs an address that is still to be filled in.|No "
+                                "alert is lost, but %n of %1 need an address that is still to be filled in.",
+                           nullptr, asCount(waiting)),
+                {std::to_string(verdicts.alerts.size())})};
+    if (!verdicts.hasLosses())
+        return {Tone::Good,
+            I18n::tr("The export keeps your %n alert.|The export keeps all of your %n alerts.", nullptr,
+                asCount(verdicts.alerts.size()))};
+    std::vector<std::string> reasons;
+    for (const AlertFate fate : {AlertFate::Lost, AlertFate::MaybeLost})
+        for (const AlertVerdict& verdict : verdicts.alerts)
+            if (verdict.fate == fate)
+                addNoteOnce(reasons, verdict.reason);
+    return {Tone::Error, describeLostAlerts(verdicts), firstFew(std::move(reasons))};
+}
+
+ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
+{
+    constexpr std::size_t namesMax = 4;
+    std::vector<std::string> names;
+    for (const MissingValue& value : exported.missingValues)
+        addNoteOnce(names,
+            value.name.find(secretPlaceholder) == std::string::npos ? value.name : std::string(secretPlaceholder));
+    if (names.size() > namesMax) {
+        names.resize(namesMax);
+        names.emplace_back("…");
+    }
+    return {Tone::Warning,
+        formatText(I18n::tr("%n value is to be filled in: %1|%n values are to be filled in: %1", nullptr,
+                       asCount(exported.missingValues.size())),
+            {joined(names)})};
+}
+
+void summarizeTrial(const std::vector<PromiseOutcome>& outcomes, std::vector<ExportSummaryLine>& out)
+{
+    using Verdict = PromiseOutcome::Verdict;
+    const auto count = [&](Verdict verdict) {
+        return static_cast<std::size_t>(std::ranges::count(outcomes, verdict, &PromiseOutcome::verdict));
+    };
+    std::vector<std::string> failures, reasons;
+    for (const PromiseOutcome& outcome : outcomes)
+        if (outcome.verdict == Verdict::Failed)
+            failures.push_back(describeOutcome(outcome));
+        else if (outcome.verdict == Verdict::NotTried && !outcome.detail.empty())
+            addNoteOnce(reasons, outcome.detail);
+    out.push_back({failures.empty() ? reasons.empty() ? Tone::Good : Tone::Plain : Tone::Error,
+        formatText(I18n::tr("In a simulated trial, %1 of %2 promises held."),
+            {std::to_string(count(Verdict::Held)), std::to_string(outcomes.size())}),
+        firstFew(std::move(failures))});
+    if (const std::size_t untried = count(Verdict::NotTried); untried > 0)
+        out.push_back({Tone::Warning,
+            I18n::tr("%n promise was not tried.|%n promises were not tried.", nullptr, asCount(untried)),
+            firstFew(std::move(reasons))});
+}
+
+} // namespace
+
+std::string describeLostAlerts(const AlertVerdicts& verdicts)
+{
+    constexpr char chartAlertCount[] = "155"; // kube-prometheus-stack 88.5.3, rendered with its default values
+    const std::size_t lost = verdicts.count(AlertFate::Lost), doubtful = verdicts.count(AlertFate::MaybeLost);
+    const std::string total = std::to_string(verdicts.alerts.size());
+    std::vector<std::string> sentences;
+    if (verdicts.losesChartAlerts)
+        sentences.push_back(
+            formatText(I18n::tr("The chart's own alerts are lost: about %1 with its defaults."), {chartAlertCount}));
+    if (lost > 0)
+        sentences.push_back(formatText(
+            I18n::tr("%n of %1 alerts is lost.|%n of %1 alerts are lost.", nullptr, asCount(lost)), {total}));
+    if (doubtful > 0)
+        sentences.push_back(formatText(I18n::tr("%1 of %2 alerts may be lost."), {std::to_string(doubtful), total}));
+    return joined(sentences, " ");
+}
+
+std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
+{
+    std::vector<ExportSummaryLine> out;
+    const AlertVerdicts& verdicts = exported.alertVerdicts;
+    if (verdicts.hasLosses() || (!verdicts.alerts.empty() && exported.newErrors.empty()))
+        out.push_back(summarizeAlerts(verdicts));
+    if (!exported.newErrors.empty())
+        out.push_back(
+            {Tone::Error, I18n::tr("Do not apply these files. They have errors that the input does not have."),
+                firstFew(exported.newErrors)});
+    std::vector<std::string> errors;
+    for (const lint::CheckFinding& finding : exported.findings)
+        if (finding.severity == lint::Severity::Error && exported.newErrors.empty())
+            addNoteOnce(errors, finding.message);
+    if (!errors.empty())
+        out.push_back({Tone::Error, I18n::tr("The check finds errors in these files."), firstFew(std::move(errors))});
+    if (!exported.missingValues.empty())
+        out.push_back(summarizeMissingValues(exported));
+    if (!exported.outcomes.empty())
+        summarizeTrial(exported.outcomes, out);
+    if (!exported.suspectedSecrets.empty())
+        out.push_back({Tone::Warning,
+            I18n::tr("%n line looks as if it held a secret. README.md names it.|%n lines look as if they held a "
+                     "secret. README.md names them.",
+                nullptr, asCount(exported.suspectedSecrets.size()))});
+    out.push_back({Tone::Plain,
+        formatText(I18n::tr("Differences from the input: %1. Findings of the check: %2. REPORT.md lists them."),
+            {std::to_string(exported.omissionNotes.size() + exported.changeNotes.size()),
+                std::to_string(exported.findings.size())})});
+    return out;
+}
+
+std::string describeNextStep(const ExportResult& exported, const std::string& readme)
+{
+    if (!exported.newErrors.empty())
+        return formatText(I18n::tr("Next: correct the errors at the top of %1."), {readme});
+    return formatText(exported.missingValues.empty()
+            ? I18n::tr("Next: install it as %1 describes.")
+            : I18n::tr("Next: fill in the values that %1 lists, and install it."),
+        {readme});
+}
+
+std::string describeStep(const ExportResult& exported, const RunbookStep& step)
+{
+    const auto outcome = std::ranges::find_if(
+        exported.outcomes, [&](const PromiseOutcome& candidate) { return step.promise == candidate.promise; });
+    if (outcome == exported.outcomes.end())
+        return step.description;
+    if (outcome->verdict == PromiseOutcome::Verdict::Failed)
+        return step.description + " In the trial, this DID NOT HOLD. See REPORT.md.";
+    if (outcome->elapsed == Duration{})
+        return step.description;
+    const std::string elapsed = formatHumanDuration(outcome->elapsed);
+    if (outcome->verdict == PromiseOutcome::Verdict::NotTried)
+        return step.description + " In a simulation, Alertmanager sent it after " + elapsed +
+            ". Its delivery was not tried.";
+    return step.description + " In a simulation, this step took " + elapsed + ".";
+}
+
+} // namespace halab::deploy

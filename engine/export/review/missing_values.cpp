@@ -1,0 +1,266 @@
+#include "export/review/missing_values.h"
+
+#include "base/i18n.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "export/documents/markdown.h"
+#include "export/targets/yaml_nodes.h"
+#include "redact/patterns.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+using ValueKind = MissingValue::Kind;
+
+/// Returns a line of YAML, shell or systemd without its comment.
+std::string_view withoutLineComment(std::string_view line)
+{
+    return isComment(line) ? std::string_view() : line.substr(0, line.find(" #"));
+}
+
+/// Returns whether `line` has `text`, and not only as a part of a longer name or address.
+bool hasWholeText(std::string_view line, std::string_view text)
+{
+    const auto continues = [&](std::size_t at) {
+        return at < line.size() &&
+            (redact::isAlphanumeric(line[at]) || line[at] == '-' || line[at] == '_' || line[at] == '.');
+    };
+    for (auto at = line.find(text); at != std::string_view::npos; at = line.find(text, at + 1))
+        if ((at == 0 || !continues(at - 1)) && !continues(at + text.size()))
+            return true;
+    return false;
+}
+
+std::vector<ExportedLine> findExportedLines(
+    const std::vector<ExportedFile>& files, const std::function<bool(std::string_view line)>& matches)
+{
+    std::vector<ExportedLine> out;
+    for (const ExportedFile& file : files)
+        for (std::size_t i = 0; i < file.lines.size(); ++i)
+            if (matches(file.lines[i].text))
+                out.push_back({.file = file.path, .line = static_cast<int>(i) + 1});
+    return out;
+}
+
+void addExampleAddresses(const ExportPlan& plan, std::vector<MissingValue>& out)
+{
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
+        if (const std::string& address = plan.machineAddresses[i]; address.starts_with("192.0.2."))
+            out.push_back({.kind = ValueKind::MachineAddress,
+                .name = address,
+                .text = address,
+                .instruction = markdownCode(address) + " is an example address. Replace it with the IP address of " +
+                    markdownCode(plan.machineNames[i]) + "."});
+}
+
+void addLabUrls(const ExportPlan& plan, std::vector<MissingValue>& out)
+{
+    if (plan.platform.hasTestReceiver)
+        return;
+    for (const std::string& url : plan.labNotificationUrls)
+        out.push_back({.kind = ValueKind::NotificationUrl,
+            .name = url,
+            .text = url,
+            .instruction =
+                markdownCode(url) + " exists only in the lab. Replace it with the URL that gets your notifications."});
+    for (const std::string& url : plan.labHeartbeatUrls)
+        out.push_back({.kind = ValueKind::HeartbeatUrl,
+            .name = url,
+            .text = url,
+            .instruction = markdownCode(url) +
+                " does not exist. Replace it with the URL of a service outside your network that warns you when this "
+                "heartbeat has stopped for 15 minutes."});
+}
+
+std::string describeRemovedSecret(const std::string& line, const std::string& owner)
+{
+    constexpr std::size_t quotedLengthMax = 120;
+    const std::string wholeUrl = "https://" + std::string(secretPlaceholder) + "/";
+    return (line.size() <= quotedLengthMax ? markdownCode(line) : "A long line") +
+        (owner.empty() ? "" : " of " + markdownCode(owner)) +
+        (line.find(wholeUrl) != std::string::npos
+                ? " needs its secret URL. Write the whole URL in place of " + markdownCode(wholeUrl)
+                : " needs its secret. Write it in place of " + markdownCode(secretPlaceholder)) +
+        ".";
+}
+
+/// Adds a value, with its places, for each secret that was removed from a line. Machines repeat the same lines.
+void addRemovedSecrets(const std::vector<ExportedFile>& files, std::vector<MissingValue>& out)
+{
+    for (const ExportedFile& file : files) {
+        std::string owner; // the receiver, job or alert that the line belongs to
+        std::size_t ownerIndent = 0;
+        for (std::size_t i = 0; i < file.lines.size(); ++i) {
+            const std::string_view line = withoutLineComment(file.lines[i].text);
+            const std::string text(trimmed(line, " -"));
+            if (!text.empty() && indentOf(line) <= ownerIndent)
+                owner.clear();
+            if (owner.empty() && isListItem(trimmed(line)) &&
+                (text.starts_with("name: ") || text.starts_with("job_name: ") || text.starts_with("alert: "))) {
+                owner = trimmed(std::string_view(text).substr(text.find(' ')), " '\"");
+                ownerIndent = indentOf(line);
+            }
+            if (text.find(secretPlaceholder) == std::string::npos)
+                continue;
+            const std::string instruction = describeRemovedSecret(text, owner);
+            auto value = std::ranges::find(out, instruction, &MissingValue::instruction);
+            if (value == out.end())
+                value = out.insert(
+                    value, {.kind = ValueKind::Placeholder, .name = text, .text = text, .instruction = instruction});
+            value->places.push_back({.file = file.path, .line = static_cast<int>(i) + 1});
+        }
+    }
+}
+
+/// Adds the variables that a tool such as envsubst or Flux filled in for the input.
+void addUnexpandedVariables(const AnnotatedLines& lines, std::vector<MissingValue>& out)
+{
+    static const Regex variable = *Regex::compileAnchored(R"(\$\{[A-Za-z_]\w*(?::?[-=][^}]*)?\})");
+    const std::string all = textOf(lines);
+    for (const AnnotatedLine& line : lines) {
+        const std::string_view text = withoutLineComment(line.text);
+        for (auto at = text.find("${"); at != std::string_view::npos; at = text.find("${", at + 1)) {
+            const std::string name(text.substr(at, text.find('}', at) + 1 - at));
+            const bool isEscaped = at > 0 && text[at - 1] == '$';
+            if (!isEscaped && name != "${REPLICA}" && variable.matches(name) &&
+                all.find("<" + name.substr(2, name.size() - 3) + ">") == std::string::npos) // a regex group
+                addMissingValue(out,
+                    {.kind = ValueKind::Placeholder,
+                        .name = name,
+                        .text = name,
+                        .instruction = markdownCode(name) +
+                            " is a variable that the export does not set. Replace it with its value."});
+        }
+    }
+}
+
+/// Returns the settings that say where an integration sends to, with those that it takes from `global`.
+std::vector<std::string> destinationsOf(
+    const std::string& type, const yaml::Node& integration, const yaml::Node* global)
+{
+    const std::string prefix = (type == "email" ? "smtp" : type) + "_";
+    std::vector<std::string> out;
+    for (const std::string key : {"url", "api_url", "webhook_url", "smarthost"}) {
+        std::string value = memberText(&integration, key) + memberText(&integration, key + "_file");
+        if (value.empty())
+            value = memberText(global, prefix + key) + memberText(global, prefix + key + "_file");
+        if (!value.empty() && (key != "url" || type != "pushover")) // there it is a link in the message
+            out.push_back(std::move(value));
+    }
+    return out;
+}
+
+/// Returns why no notification arrives at `destination`, or an empty string.
+std::string explainUnreachable(const ExportPlan& plan, const std::vector<MissingValue>& values,
+    const std::string& receiver, const std::string& destination)
+{
+    const auto given = std::ranges::find(plan.givenSecrets, destination, &GivenSecret::reference);
+    const MissingValue* value = findValueAt(values, given != plan.givenSecrets.end() ? given->url : destination);
+    if (value != nullptr && value->kind == ValueKind::DeadAddress)
+        return formatText(I18n::tr("The receiver %1 sends to %2, where nothing answers."), {receiver, value->name});
+    if (value != nullptr || destination.find(secretPlaceholder) != std::string::npos ||
+        destination.find("${") != std::string::npos)
+        return formatText(I18n::tr("The address of the receiver %1 is still to be filled in."), {receiver});
+    return {};
+}
+
+} // namespace
+
+void addMissingValue(std::vector<MissingValue>& values, MissingValue value)
+{
+    if (std::ranges::none_of(
+            values, [&](const MissingValue& other) { return other.kind == value.kind && other.name == value.name; }))
+        values.push_back(std::move(value));
+}
+
+std::string authorityOf(std::string_view address)
+{
+    const auto separator = address.find("://");
+    if (separator == std::string_view::npos)
+        return std::string(address);
+    address.remove_prefix(separator + 3);
+    address = address.substr(0, address.find_first_of("/?#"));
+    return std::string(address.substr(address.rfind('@') + 1));
+}
+
+std::vector<MissingValue> findMissingValues(const ExportPlan& plan, const std::vector<ExportedFile>& files)
+{
+    std::vector<MissingValue> out = plan.missingValues;
+    addExampleAddresses(plan, out);
+    addLabUrls(plan, out);
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const ConfigFiles& own : group->files)
+            addUnexpandedVariables(own.back().lines, out);
+    addUnexpandedVariables(plan.selection.manifests, out);
+    for (MissingValue& value : out)
+        value.places = findExportedLines(files, [&](std::string_view line) {
+            line = withoutLineComment(line);
+            return value.kind == ValueKind::Placeholder ? line.find(value.text) != std::string_view::npos
+                                                        : hasWholeText(line, value.text);
+        });
+    addRemovedSecrets(files, out);
+    std::erase_if(out, [](const MissingValue& value) { // only some targets have machines
+        return value.places.empty() && value.kind != ValueKind::File && value.kind != ValueKind::SecretFile &&
+            value.kind != ValueKind::DeadAddress;
+    });
+    std::ranges::stable_sort(out, {}, &MissingValue::kind);
+    return out;
+}
+
+const MissingValue* findValueAt(const std::vector<MissingValue>& values, std::string_view address)
+{
+    const std::string authority = authorityOf(address);
+    const auto found = std::ranges::find_if(values, [&](const MissingValue& value) {
+        return value.text == address || value.name == address ||
+            (value.kind == ValueKind::DeadAddress && value.text == authority);
+    });
+    return found == values.end() ? nullptr : &*found;
+}
+
+std::map<std::string, std::string> findUnreachableReceivers(
+    const ExportPlan& plan, const std::vector<MissingValue>& values)
+{
+    std::map<std::string, std::string> out;
+    for (const ConfigFiles& files : plan.alertmanager.files) {
+        const yaml::Node root = parseResolvedYaml(textOf(files.back().lines));
+        for (const yaml::Node& receiver : itemsOf(memberOf(&root, "receivers"))) {
+            const std::string name = memberText(&receiver, "name");
+            for (const auto& [key, integrations] : receiver.members)
+                for (const yaml::Node& integration : integrations.items)
+                    for (const std::string& destination : destinationsOf(
+                             key.scalar.substr(0, key.scalar.rfind('_')), integration, memberOf(&root, "global")))
+                        if (auto reason = explainUnreachable(plan, values, name, destination); !reason.empty())
+                            out.try_emplace(name, std::move(reason));
+        }
+    }
+    return out;
+}
+
+std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files)
+{
+    const std::string marker = "SUSPECTED";
+    std::set<std::string, std::less<>> suspected;
+    const auto examine = [&](const std::string& path, const AnnotatedLines& lines) {
+        redact::Redactor redactor({.comments = redact::CommentHandling::Redact, .placeholder = marker});
+        const auto redacted = splitLines(redactor.redactFile(path, textOf(lines)));
+        for (std::size_t i = 0; i < std::min(lines.size(), redacted.size()); ++i)
+            if (lines[i].origin == AnnotatedLine::Origin::Unchanged && redacted[i].find(marker) != std::string::npos &&
+                lines[i].text.find(secretPlaceholder) == std::string::npos)
+                suspected.emplace(trimmed(lines[i].text, " -"));
+    };
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const ConfigFiles& own : group->files)
+            for (const ExportedFile& file : own)
+                if (!file.isGenerated)
+                    examine(file.path, file.lines);
+    examine(selectedResourcesFileName, plan.selection.manifests);
+    return findExportedLines(files, [&](std::string_view line) { return suspected.contains(trimmed(line, " -")); });
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,308 @@
+#include "export/review/series_sources.h"
+
+#include "base/i18n.h"
+#include "base/ranges.h"
+#include "base/text.h"
+#include "export/review/missing_values.h"
+#include "export/targets/yaml_nodes.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+/// A scrape job of kube-prometheus-stack 88.5.3.
+struct ChartJob {
+    std::string_view job, component, metricPrefixes;
+};
+constexpr auto stackChartJobs = std::to_array<ChartJob>({{"kube-state-metrics", "kubeStateMetrics", "kube_"},
+    {"node-exporter", "nodeExporter", "node_"}, {"kubelet", "kubelet", "kubelet_ container_ machine_"},
+    {"apiserver", "kubeApiServer", "apiserver_"}, {"coredns", "coreDns", "coredns_"},
+    {"kube-etcd", "kubeEtcd", "etcd_"}, {"kube-scheduler", "kubeScheduler", "scheduler_"},
+    {"kube-controller-manager", "kubeControllerManager", "workqueue_"}, {"kube-proxy", "kubeProxy", "kubeproxy_"}});
+
+SeriesSource makeServerSource(std::string job)
+{
+    return {.job = std::move(job), .metricPrefixes = {"prometheus_", "alertmanager_"}, .isServers = true};
+}
+
+/// Returns the values of the label `job` with which a monitor scrapes the deployment's servers.
+std::set<std::string> serverJobsOf(const ScrapeJob& monitor)
+{
+    std::set<std::string> out;
+    for (const MonitorEndpoint& endpoint : monitor.monitorEndpoints.value_or(std::vector<MonitorEndpoint>()))
+        for (const MonitorTarget& target : endpoint.targets)
+            out.emplace(target.labels.get("job"));
+    return out;
+}
+
+std::vector<std::string> addressesOf(const ScrapeJob& job)
+{
+    std::vector<std::string> out(job.targets.fileSdTargets.begin(), job.targets.fileSdTargets.end());
+    for (const SourceValue& target : job.targets.staticTargets)
+        out.push_back(target.value);
+    return out;
+}
+
+/// Compares the scrape jobs of the input with those of the export.
+class SourceComparison {
+public:
+    SourceComparison(const Deployment& exported, const ExportPlan& plan, const std::vector<MissingValue>& missingValues)
+        : m_plan(plan)
+        , m_missingValues(missingValues)
+    {
+        for (const DeployedServer& server : exported.servers)
+            for (const ScrapeJob& job : server.prometheus ? server.prometheus->jobs : std::vector<ScrapeJob>()) {
+                auto labels = serverJobsOf(job);
+                if (std::ranges::any_of(
+                        addressesOf(job), [&](const auto& address) { return isExportedServer(address); }))
+                    labels.insert(job.name.value);
+                m_serverJobs.merge(labels);
+                auto& parts = m_exportedJobs[job.name.value];
+                for (const auto* values : {&job.targets.staticTargets, &job.targets.discoveryKeys})
+                    for (const SourceValue& value : *values)
+                        parts.insert(value.value);
+            }
+        for (const std::string& job : m_serverJobs)
+            sources.push_back(makeServerSource(job));
+    }
+
+    void addServer(const DeployedServer& server)
+    {
+        const auto resources =
+            server.platform.selectedResources ? *server.platform.selectedResources : std::vector<SelectedResource>();
+        for (const ScrapeJob& job : server.prometheus->jobs) {
+            const auto resource = std::ranges::find_if(resources, [&](const SelectedResource& candidate) {
+                const std::string jobName = memberText(memberOf(candidate.root.get(), "spec"), "jobName");
+                return candidate.kind != "PrometheusRule" && candidate.generatedName.empty() &&
+                    (jobName.empty() ? candidate.name : jobName) == job.name.value;
+            });
+            if (resource == resources.end())
+                addJob(server, job);
+            else
+                addMonitor(*resource, job);
+        }
+        for (const SelectedResource& resource : resources)
+            if (resource.kind == "Secret")
+                addLost({.job = {}, .isJobCertain = false},
+                    formatText(
+                        I18n::tr("The scrape jobs in the Secret %1 are not among your files."), {resource.name}));
+        addChartJobs(server);
+    }
+
+    std::vector<SeriesSource> sources;
+
+private:
+    bool isExportedServer(const std::string& address) const
+    {
+        const auto [host, port] = lint::parseHostAndPort(address);
+        return std::ranges::any_of(std::array{&m_plan.prometheus, &m_plan.alertmanager},
+            [&, &host = host, port = port](const ServerGroup* group) {
+                return port == defaultWebPort(group->kind) &&
+                    (lint::isLoopback(host) || std::ranges::count(group->members, host, &PlannedServer::host) > 0);
+            });
+    }
+
+    bool isServer(const std::string& address) const
+    {
+        return isExportedServer(address) || !exportedAddress(m_plan, address).empty();
+    }
+
+    void addLost(SeriesSource source, std::string reason, AlertFate fate = AlertFate::Lost)
+    {
+        source.fate = fate;
+        source.reason = std::move(reason);
+        sources.push_back(std::move(source));
+    }
+
+    void addServerJob(const std::string& job)
+    {
+        if (!m_serverJobs.contains(job))
+            addLost(makeServerSource(job),
+                formatText(I18n::tr("The servers are no longer scraped as the job %1, but as %2."),
+                    {job, joined(m_serverJobs)}));
+    }
+
+    void addMonitor(const SelectedResource& resource, const ScrapeJob& job)
+    {
+        auto serverJobs = serverJobsOf(job);
+        if (resource.watchesServers && serverJobs.empty())
+            serverJobs.insert(resource.name);
+        for (const std::string& label : serverJobs)
+            addServerJob(label);
+        if (resource.watchesServers)
+            return;
+        SeriesSource source{.job = job.name.value, .isJobCertain = false};
+        const bool readsMountedFile = job.canonicalSettings.find("\"/etc/prometheus/secrets/") != std::string::npos ||
+            job.canonicalSettings.find("\"/etc/prometheus/configmaps/") != std::string::npos;
+        if (!m_plan.selection.keepsSelectorOf(resource.kind))
+            addLost(std::move(source),
+                formatText(
+                    I18n::tr("The export does not scrape the targets of the %1 %2."), {resource.kind, resource.name}));
+        else if (readsMountedFile)
+            addLost(std::move(source),
+                formatText(I18n::tr("The %1 %2 reads a file that the exported servers do not have."),
+                    {resource.kind, resource.name}));
+        else
+            sources.push_back(std::move(source));
+    }
+
+    /// Returns whether the discovery `key` of `job` finds its targets from the exported servers, too.
+    bool keepsDiscovery(const DeployedServer& server, const ScrapeJob& job, const std::string& key) const
+    {
+        const auto mentions = [&](std::string_view text) {
+            return job.canonicalSettings.find(text) != std::string::npos;
+        };
+        if (key == "kubernetes_sd_configs" && !m_plan.platform.isKubernetes && !mentions("api_server") &&
+            !mentions("kubeconfig_file"))
+            return false;
+        if (key.starts_with("docker") && mentions("unix://") &&
+            (!m_plan.platform.isForDebian || lint::isContainer(server)))
+            return false; // the export mounts no socket
+        // Names of the servers become static targets.
+        return m_exportedJobs.at(job.name.value).contains(key) ||
+            (key == "dns_sd_configs" && m_serverJobs.contains(job.name.value));
+    }
+
+    void addJob(const DeployedServer& server, const ScrapeJob& job)
+    {
+        const std::string& name = job.name.value;
+        auto addresses = addressesOf(job);
+        const bool hasServers = std::erase_if(addresses, [&](const auto& address) { return isServer(address); }) > 0;
+        if (addresses.empty() && job.targets.discoveryKeys.empty())
+            return hasServers ? addServerJob(name) : void();
+        const std::string lost = formatText(I18n::tr("The export does not scrape the targets of the job %1."), {name});
+        const bool isExported = std::ranges::count(m_plan.prometheus.members, &server, &PlannedServer::server) > 0;
+        if (!isExported || !m_exportedJobs.contains(name))
+            return addLost({.job = name}, lost);
+        for (const SourceValue& key : job.targets.discoveryKeys)
+            if (!keepsDiscovery(server, job, key.value))
+                return addLost({.job = name},
+                    formatText(I18n::tr("The job %1 cannot use its %2 after this export."), {name, key.value}),
+                    addresses.empty() ? AlertFate::Lost : AlertFate::MaybeLost);
+        // Replicas with different files get those of the first one.
+        if (m_plan.prometheus.areFilesShared() && &server != m_plan.prometheus.members.front().server)
+            for (const SourceValue& target : job.targets.staticTargets)
+                if (!isServer(target.value) && !containsValue(target.value, '@') && // a password may be removed
+                    !m_exportedJobs.at(name).contains(target.value))
+                    return addLost({.job = name}, lost);
+        addresses.insert(addresses.end(), job.targets.fileSdPatterns.begin(), job.targets.fileSdPatterns.end());
+        const auto missing = std::ranges::find_if(m_missingValues, [&](const MissingValue& value) {
+            const bool isExporter = value.kind == MissingValue::Kind::DeadAddress &&
+                job.canonicalSettings.find('"' + value.name + '"') != std::string::npos;
+            return isExporter || containsValue(addresses, value.name);
+        });
+        if (missing == m_missingValues.end())
+            sources.push_back({.job = name});
+        else
+            addLost({.job = name},
+                formatText(I18n::tr("The job %1 needs %2, which is still to be filled in."), {name, missing->name}),
+                AlertFate::Waiting);
+    }
+
+    void addChartJobs(const DeployedServer& server)
+    {
+        const std::string reason = I18n::tr("The export does not have the chart's own scrape jobs.");
+        if (server.syntax == ServerSyntax::PrometheusChart)
+            addLost({.job = {}, .isJobCertain = false}, reason);
+        const yaml::Node* values = server.platform.chartValues.get();
+        if (values == nullptr)
+            return;
+        const auto isOn = [&](std::string_view component) {
+            return memberText(memberOf(values, component), "enabled") != "false";
+        };
+        for (const auto& [job, component, prefixes] : stackChartJobs) {
+            const bool isExporter = component == "kubeStateMetrics" || component == "nodeExporter";
+            if (isOn(component) && (isExporter || isOn("kubernetesServiceMonitors")))
+                addLost({.job = std::string(job), .metricPrefixes = splitAt(prefixes, ' ')}, reason,
+                    m_plan.platform.isForChart() ? AlertFate::Kept : AlertFate::Lost);
+        }
+        for (const std::string kind : {"ServiceMonitor", "PodMonitor"})
+            for (const yaml::Node& monitor : itemsOf(memberAt(values, "prometheus.additional" + kind + "s"))) {
+                ScrapeJob job;
+                job.name.value = memberText(&monitor, "name");
+                job.canonicalSettings = canonicalYaml(monitor);
+                addMonitor({.kind = kind, .name = job.name.value}, job);
+            }
+    }
+
+    const ExportPlan& m_plan;
+    const std::vector<MissingValue>& m_missingValues;
+    std::set<std::string> m_serverJobs; ///< The values of `job` with which the export scrapes its servers.
+    std::map<std::string, std::set<std::string>> m_exportedJobs; ///< The static targets and discovery keys of each job.
+};
+
+using SourceList = std::vector<const SeriesSource*>;
+
+template <class Predicate> SourceList filterSources(const SourceList& sources, const Predicate& accepts)
+{
+    SourceList out;
+    std::ranges::copy_if(
+        sources, std::back_inserter(out), [&](const SeriesSource* source) { return accepts(*source); });
+    return out;
+}
+
+/// Returns the sources that may have the metric `name`.
+SourceList sourcesOfMetric(const SourceList& sources, const std::string& name)
+{
+    if (name.empty() || name == "up" || name.starts_with("scrape_") || name.starts_with("process_") ||
+        name.starts_with("go_"))
+        return sources;
+    const SourceList owners = filterSources(sources, [&](const SeriesSource& source) {
+        return std::ranges::any_of(source.metricPrefixes, [&](const auto& prefix) { return name.starts_with(prefix); });
+    });
+    const bool isRecorded = containsValue(name, ':'); // by a rule that is not among the files
+    return !owners.empty() ? owners : filterSources(sources, [&](const SeriesSource& source) {
+        return source.metricPrefixes.empty() || (isRecorded && !source.isServers);
+    });
+}
+
+} // namespace
+
+std::vector<SeriesSource> findSeriesSources(const Deployment& input, const Deployment& exported, const ExportPlan& plan,
+    const std::vector<MissingValue>& missingValues)
+{
+    SourceComparison comparison(exported, plan, missingValues);
+    for (const DeployedServer& server : input.servers)
+        if (server.prometheus)
+            comparison.addServer(server);
+    return std::move(comparison.sources);
+}
+
+AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources)
+{
+    const auto acceptsJob = [&](const std::string& job) {
+        return std::ranges::all_of(selector.matchers,
+            [&](const model::Matcher& matcher) { return matcher.name() != "job" || matcher.matches(job); });
+    };
+    SourceList all;
+    for (const SeriesSource& source : sources)
+        all.push_back(&source);
+    const bool namesJob = !acceptsJob("");
+    SourceList candidates = filterSources(all, [&](const SeriesSource& source) { return acceptsJob(source.job); });
+    const bool isGuess = namesJob && candidates.empty();
+    if (isGuess)
+        candidates = filterSources(all, [](const SeriesSource& source) { return !source.isJobCertain; });
+    else if (!namesJob)
+        candidates = sourcesOfMetric(candidates, selector.name);
+    const auto isKeptServers = [](const SeriesSource* source) {
+        return source->isServers && source->fate == AlertFate::Kept;
+    };
+    if (std::ranges::any_of(candidates, isKeptServers)) // the servers' series have only got another label
+        std::erase_if(
+            candidates, [&](const SeriesSource* source) { return source->isServers && !isKeptServers(source); });
+    if (candidates.empty())
+        return {};
+    const auto [best, worst] = std::ranges::minmax(candidates, {}, &SeriesSource::fate);
+    const bool isCertain = best->fate == AlertFate::Lost && !isGuess;
+    return {.alert = {},
+        .fate = isCertain ? AlertFate::Lost : std::min(worst->fate, AlertFate::MaybeLost),
+        .reason = worst->fate == AlertFate::Kept ? "" : worst->reason};
+}
+
+} // namespace halab::deploy

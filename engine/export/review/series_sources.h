@@ -1,0 +1,32 @@
+#pragma once
+
+// Lists where the input gets its series from, and whether the export still does. See lost_alerts.h.
+
+#include "export/plan.h"
+#include "export/review/alert_fate.h"
+#include "export/target.h"
+#include "promql/ast.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::deploy {
+
+/// A scrape job, a monitor or an exporter of a chart.
+struct SeriesSource {
+    std::string job; ///< The label `job` of its series.
+    bool isJobCertain = true; ///< False for a monitor. Its name is only the usual value of that label.
+    std::vector<std::string> metricPrefixes = {}; ///< What the names of its metrics start with. Empty if unknown.
+    bool isServers = false; ///< It scrapes only Prometheus servers and Alertmanagers.
+    AlertFate fate = AlertFate::Kept;
+    std::string reason = {}; ///< A translated sentence, unless the source is kept.
+};
+
+/// Returns the sources of `input` with their fates, and those with which `exported` scrapes its own servers.
+std::vector<SeriesSource> findSeriesSources(const Deployment& input, const Deployment& exported, const ExportPlan& plan,
+    const std::vector<MissingValue>& missingValues);
+
+/// Returns the fate of the series that `selector` selects. AlertVerdict::alert is empty.
+AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources);
+
+} // namespace halab::deploy

@@ -1,0 +1,169 @@
+// The export target for Docker Compose on one machine.
+
+#include "export/targets/writers.h"
+#include "export/versions.h"
+
+namespace halab::deploy {
+
+namespace {
+
+constexpr std::string_view composeHeaderTemplate =
+    R"(# @WHO@ on one machine. This is fine for a test.
+# To survive the failure of a machine, run one of each on two machines (see README.md).
+
+@PROJECT@
+services:
+)";
+
+constexpr std::string_view composeAlertmanagerTemplate = R"(  @NAME@:
+    image: prom/alertmanager:@VERSION@
+    restart: unless-stopped
+    @WHY-STOP@
+    stop_grace_period: 1m
+    hostname: @NAME@
+    command:
+    - --config.file=/etc/alertmanager/alertmanager.yml
+    - --storage.path=/alertmanager
+    - @URL@
+    @MORE@
+    @PEERS@
+    @ENV@
+    @WHY-PORTS@
+    ports: ["127.0.0.1:@PORT@:9093"]
+    volumes:
+    @WHY-FOLDER@
+    - ./@CONF@:/etc/alertmanager:ro
+    @WHY-VOLUME@
+    - @NAME@:/alertmanager
+    @TAIL@
+
+)";
+
+constexpr std::string_view composePrometheusTemplate = R"(  @NAME@:
+    image: prom/prometheus:@VERSION@
+    restart: unless-stopped
+    @WHY-STOP@
+    stop_grace_period: 5m
+    hostname: @NAME@
+    command:
+    - --config.file=/etc/prometheus/prometheus.yml
+    - --storage.tsdb.path=/prometheus
+    - --storage.tsdb.retention.time=@RETENTION@
+    @SIZE@
+    - @URL@
+    @MORE@
+    environment:
+      @WHY-REPLICA@
+      REPLICA: @NAME@
+      @ENV@
+    ports: ["127.0.0.1:@PORT@:9090"]
+    volumes:
+    - ./@CONF@:/etc/prometheus:ro
+    @WHY-VOLUME@
+    - @NAME@:/prometheus
+    @TAIL@
+
+)";
+
+constexpr std::string_view composeReceiverTemplate =
+    R"(  # Stands in for your pager. To see the notifications: docker compose logs --follow @NAME@
+  @NAME@:
+    image: busybox:@VERSION@
+    command: httpd -f -p 8080 -h /www
+    volumes: ["./webhook:/www:ro"]
+
+)";
+
+/// Returns `text` as a YAML comment for the first server of a kind, and an empty string for the others.
+std::string commentForFirstMember(std::size_t member, std::string_view text)
+{
+    return member == 0 ? "    # " + std::string(text) + "\n" : "";
+}
+
+std::string renderComposeService(const ExportPlan& plan, const ServerGroup& group, std::size_t i)
+{
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    std::string peers;
+    for (const PlannedServer& peer : group.members)
+        peers += "    - --cluster.peer=" + peer.name + ":9094\n";
+    if (group.size() == 1)
+        peers.clear();
+    const std::string size = group.flagValue("storage.tsdb.retention.size", "");
+    const std::string port = std::to_string(localPort(plan, group, i)), url = customExternalUrl(group, i);
+    return fillPlaceholders(isPrometheus ? composePrometheusTemplate : composeAlertmanagerTemplate,
+        {{"WHY-STOP",
+             commentForFirstMember(i,
+                 isPrometheus ? "A large server needs time to stop cleanly. If it is killed, its next start is slow."
+                              : "A clean stop saves the silences and tells the other Alertmanagers.")},
+            {"PEERS",
+                (i == 0 && group.size() > 1
+                        ? commentForFirstMember(0,
+                              group.size() == 2
+                                  ? "Both Alertmanagers know both peers. So the last one to start finds the other."
+                                  : "All Alertmanagers know all peers. So the last one to start finds the others.")
+                        : "") +
+                    peers},
+            {"WHY-PORTS",
+                commentForFirstMember(
+                    i, "Only the web port is published. Gossip (9094, TCP and UDP) stays inside the network.")},
+            {"WHY-FOLDER",
+                commentForFirstMember(i,
+                    "Mount the folder, not the file. If an editor replaces the file, the container would keep the old "
+                    "one.")},
+            {"WHY-VOLUME",
+                commentForFirstMember(i,
+                    isPrometheus ? "Each server needs its own volume. Two servers would destroy each other's data."
+                                 : "Each Alertmanager needs its own volume, for silences and the notification log.")},
+            {"WHY-REPLICA",
+                i == 0 ? "      # Becomes the label that tells " + std::string(group.size() == 2 ? "the two" : "them") +
+                        " apart. Everything else is the same.\n"
+                       : ""},
+            {"TAIL", composeServiceTail(group, group.members[i].name)},
+            {"ENV",
+                (isPrometheus || group.environment.empty() ? "" : "    environment:\n") +
+                    formatEnvironment(group, "      @K@: '@V@'\n")},
+            {"RETENTION", retentionTime(group)},
+            {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
+            {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)}, {"CONF", configFolderOf(group, i)},
+            {"URL",
+                quotedForCompose("--web.external-url=" +
+                    (url.empty() ? group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) : url))},
+            {"PORT", port}, {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
+            {"NAME", group.members[i].name}});
+}
+
+} // namespace
+
+void writeCompose(const ExportPlan& plan, ExportResult& out)
+{
+    std::string text = fillPlaceholders(
+        composeHeaderTemplate, {{"WHO", describeServerCounts(plan)}, {"PROJECT", composeProjectName(plan)}});
+    std::string volumes = "volumes:\n";
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        for (std::size_t i = 0; i < group->size(); ++i) {
+            text += renderComposeService(plan, *group, i);
+            volumes += "  " + group->members[i].name + ":\n";
+        }
+    if (usesLabReceiver(plan))
+        text += fillPlaceholders(
+            composeReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(versions::busybox)}});
+    addGeneratedFile(out, "compose.yaml", text + volumes);
+    addConfigFiles(plan, out);
+    addReceiverScript(plan, out);
+
+    const std::string servers = joinAllServerNames(plan);
+    addContainerSecretsStep(plan, out);
+    out.runbook.installation.push_back({"docker compose up --detach", describeServerCounts(plan) + " start."});
+    addVerificationSteps(plan, out,
+        {.execPrefix = "docker compose exec @NAME@ ",
+            .logs = usesLabReceiver(plan) ? "docker compose logs --follow " + plan.labReceiverHost + " &" : "",
+            .stop = "docker compose stop @NAME@",
+            .start = "docker compose start @NAME@"});
+    out.runbook.reload.push_back({containerReloadCommand("docker compose exec @NAME@ ", servers),
+        "After a change in conf/: makes all servers read their files again."});
+    out.runbook.prerequisites.emplace_back(
+        "Docker with Compose 2 or later, and no other Compose project of the same name.");
+    out.runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay."});
+}
+
+} // namespace halab::deploy

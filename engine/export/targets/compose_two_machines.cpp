@@ -1,0 +1,245 @@
+// The export target for Docker Compose on several machines: one shared compose.yaml, and one .env file per machine.
+
+#include "base/text.h"
+#include "export/targets/writers.h"
+#include "export/versions.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+namespace {
+
+constexpr std::string_view multiMachineHeaderTemplate = R"(# @WHO@. Use the same file on @BOTH@. Only .env differs.
+
+@PROJECT@
+services:
+)";
+
+constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
+    image: prom/alertmanager:@VERSION@
+    @PROFILE@
+    restart: unless-stopped
+    stop_grace_period: 1m
+    command:
+    - --config.file=/etc/alertmanager/alertmanager.yml
+    - --storage.path=/alertmanager
+    - @URL@
+    @MORE@
+    # The other machines reach this Alertmanager at this address. The default is the container's own address, which
+    # they cannot reach. It must be an IP address, not a name.
+    - --cluster.advertise-address=${ADDRESS}:9094
+    @PEERS@
+    @ENV@
+    ports:
+    - "${ADDRESS}:9093:9093"
+    # Gossip needs both: UDP for probes, TCP for full state syncs. With only one, the Alertmanagers lose each other.
+    - "${ADDRESS}:9094:9094/tcp"
+    - "${ADDRESS}:9094:9094/udp"
+    volumes:
+    - ./@CONF@:/etc/alertmanager:ro
+    - alertmanager:/alertmanager
+    @TAIL@
+
+)";
+
+constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
+    image: prom/prometheus:@VERSION@
+    @PROFILE@
+    restart: unless-stopped
+    stop_grace_period: 5m
+    command:
+    - --config.file=/etc/prometheus/prometheus.yml
+    - --storage.tsdb.path=/prometheus
+    - --storage.tsdb.retention.time=@RETENTION@
+    @SIZE@
+    - @URL@
+    @MORE@
+    environment:
+      REPLICA: ${REPLICA:?set it in .env}
+      @ENV@
+    ports: ["${ADDRESS}:9090:9090"]
+    # Resolves the names in the configuration files without DNS, which may have failed.
+    extra_hosts:
+    @HOSTS@
+    volumes:
+    - ./@CONF@:/etc/prometheus:ro
+    - prometheus:/prometheus
+    @TAIL@
+
+)";
+
+/// Returns the Compose `extra_hosts` entries that map each server's name to its machine's address variable. Only a
+/// machine's first entry checks that the variable is set, with ${MACHINE_1:?…}.
+std::string renderExtraHosts(const ExportPlan& plan)
+{
+    std::string out;
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i) {
+        const std::string variable = "MACHINE_" + std::to_string(i + 1);
+        std::string address = "${" + variable + ":?set it in .env}";
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+            if (group->memberOnMachine(i) == nullptr)
+                continue;
+            out += "    - " + group->memberOnMachine(i)->name + ":" + address + "\n";
+            address = "${" + variable + "}";
+        }
+    }
+    return out;
+}
+
+std::string renderComposePeerFlags(const ExportPlan& plan)
+{
+    if (plan.alertmanager.size() == 2)
+        return "    - --cluster.peer=${PEER}:9094\n";
+    std::string out;
+    for (std::size_t i = 0; plan.alertmanager.size() > 2 && i < plan.alertmanager.size(); ++i)
+        out += "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machineIndex + 1) +
+            "}:9094\n";
+    return out;
+}
+
+/// Returns true if the servers in `group` run on some of the export's machines, but not on all. Their Compose service
+/// then needs a profile.
+bool needsProfile(const ServerGroup& group, const ExportPlan& plan)
+{
+    return !group.empty() && group.size() < plan.machineAddresses.size();
+}
+
+std::string profileOf(const ServerGroup& group)
+{
+    return group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
+}
+
+std::string renderProfilesVariable(const ExportPlan& plan, std::size_t machine)
+{
+    std::vector<std::string> activeProfiles;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (needsProfile(*group, plan) && group->memberOnMachine(machine) != nullptr)
+            activeProfiles.push_back(profileOf(*group));
+    const bool hasPrometheusProfile = needsProfile(plan.prometheus, plan),
+               hasAlertmanagerProfile = needsProfile(plan.alertmanager, plan);
+    if (!hasPrometheusProfile && !hasAlertmanagerProfile)
+        return {};
+    const std::string suffix = hasPrometheusProfile && hasAlertmanagerProfile ? "."
+                                                                              : " in addition to the " +
+            std::string(hasPrometheusProfile ? "Alertmanager" : "Prometheus") + ". Empty: nothing else.";
+    return "# What runs here" + suffix + "\nCOMPOSE_PROFILES=" + joined(activeProfiles, ",") + "\n";
+}
+
+bool hasZones(const ExportPlan& plan)
+{
+    return std::ranges::any_of(
+        plan.machinePlacements, [](const ServerPlacement& placement) { return !placement.zone.empty(); });
+}
+
+std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
+{
+    std::string out = "# Copy this file to .env on " + plan.machineNames[machine] + ".\n";
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
+        out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machineHost(i) + "\n";
+    out += "ADDRESS=" + plan.machineHost(machine) + "\n";
+    const PlannedServer *server = plan.prometheus.memberOnMachine(machine),
+                        *member = plan.alertmanager.memberOnMachine(machine);
+    if (const auto& pair = plan.alertmanager.members; pair.size() == 2)
+        out += "PEER=" + plan.machineHost(pair[member == pair.data() ? 1 : 0].machineIndex) + "\n";
+    if (!plan.prometheus.empty()) // compose.yaml requires REPLICA on every machine
+        out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
+    if (!plan.alertmanager.areFilesShared() && member != nullptr)
+        out += "MEMBER=" + member->name + "\n";
+    if (hasZones(plan))
+        out += std::string(zoneVariable) + "=" + plan.machinePlacements[machine].zone + "\n";
+    return out + renderProfilesVariable(plan, machine);
+}
+
+std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan& plan)
+{
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const std::string size = group.flagValue("storage.tsdb.retention.size", ""), url = sharedExternalUrl(group);
+    const std::string profile = !needsProfile(group, plan)
+        ? ""
+        : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(group) + "]\n";
+    const std::string variables =
+        (hasZones(plan) ? fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}}) : "") +
+        formatEnvironment(group, "      @K@: '@V@'\n");
+    return fillPlaceholders(isPrometheus ? multiMachinePrometheusTemplate : multiMachineAlertmanagerTemplate,
+        {{"ENV", (isPrometheus || variables.empty() ? "" : "    environment:\n") + variables},
+            {"TAIL", composeServiceTail(group, isPrometheus ? "${REPLICA}" : "${MEMBER}")},
+            {"HOSTS", renderExtraHosts(plan)}, {"PEERS", renderComposePeerFlags(plan)}, {"PROFILE", profile},
+            {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)},
+            {"CONF",
+                group.areFilesShared() ? "conf"
+                    : isPrometheus     ? "conf/${REPLICA}"
+                                       : "conf/${MEMBER}"},
+            {"RETENTION", retentionTime(group)},
+            {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
+            {"URL",
+                url.empty() ? "--web.external-url=" + group.web.urlPrefix() +
+                        "${ADDRESS}:" + std::to_string(defaultWebPort(group.kind)) + externalUrlPath(group)
+                            : quotedForCompose("--web.external-url=" + url)},
+            {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)}});
+}
+
+std::string describeMachineLayout(const ExportPlan& plan)
+{
+    if (needsProfile(plan.prometheus, plan) || needsProfile(plan.alertmanager, plan))
+        return describeServerCounts(plan) + " on " + std::to_string(plan.machineAddresses.size()) + " machines";
+    const std::string perMachine = plan.prometheus.empty() ? "One Alertmanager"
+        : plan.alertmanager.empty()                        ? "One Prometheus"
+                                                           : "One Prometheus and one Alertmanager";
+    return perMachine + " on each of " +
+        (plan.machineAddresses.size() == 2 ? "two" : std::to_string(plan.machineAddresses.size())) + " machines";
+}
+
+} // namespace
+
+void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
+{
+    std::string text = fillPlaceholders(multiMachineHeaderTemplate,
+        {{"WHO", describeMachineLayout(plan)}, {"PROJECT", composeProjectName(plan)},
+            {"BOTH", bothOrAll(plan.machineAddresses.size())}});
+    std::string volumes = "volumes:\n";
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        if (!group->empty()) {
+            text += renderMultiMachineService(*group, plan);
+            volumes += group->kind == ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
+        }
+    if (std::ranges::any_of(
+            plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; })) {
+        text +=
+            "# Without it, the containers cannot reach an IPv6 address.\nnetworks:\n  default: {enable_ipv6: true}\n\n";
+        out.runbook.prerequisites.emplace_back("For IPv6: Docker 27 and Compose 2.24, or later.");
+    }
+    addGeneratedFile(out, "compose.yaml", text + volumes);
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
+        addGeneratedFile(out, plan.machineNames[i] + ".env", renderEnvFile(plan, i));
+    addConfigFiles(plan, out);
+    reportDifferingExternalUrls(plan, out);
+
+    const std::string amtool = "docker compose exec alertmanager " + amtoolCommand(plan, "127.0.0.1");
+    Runbook& runbook = out.runbook;
+    const std::vector<std::string>& all = plan.machineNames;
+    addContainerSecretsStep(plan, out, all);
+    for (const std::string& machine : all)
+        runbook.installation.push_back({"cp " + machine + ".env .env && docker compose up --detach",
+            "Starts the containers of this machine.", {}, {machine}});
+    const auto withAlertmanager = machinesOf(plan, plan.alertmanager);
+    if (plan.alertmanager.size() > 1)
+        runbook.verification.push_back({amtool + "cluster show -o extended",
+            "You see the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses.",
+            ExportPromise::ClusterForms, withAlertmanager});
+    if (!plan.alertmanager.empty())
+        runbook.verification.push_back({amtool + testAlertArguments(plan),
+            "Sends a test alert. Run this on each machine at the same time. " + std::string(testAlertOutcome),
+            ExportPromise::TestAlert, withAlertmanager});
+    addOutageSteps(plan, out, "docker compose stop prometheus", "docker compose start prometheus", true);
+    runbook.prerequisites.emplace_back("On each machine: a copy of this folder, Docker with Compose 2 or later, and no "
+                                       "other Compose project of the same name.");
+    if (plan.alertmanager.web.hasTls)
+        runbook.prerequisites.emplace_back(
+            "A `server_name` in the `tls_config` for amtool, which connects to 127.0.0.1.");
+    runbook.reload.push_back({containerReloadCommand("docker compose exec @NAME@ ", "$(docker compose ps --services)"),
+        "After a change in conf/: makes the servers read their files again.", {}, all});
+    runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay.", {}, all});
+}
+
+} // namespace halab::deploy

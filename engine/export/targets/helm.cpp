@@ -1,0 +1,357 @@
+// Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
+
+#include "base/ranges.h"
+#include "base/text.h"
+#include "export/configuration/reasons.h"
+#include "export/documents/markdown.h"
+#include "export/targets/operator_fields.h"
+#include "export/targets/operator_translator.h"
+#include "export/targets/writers.h"
+#include "export/targets/yaml_nodes.h"
+#include "export/versions.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+constexpr std::string_view releaseValuesTemplate =
+    R"yaml(# For the chart kube-prometheus-stack @CHART@, installed as the release @NAME@.
+fullnameOverride: @FULLNAME@
+namespaceOverride: @NAMESPACE@
+prometheusOperator:
+  # Set this to false if your cluster has an operator already.
+  enabled: true
+  # Keeps this operator away from the servers of others.
+  prometheusInstanceSelector: release=@NAME@
+  alertmanagerInstanceSelector: release=@NAME@
+  thanosRulerInstanceSelector: release=@NAME@
+
+@COMPONENTS@
+)yaml";
+
+constexpr std::string_view prometheusValuesTemplate = R"yaml(
+prometheus:
+  prometheusSpec:
+    image: {tag: @VERSION@}
+    # The default of the chart is a single server.
+    replicas: @REPLICAS@
+    # Never two on one node. If your cluster has only one node, use "soft".
+    podAntiAffinity: hard
+    @ZONES@
+    @RESOURCES@
+    @SELECTORS@
+    @FIELDS@
+    # Keeps the samples when the pod is deleted.
+    storageSpec:
+      volumeClaimTemplate:
+        spec:
+          @CLAIM@
+  @MONITOR@
+  @OWN-MONITORS@
+  podDisruptionBudget:
+    enabled: @BUDGET@
+  service:
+    # The servers hold slightly different samples. Without affinity, graphs would jump at each refresh.
+    sessionAffinity: ClientIP
+)yaml";
+
+constexpr std::string_view alertmanagerValuesTemplate = R"yaml(
+alertmanager:
+  alertmanagerSpec:
+    image: {tag: @VERSION@}
+    @WHY-THREE@
+    replicas: @REPLICAS@
+    podAntiAffinity: hard
+    @ZONES@
+    @RESOURCES@
+    # By default, every AlertmanagerConfig of the cluster would add its routes.
+    alertmanagerConfigSelector:
+      matchLabels: {release: @NAME@}
+    @FIELDS@
+    storage:
+      volumeClaimTemplate:
+        spec:
+          @CLAIM@
+  @MONITOR@
+  podDisruptionBudget:
+    enabled: @BUDGET@
+    minAvailable: @LEAST@
+  # Helm merges this into the chart's own configuration, so it sets every key that the chart has a value for.
+  config:
+)yaml";
+
+constexpr std::string_view targetsConfigMapHeader = R"yaml(
+# The target lists that jobs read. Prometheus notices changes by itself.
+extraManifests:
+- apiVersion: v1
+  kind: ConfigMap
+  metadata:
+    name: prometheus-@NAME@-targets
+  data:
+)yaml";
+
+/// Rule group that alerts when a Prometheus stops. The chart discovers its servers, so a missing pod has no `up` series
+/// that could be 0. The rule therefore counts the running servers. The endpoint filter excludes each pod's config
+/// reloader, which the chart scrapes under the same job.
+constexpr std::string_view chartPrometheusDownRule = R"yaml(- name: servers
+  rules:
+  - alert: PrometheusDown
+    expr: count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@
+    for: 5m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "Only {{ $value }} of @N@ Prometheus servers are up."
+)yaml";
+
+/// The parts that the chart installs unless they are disabled.
+constexpr auto chartComponents =
+    std::to_array<std::string_view>({"grafana", "kubeStateMetrics", "nodeExporter", "kubernetesServiceMonitors"});
+
+/// The top-level values that decide what the chart's own monitors scrape and which of its alerts exist.
+constexpr auto chartAlertingValues = std::to_array<std::string_view>({"commonLabels", "coreDns", "customRules",
+    "defaultRules", "kube-state-metrics", "kubeApiServer", "kubeControllerManager", "kubeDns", "kubeEtcd", "kubeProxy",
+    "kubeScheduler", "kubeStateMetrics", "kubelet", "kubernetesServiceMonitors", "nodeExporter",
+    "prometheus-node-exporter", "prometheus-windows-exporter", "windowsMonitoring"});
+
+/// Returns the user's values if the input is a release of this chart, or nullptr.
+const yaml::Node* inputChartValues(const ExportPlan& plan)
+{
+    return (plan.prometheus.empty() ? plan.alertmanager : plan.prometheus)
+        .members.front()
+        .server->platform.chartValues.get();
+}
+
+/// Returns values of the input as YAML, without their secrets.
+std::string redactedValuesYaml(const ExportPlan& plan, const yaml::Node& values)
+{
+    return values.isNull() ? "" : redact::Redactor(plan.redactor).redactFile("values.yaml", formatYaml(values));
+}
+
+/// Returns the values for the chart's other parts and its rules. They are all off, unless the input is a release of
+/// this chart.
+yaml::Node componentValues(const ExportPlan& plan)
+{
+    const yaml::Node disabled = parseResolvedYaml("enabled: false");
+    yaml::Node out;
+    if (const yaml::Node* input = inputChartValues(plan)) {
+        for (const auto& [key, value] : input->members)
+            if (containsValue(chartAlertingValues, key.scalar))
+                ensureMember(out, key.scalar) = value;
+            else if (memberText(&value, "enabled") == "false" && key.scalar != "alertmanager" &&
+                !key.scalar.starts_with("prometheus"))
+                ensureMember(out, key.scalar) = disabled;
+    } else {
+        out = parseResolvedYaml("defaultRules: {create: false}");
+        for (const std::string_view component : chartComponents)
+            ensureMember(out, component) = disabled;
+    }
+    for (const auto& [name, value] : plan.selection.objectLabels)
+        ensureMember(ensureMember(out, "commonLabels"), name) = makeStringNode(value);
+    return out;
+}
+
+/// Returns the monitors that the user has written into the values.
+std::string ownMonitorsYaml(const ExportPlan& plan)
+{
+    yaml::Node out;
+    for (const std::string key : {"additionalServiceMonitors", "additionalPodMonitors"})
+        if (const yaml::Node* monitors = memberAt(inputChartValues(plan), "prometheus." + key))
+            ensureMember(out, key) = *monitors;
+    return indentedText(redactedValuesYaml(plan, out), 2);
+}
+
+/// Returns the kept selectors in the notation of the chart, which takes an empty value for its default.
+std::string prometheusSelectorsYaml(const ExportPlan& plan)
+{
+    yaml::Node out;
+    for (const auto& [key, selector] : plan.selection.selectors.members)
+        if (!selector.members.empty())
+            ensureMember(out, key.scalar) = selector;
+        else if (!key.scalar.ends_with("NamespaceSelector"))
+            ensureMember(out, key.scalar + "NilUsesHelmValues") = parseResolvedYaml("false");
+    return out.isNull() ? "" : "# The selectors of your input.\n" + formatYaml(out);
+}
+
+std::string escapeHelmTemplate(std::string text)
+{
+    replaceAll(text, "{{", escapedHelmBraces);
+    return text;
+}
+
+/// Returns the group's operator fields under the names that the chart has for them.
+std::string chartSpecYaml(const ServerGroup& group)
+{
+    yaml::Node fields = group.operatorFields;
+    for (const std::string label : {"replicaExternalLabelName", "prometheusExternalLabelName"})
+        if (memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
+            takeMember(fields, label);
+            ensureMember(fields, label + "Clear") = parseResolvedYaml("true");
+        }
+    if (yaml::Node alerting = takeMember(fields, "alerting"); !alerting.isNull())
+        ensureMember(fields, "alertingEndpoints") = takeMember(alerting, "alertmanagers");
+    const char* const withoutValue = group.kind == ServerKind::Prometheus ? "rules" : "enableFeatures";
+    if (yaml::Node value = takeMember(fields, withoutValue); !value.isNull())
+        ensureMember(ensureMember(fields, "additionalConfig"), withoutValue) = std::move(value);
+    return textOf(embeddableLines({}, fields));
+}
+
+/// Returns whether a job has only static targets, and all of them are exported servers.
+bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
+{
+    for (const yaml::Node& config : itemsOf(memberOf(&job, "static_configs")))
+        for (const yaml::Node& target : itemsOf(memberOf(&config, "targets")))
+            if (!isAddressOfGroup(plan.prometheus, target.scalar) &&
+                !isAddressOfGroup(plan.alertmanager, target.scalar))
+                return false;
+    return !usesServiceDiscovery(job);
+}
+
+/// Returns additionalScrapeConfigs. The chart scrapes its servers itself, so a job for them stays only if a rule names
+/// it.
+std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>& jobs)
+{
+    const auto& setup = plan.prometheus.members.front().server->prometheus;
+    const std::string expressions = !setup ? ""
+                                           : joined(setup->recordingRules) +
+            joined(setup->alerts, "\n", [](const AlertRule& rule) { return rule.expression.value; });
+    std::string out;
+    for (const EmbeddedJob& job : jobs) {
+        const auto isNamed = [&](char before) { return expressions.find(before + job.name) != std::string::npos; };
+        if (!isSelfMonitoringJob(plan, job.node) || std::ranges::any_of(std::string_view("\"'|*"), isNamed))
+            out += textOf(job.lines);
+    }
+    return out.empty() ? out : "additionalScrapeConfigs:\n" + out;
+}
+
+/// Returns the TLS settings for the chart's ServiceMonitor of `group`, taken from the job that scrapes the group.
+std::string chartMonitorYaml(const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
+{
+    const std::string& host = group.members.front().host;
+    const auto job = std::ranges::find_if(
+        jobs, [&](const EmbeddedJob& candidate) { return textOf(candidate.lines).find(host) != std::string::npos; });
+    if (!group.web.hasTls || job == jobs.end())
+        return {};
+    yaml::Node tls = toOperatorTlsConfig(memberOf(&job->node, "tls_config"));
+    if (memberOf(&tls, "serverName") == nullptr)
+        ensureMember(tls, "serverName") = makeStringNode(host);
+    return "  serviceMonitor:\n    scheme: https\n    tlsConfig:\n" + indentedText(formatYaml(tls), 6);
+}
+
+/// Returns the `prometheus` or `alertmanager` section of values.yaml.
+AnnotatedLines programValues(const ExportPlan& plan, const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
+{
+    if (group.empty())
+        return linesOf("\n# The chart starts one by default.\n" + programName(group.kind) + ":\n  enabled: false\n");
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(
+        isPrometheus ? prometheusValuesTemplate : alertmanagerValuesTemplate,
+        {{"NAME", plan.platform.name},
+            {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
+            {"WHY-THREE", indentedText(threeReplicasComment(group), 4)}, {"REPLICAS", std::to_string(group.size())},
+            {"ZONES", zoneSpreadYaml(group, plan.platform.selectorOf(group.kind), 4)},
+            {"RESOURCES", kubernetesResourcesYaml(group, 4)}, {"CLAIM", claimSpecYaml(group, 10)},
+            {"BUDGET", group.size() > 1 ? "true" : "false # it would block every drain of the only pod"},
+            {"LEAST", std::to_string(std::max<std::size_t>(group.size(), 2) - 1)},
+            {"MONITOR", chartMonitorYaml(group, jobs)}, {"OWN-MONITORS", ownMonitorsYaml(plan)},
+            {"SELECTORS", indentedText(prometheusSelectorsYaml(plan), 4)},
+            {"FIELDS",
+                indentedText(
+                    escapeHelmTemplate(chartSpecYaml(group) + (isPrometheus ? chartJobsYaml(plan, jobs) : "")), 4)}}));
+    if (isPrometheus)
+        return out;
+    const ConfigFiles& files = group.files.front();
+    AnnotatedLines configuration = files.back().lines;
+    std::erase_if(
+        configuration, [](const AnnotatedLine& line) { return line.reason.text == reasons::sharedFile.text; });
+    appendLines(out, indented(embeddableLines(configuration, parseResolvedYaml(textOf(configuration))), 4));
+    if (files.size() > 1)
+        out.push_back({.text = "  templateFiles:"});
+    for (std::size_t i = 0; i + 1 < files.size(); ++i)
+        appendLines(out, indented(fileEntry(files[i].path, files[i].lines), 2));
+    return out;
+}
+
+/// `hasChartRules` means that the chart's own rules watch the servers and send the heartbeat.
+AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
+{
+    auto files = collectRuleFiles(plan);
+    std::erase_if(files, [&](const EmbeddedRuleFile& file) { return file.isGenerated && hasChartRules; });
+    std::set<std::string> names;
+    bool countsServers = false; // an earlier export may have added the alert
+    for (const EmbeddedRuleFile& file : files) {
+        names.insert(file.name);
+        countsServers =
+            countsServers || textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos;
+    }
+    if (plan.prometheus.size() > 1 && !countsServers)
+        files.push_back({.name = claimResourceName("servers", names),
+            .groups = linesOf(fillPlaceholders(chartPrometheusDownRule,
+                {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}}))});
+    std::ranges::sort(files, {}, &EmbeddedRuleFile::name);
+    AnnotatedLines out = linesOf(files.empty() ? "" : "\nadditionalPrometheusRulesMap:\n");
+    for (EmbeddedRuleFile& file : files) {
+        appendLines(out, linesOf("  " + quotedForYaml(file.name) + ":\n    groups:\n"));
+        appendLines(out, indented(std::move(file.groups), 4));
+    }
+    return out;
+}
+
+} // namespace
+
+void writeHelm(const ExportPlan& plan, ExportResult& out)
+{
+    const PlatformTraits& platform = plan.platform;
+    const std::string version(versions::kubePrometheusStack);
+    const yaml::Node components = componentValues(plan);
+    const bool hasChartRules = memberText(memberOf(&components, "defaultRules"), "create") != "false";
+    AnnotatedLines values = linesOf(fillPlaceholders(releaseValuesTemplate,
+        {{"CHART", version}, {"NAME", platform.name}, {"FULLNAME", platform.chartFullName},
+            {"NAMESPACE", platform.nameSpace},
+            {"COMPONENTS",
+                "# The chart's other parts and its own alerts are on only if you had them before.\n" +
+                    redactedValuesYaml(plan, components)}}));
+    const auto jobs = plan.prometheus.empty() ? std::vector<EmbeddedJob>{} : collectScrapeJobs(plan);
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        appendLines(values, programValues(plan, *group, jobs));
+    if (!plan.prometheus.empty()) {
+        appendLines(values, ruleValues(plan, hasChartRules));
+        if (const AnnotatedLines lists = targetFileEntries(plan.prometheus); !lists.empty())
+            appendLines(values,
+                linesOf(fillPlaceholders(targetsConfigMapHeader, {{"NAME", platform.name}}) +
+                    indentedText(escapeHelmTemplate(textOf(lists)), 2)));
+        out.omissionNotes.emplace_back(
+            "A fixed list of the servers: the chart discovers them, so `up == 0` does not notice a missing pod. With "
+            "several replicas, the alert `PrometheusDown` in values.yaml does.");
+    }
+    out.files.push_back({.path = "values.yaml", .lines = std::move(values)});
+    reportDifferingExternalUrls(plan, out);
+    out.runbook.prerequisites.emplace_back(
+        "Helm 3 or later, and the right to create resource definitions and cluster roles. If the cluster has a "
+        "prometheus-operator already, set `prometheusOperator.enabled` to `false` in values.yaml.");
+    if (const std::string& former = plan.selection.formerRelease; !former.empty())
+        out.runbook.prerequisites.push_back("No other release of this chart named " + markdownCode(former) +
+            ". The servers still select the rules and monitors with its label, so they would load the chart's own "
+            "twice. "
+            "To upgrade that release instead, export again with " +
+            markdownCode("--name=" + former) + ".");
+    if (memberText(memberOf(&components, "nodeExporter"), "enabled") != "false")
+        out.runbook.prerequisites.emplace_back(
+            "A namespace that allows privileged pods, for the chart's node exporter.");
+    const std::string release = platform.name +
+        " kube-prometheus-stack --repo https://prometheus-community.github.io/helm-charts --version " + version +
+        " --namespace " + platform.nameSpace + " --values values.yaml" +
+        joined(plan.secretChartValues, "",
+            [](const auto& value) { return " --set-file " + quotedForShell(value.first + "=" + value.second); });
+    addKubernetesSteps(plan, out,
+        {.install = "helm install " + release,
+            .update = "helm upgrade " + release,
+            .remove = "helm uninstall " + platform.name + " --namespace " + platform.nameSpace});
+}
+
+} // namespace halab::deploy

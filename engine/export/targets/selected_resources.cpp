@@ -1,0 +1,238 @@
+#include "export/targets/selected_resources.h"
+
+#include "export/plan.h"
+#include "export/targets/operator_translator.h"
+#include "export/targets/yaml_nodes.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace halab::deploy {
+
+namespace {
+
+using LabelMap = std::map<std::string, std::string>;
+
+struct SelectableKind {
+    std::string_view kind, selectorPrefix;
+};
+constexpr auto selectableKinds =
+    std::to_array<SelectableKind>({{"PrometheusRule", "rule"}, {"ServiceMonitor", "serviceMonitor"},
+        {"PodMonitor", "podMonitor"}, {"Probe", "probe"}, {"ScrapeConfig", "scrapeConfig"}});
+
+constexpr char namespaceNameLabel[] = "kubernetes.io/metadata.name";
+
+bool belongsToExport(const LabelMap& labels)
+{
+    const auto instance = labels.find("app.kubernetes.io/instance");
+    return instance != labels.end() && instance->second.starts_with("halab-");
+}
+
+/// Returns whether the selector chooses only the objects of an earlier export, which this one replaces.
+bool selectsOnlyExport(const yaml::Node& selector, const PlatformSettings& input)
+{
+    const LabelMap labels = stringMapOf(memberOf(&selector, "matchLabels"));
+    const bool isExportedRelease =
+        memberText(memberOf(input.chartValues.get(), "prometheusOperator"), "prometheusInstanceSelector")
+            .starts_with("release=");
+    return selector.members.size() == 1 && labels.size() == 1 &&
+        (belongsToExport(labels) || (isExportedRelease && labels.contains("release")));
+}
+
+/// Makes a selector that requires some values of the label `key` accept `value`, too. Returns another of those values.
+std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::string& value)
+{
+    auto expressions = takeMember(selector, "matchExpressions").items;
+    yaml::Node labels = takeMember(selector, "matchLabels");
+    if (const yaml::Node* required = memberOf(&labels, key); required != nullptr && required->scalar != value) {
+        expressions.push_back(parseResolvedYaml("{key: " + key + ", operator: In}"));
+        ensureMember(expressions.back(), "values") = makeListNode({takeMember(labels, key)});
+    }
+    std::string other;
+    for (yaml::Node& expression : expressions) {
+        if (memberText(&expression, "key") != key || memberText(&expression, "operator") != "In")
+            continue;
+        auto values = takeMember(expression, "values").items;
+        if (std::ranges::count(values, value, &yaml::Node::scalar) == 0)
+            values.push_back(makeStringNode(value));
+        other = values.front().scalar == value ? other : values.front().scalar;
+        ensureMember(expression, "values") = makeListNode(std::move(values));
+    }
+    if (!labels.members.empty())
+        ensureMember(selector, "matchLabels") = std::move(labels);
+    if (!expressions.empty())
+        ensureMember(selector, "matchExpressions") = makeListNode(std::move(expressions));
+    return other;
+}
+
+/// Returns labels with which an object matches the selector.
+LabelMap labelsSelectedBy(const yaml::Node& selector)
+{
+    LabelMap out = stringMapOf(memberOf(&selector, "matchLabels"));
+    for (const yaml::Node& expression : itemsOf(memberOf(&selector, "matchExpressions"))) {
+        const auto& values = itemsOf(memberOf(&expression, "values"));
+        if (const std::string how = memberText(&expression, "operator"); how == "In" || how == "Exists")
+            out.try_emplace(memberText(&expression, "key"), values.empty() ? "halab" : values.front().scalar);
+    }
+    return out;
+}
+
+void keepSelectors(const ExportPlan& plan, const PlatformSettings& input, KeptSelection& out)
+{
+    const PlatformTraits& platform = plan.platform;
+    for (const auto& [kind, prefix] : selectableKinds) {
+        const std::string field = std::string(prefix) + "Selector", scope = std::string(prefix) + "NamespaceSelector";
+        const yaml::Node* written = memberOf(input.operatorSpec.get(), field);
+        if (written == nullptr || selectsOnlyExport(*written, input))
+            continue;
+        yaml::Node selector = *written;
+        if (const auto former = platform.isForChart() ? alsoAccept(selector, "release", platform.name) : "";
+            !former.empty())
+            out.formerRelease = former;
+        if (platform.isForChart() || kind == "PrometheusRule" || kind == "ScrapeConfig")
+            out.objectLabels.merge(labelsSelectedBy(selector));
+        const yaml::Node* writtenScope = memberOf(input.operatorSpec.get(), scope);
+        yaml::Node namespaces = writtenScope != nullptr ? *writtenScope : yaml::Node{};
+        if (writtenScope == nullptr) // it means the namespace of the resource
+            ensureMember(ensureMember(namespaces, "matchLabels"), namespaceNameLabel) =
+                makeStringNode(input.nameSpace.empty() ? platform.nameSpace : input.nameSpace);
+        alsoAccept(namespaces, namespaceNameLabel, platform.nameSpace);
+        out.namespaceLabels.merge(labelsSelectedBy(namespaces));
+        ensureMember(out.selectors, field) = std::move(selector);
+        ensureMember(out.selectors, scope) = std::move(namespaces);
+    }
+    convertToStrings(out.selectors);
+    out.namespaceLabels.erase(namespaceNameLabel);
+    if (platform.isForChart())
+        out.objectLabels.erase("release");
+}
+
+/// Returns the monitors that kube-prometheus-stack makes from the user's values.
+std::vector<SelectedResource> monitorsInChartValues(const PlatformSettings& input, const LabelMap& labels)
+{
+    std::vector<SelectedResource> out;
+    for (const std::string kind : {"ServiceMonitor", "PodMonitor"})
+        for (yaml::Node spec : itemsOf(memberAt(input.chartValues.get(), "prometheus.additional" + kind + "s"))) {
+            SelectedResource& monitor = out.emplace_back();
+            monitor.kind = kind;
+            monitor.name = takeMember(spec, "name").scalar;
+            const yaml::Node ownLabels = takeMember(spec, "additionalLabels");
+            monitor.labels = stringMapOf(&ownLabels);
+            monitor.labels.insert(labels.begin(), labels.end());
+            yaml::Node root;
+            ensureMember(root, "spec") = std::move(spec);
+            monitor.root = std::make_shared<const yaml::Node>(std::move(root));
+        }
+    return out;
+}
+
+/// Returns the spec of `resource`. Its rules and static targets come from the exported files, which may have edits.
+AnnotatedLines renderSelectedSpec(ExportPlan& plan, const SelectedResource& resource, KeptSelection& out)
+{
+    if (resource.kind == "PrometheusRule") {
+        const auto& files = plan.prometheus.files.front();
+        const auto file = std::ranges::find(files, resource.generatedName, &ExportedFile::path);
+        if (file == files.end())
+            return {};
+        out.ruleFiles.insert(file->path);
+        AnnotatedLines lines = linesOf("groups:");
+        appendLines(lines, embeddableRuleGroups(*file));
+        return lines;
+    }
+    yaml::Node spec = *memberOf(resource.root.get(), "spec");
+    if (!resource.generatedName.empty()) {
+        out.jobs.insert(resource.generatedName);
+        auto jobs = collectScrapeJobs(plan);
+        std::erase_if(jobs, [&](const EmbeddedJob& job) { return job.name != resource.generatedName; });
+        if (jobs.size() == 1) { // several resources may have one jobName
+            ensureMember(spec, "staticConfigs") = takeMember(jobs.front().node, "static_configs");
+            convertToStrings(ensureMember(spec, "staticConfigs"));
+        }
+    }
+    AnnotatedLines lines = embeddableLines({}, std::move(spec));
+    redactRemainingSecrets(lines, plan, selectedResourcesFileName);
+    return lines;
+}
+
+/// Adds the names in all references of the form {name: …, key: …}.
+void collectReferencedNames(const yaml::Node& node, std::set<std::string>& out)
+{
+    if (memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
+        out.insert(memberText(&node, "name"));
+    for (const yaml::Node& item : node.items)
+        collectReferencedNames(item, out);
+    for (const yaml::Member& member : node.members)
+        collectReferencedNames(member.value, out);
+}
+
+void addSelectedManifest(
+    ExportPlan& plan, const PlatformSettings& input, const SelectedResource& resource, KeptSelection& out)
+{
+    AnnotatedLines spec = renderSelectedSpec(plan, resource, out);
+    if (spec.empty())
+        return;
+    std::string nameSpace = resource.nameSpace.empty() ? input.nameSpace : resource.nameSpace;
+    if (nameSpace.empty() || isTemplate(nameSpace))
+        nameSpace = plan.platform.nameSpace;
+    if (nameSpace != plan.platform.nameSpace)
+        out.namespaces.insert(nameSpace);
+    std::set<std::string> references;
+    if (resource.kind != "PrometheusRule")
+        collectReferencedNames(*memberOf(resource.root.get(), "spec"), references);
+    for (const std::string& name : references)
+        out.monitorsByReference[nameSpace + "/" + name].insert(resource.name);
+    yaml::Node head = parseResolvedYaml("{apiVersion: monitoring.coreos.com/" +
+        std::string(resource.kind == "ScrapeConfig" ? "v1alpha1" : "v1") + ", kind: " + resource.kind + "}");
+    yaml::Node& metadata = ensureMember(head, "metadata");
+    ensureMember(metadata, "name") = makeStringNode(resource.name);
+    ensureMember(metadata, "namespace") = makeStringNode(nameSpace);
+    for (const auto& [name, value] : resource.labels)
+        ensureMember(ensureMember(metadata, "labels"), name) = makeStringNode(value);
+    appendLines(out.manifests,
+        linesOf((out.manifests.empty() ? "# The rules and monitors of your input, under their own names. Removing the "
+                                         "export leaves them.\n"
+                                       : "---\n") +
+            formatYaml(head) + "spec:\n"));
+    appendLines(out.manifests, indented(std::move(spec), 2));
+}
+
+} // namespace
+
+bool KeptSelection::keepsSelectorOf(std::string_view kind) const
+{
+    const auto* found = std::ranges::find(selectableKinds, kind, &SelectableKind::kind);
+    return found != selectableKinds.end() &&
+        memberOf(&selectors, std::string(found->selectorPrefix) + "Selector") != nullptr;
+}
+
+bool KeptSelection::selectsMonitors() const
+{
+    return std::ranges::any_of(selectableKinds,
+        [&](const SelectableKind& row) { return row.kind != "PrometheusRule" && keepsSelectorOf(row.kind); });
+}
+
+KeptSelection planKeptSelection(ExportPlan& plan)
+{
+    KeptSelection out;
+    const PlatformSettings& input = plan.prometheus.members.front().server->platform;
+    if (!input.operatorSpec || !input.selectedResources)
+        return out;
+    keepSelectors(plan, input, out);
+    std::vector<SelectedResource> resources = *input.selectedResources;
+    if (!plan.platform.isForChart()) { // the values keep these otherwise
+        const yaml::Node* selector = memberOf(&out.selectors, "serviceMonitorSelector");
+        for (auto& monitor :
+            monitorsInChartValues(input, selector != nullptr ? labelsSelectedBy(*selector) : LabelMap()))
+            resources.push_back(std::move(monitor));
+    }
+    for (const SelectedResource& resource : resources)
+        if (out.keepsSelectorOf(resource.kind) && !resource.isFromChart && !resource.watchesServers &&
+            !belongsToExport(resource.labels) && memberOf(resource.root.get(), "spec") != nullptr)
+            addSelectedManifest(plan, input, resource, out);
+    return out;
+}
+
+} // namespace halab::deploy

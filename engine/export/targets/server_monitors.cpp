@@ -1,0 +1,84 @@
+// Replaces the ServiceMonitors of the input's own servers, which would not find the exported ones, with scrape jobs.
+
+#include "base/text.h"
+#include "deploy/sources/kubernetes/operator.h"
+#include "export/configuration/prometheus_edits.h"
+#include "export/configuration/reasons.h"
+#include "export/targets/writers.h"
+#include "export/targets/yaml_nodes.h"
+
+#include <algorithm>
+#include <map>
+
+namespace halab::deploy {
+
+namespace {
+
+/// Returns the labels of a target of each monitor that scrapes servers, by the label `job` and the kind of server.
+std::map<std::pair<std::string, ServerKind>, model::Labels> findMonitoredServers(const PrometheusConfigEditor& editor)
+{
+    std::map<std::pair<std::string, ServerKind>, model::Labels> out;
+    for (const ScrapeJob& job : editor.server.prometheus->jobs)
+        for (const MonitorEndpoint& endpoint : job.monitorEndpoints.value_or(std::vector<MonitorEndpoint>()))
+            for (const MonitorTarget& target : endpoint.targets)
+                if (const DeployedServer* server = editor.deployment.server(target.server);
+                    server != nullptr && server->kind != ServerKind::Other && !target.isSidecar)
+                    out.try_emplace({std::string(target.labels.get("job")), server->kind}, target.labels);
+    return out;
+}
+
+std::string renderServerJob(const ServerGroup& group, const std::string& name, const model::Labels& labels)
+{
+    const std::string prefix = routePrefixOf(group);
+    std::string out = "\n- job_name: " + quotedForYaml(name) + "\n" +
+        (prefix.empty() ? "" : "  metrics_path: " + quotedForYaml(prefix + "/metrics") + "\n") +
+        indentedText(group.web.clientYaml, 2) +
+        "  static_configs:\n  # Your rules select the servers by these labels, which their ServiceMonitor gave them.\n"
+        "  - targets:\n";
+    for (const PlannedServer& member : group.members)
+        out += "    - " + member.host + ":" + std::to_string(defaultWebPort(group.kind)) + "\n";
+    std::string sharedLabels;
+    for (const char* label : {"container", "endpoint", "namespace", "service"})
+        if (!labels.get(label).empty())
+            sharedLabels += "      " + std::string(label) + ": " + quotedForYaml(labels.get(label)) + "\n";
+    return out + (sharedLabels.empty() ? "" : "    labels:\n" + sharedLabels);
+}
+
+} // namespace
+
+Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)
+{
+    if (!editor.server.prometheus)
+        return {};
+    const PrometheusSetup& setup = *editor.server.prometheus;
+    const ExportPlan& plan = editor.plan;
+    YamlEditor& file = editor.file;
+    const YamlPath jobs{"scrape_configs"};
+    const auto indexOfJob = [&](std::string_view name) {
+        const auto& items = itemsOf(file.at(jobs));
+        const auto found =
+            std::ranges::find_if(items, [&](const yaml::Node& job) { return memberText(&job, "job_name") == name; });
+        return found == items.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - items.begin()));
+    };
+    const std::string expressions = joined(setup.recordingRules) +
+        joined(setup.alerts, "\n", [](const AlertRule& rule) { return rule.expression.value; });
+    bool hasAdded = false;
+    for (const auto& [key, labels] : findMonitoredServers(editor)) {
+        const auto& [job, kind] = key;
+        const bool isChartJob = plan.platform.isForChart() && job == plan.platform.instanceOf(kind);
+        if (job.empty() || isChartJob || indexOfJob(job) || expressions.find(job) == std::string::npos)
+            continue;
+        const std::string text =
+            renderServerJob(kind == ServerKind::Prometheus ? plan.prometheus : plan.alertmanager, job, labels);
+        HALAB_TRY(file.at(jobs) != nullptr ? file.addItem(jobs, text, reasons::selfMonitoring)
+                                           : file.addMembers({}, "\nscrape_configs:" + text, reasons::selfMonitoring));
+        hasAdded = true;
+    }
+    // Servers that lose their job here get another one from addSelfMonitoringTargets().
+    const auto replaced = indexOfJob(kubernetes::selfMonitoringJobName);
+    const bool isUsersJob = std::ranges::any_of(
+        setup.jobs, [](const ScrapeJob& job) { return job.name.value == kubernetes::selfMonitoringJobName; });
+    return hasAdded && replaced && !isUsersJob ? file.removeItem(jobs / *replaced, reasons::selfMonitoring) : Status();
+}
+
+} // namespace halab::deploy

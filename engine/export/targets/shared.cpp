@@ -1,0 +1,191 @@
+// Implements the helpers in writers.h that several export targets share.
+
+#include "base/url.h"
+#include "export/configuration/reasons.h"
+#include "export/targets/writers.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::deploy {
+
+namespace {
+
+constexpr std::string_view receiverScript = R"(#!/bin/sh
+# Stands in for your pager during tests: prints every notification.
+cat >&2
+echo >&2
+printf 'Content-Type: text/plain\r\n\r\nok\n'
+)";
+
+} // namespace
+
+void addGeneratedFile(ExportResult& out, std::string path, std::string_view text, bool isScript)
+{
+    out.files.push_back(
+        {.path = std::move(path), .lines = annotateGeneratedText(text), .isGenerated = true, .isScript = isScript});
+}
+
+std::string configFolderOf(const ServerGroup& group, std::size_t member)
+{
+    return group.areFilesShared() ? "conf" : "conf/" + group.members[member].name;
+}
+
+void addConfigFiles(const ExportPlan& plan, ExportResult& out)
+{
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (std::size_t i = 0; i < group->files.size(); ++i)
+            for (ExportedFile file : group->files[i]) {
+                file.path = configFolderOf(*group, i) + "/" + file.path;
+                if (out.file(file.path) == nullptr)
+                    out.files.push_back(std::move(file));
+            }
+}
+
+void addReceiverScript(const ExportPlan& plan, ExportResult& out)
+{
+    if (usesLabReceiver(plan))
+        addGeneratedFile(out, "webhook/cgi-bin/index.cgi", receiverScript, true);
+}
+
+std::uint16_t localPort(const ExportPlan& plan, const ServerGroup& group, std::size_t member)
+{
+    // The first server keeps its published port, and the others get the following ports.
+    const auto firstPortOf = [](const ServerGroup& servers) -> std::size_t {
+        const DeployedServer* server = servers.empty() ? nullptr : servers.members.front().server;
+        for (const PublishedPort& port : server != nullptr ? server->publishedPorts : std::vector<PublishedPort>{})
+            if (port.port == defaultWebPort(servers.kind) && port.hostPort != 0)
+                return port.hostPort;
+        return defaultWebPort(servers.kind);
+    };
+    std::size_t first = firstPortOf(group);
+    if (const std::size_t end = firstPortOf(plan.prometheus) + plan.prometheus.size();
+        group.kind == ServerKind::Alertmanager && first < end && first + group.size() > firstPortOf(plan.prometheus))
+        first = end;
+    return static_cast<std::uint16_t>(first + member);
+}
+
+std::string externalUrlPath(const ServerGroup& group)
+{
+    const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
+    const SourceValue* url = server != nullptr ? server->flag("web.external-url") : nullptr;
+    const auto host = url != nullptr ? url->value.find("://") : std::string::npos;
+    const auto path = host != std::string::npos ? url->value.find('/', host + 3) : std::string::npos;
+    return path == std::string::npos || path + 1 == url->value.size() ? "" : url->value.substr(path);
+}
+
+std::string routePrefixOf(const ServerGroup& group)
+{
+    std::string out = group.flagValue("web.route-prefix", externalUrlPath(group));
+    while (out.ends_with('/'))
+        out.pop_back();
+    return out.empty() || out.starts_with('/') ? out : "/" + out;
+}
+
+std::string retentionTime(const ServerGroup& group)
+{
+    const bool hasSize = !group.flagValue("storage.tsdb.retention.size", "").empty();
+    return group.flagValue("storage.tsdb.retention.time", hasSize ? "0" : "15d");
+}
+
+std::string customExternalUrl(const ServerGroup& group, std::size_t member)
+{
+    const DeployedServer* server = group.members[member].server;
+    const SourceValue* text = server != nullptr ? server->flag("web.external-url") : nullptr;
+    const auto url = text != nullptr && text->known ? parseUrl(text->value) : fail(ErrorKind::NotFound, {});
+    const auto isServerHost = [&](const std::string& host) {
+        return host.empty() || lint::isLoopback(host) || lint::isIpLiteral(host) || host == server->name ||
+            host == server->machine || std::ranges::find(server->names, host) != server->names.end();
+    };
+    return !url || isServerHost(url->host) ? "" : text->value;
+}
+
+std::string sharedExternalUrl(const ServerGroup& group)
+{
+    std::string first = group.empty() ? "" : customExternalUrl(group, 0);
+    for (std::size_t i = 1; i < group.size(); ++i)
+        if (group.members[i].server != nullptr && customExternalUrl(group, i) != first)
+            return {};
+    return first;
+}
+
+void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out)
+{
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (std::size_t i = 0; sharedExternalUrl(*group).empty() && i < group->size(); ++i)
+            if (const std::string url = customExternalUrl(*group, i); !url.empty())
+                out.omissionNotes.push_back("`--web.external-url=" + url + "` of " + group->members[i].name +
+                    ": all servers of a kind use the same flags. Add it by hand.");
+}
+
+std::string formatExtraFlags(
+    const ServerGroup& group, std::string_view lineTemplate, std::string (*quote)(std::string_view))
+{
+    static constexpr std::array<std::string_view, 3> handledPrefixes{
+        "--storage.tsdb.retention.time=", "--storage.tsdb.retention.size=", "--enable-feature=expand"};
+    std::string out;
+    for (const std::string& argument : group.arguments)
+        if (std::ranges::none_of(
+                handledPrefixes, [&](std::string_view prefix) { return argument.starts_with(prefix); }))
+            out += fillPlaceholders(lineTemplate, {{"A", quote(argument)}});
+    return out;
+}
+
+std::string secretsMount(const ServerGroup& group, const std::string& server)
+{
+    return "secrets/" + (group.areFilesShared() ? programName(group.kind) : server) + ":/run/secrets:ro";
+}
+
+std::string composeServiceTail(const ServerGroup& group, const std::string& server)
+{
+    return (group.secretFiles.empty() ? "" : "    - ./" + secretsMount(group, server) + "\n") +
+        formatResourceLines(group, {"    mem_limit: @SIZE@\n", "    mem_reservation: @SIZE@\n", "    cpus: @CORES@\n"});
+}
+
+std::string composeProjectName(const ExportPlan& plan)
+{
+    return plan.options->name.empty() ? "" : "name: " + plan.options->name + "\n";
+}
+
+std::string quotedForYaml(std::string_view text) { return yaml::quoteScalar(text); }
+
+std::string quotedForCompose(std::string_view text)
+{
+    std::string escaped;
+    for (const char c : text)
+        escaped.append(c == '$' ? 2 : 1, c);
+    return yaml::quoteScalar(escaped);
+}
+
+std::string quotedForShell(std::string_view text)
+{
+    const auto isPlain = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+            std::string_view("-_=.,/:@%+").find(c) != std::string_view::npos;
+    };
+    if (std::ranges::all_of(text, isPlain))
+        return std::string(text);
+    std::string out = "'";
+    for (const char c : text)
+        out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return out + "'";
+}
+
+std::string numberSequence(std::size_t count)
+{
+    std::string out;
+    for (std::size_t i = 1; i <= count; ++i)
+        out.append(out.empty() ? "" : " ").append(std::to_string(i));
+    return out;
+}
+
+bool hasSequentialNames(const ServerGroup& group)
+{
+    for (std::size_t i = 0; i < group.size(); ++i)
+        if (group.members[i].name != programName(group.kind) + "-" + std::to_string(i + 1))
+            return false;
+    return true;
+}
+
+} // namespace halab::deploy

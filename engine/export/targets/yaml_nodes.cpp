@@ -1,0 +1,117 @@
+#include "export/targets/yaml_nodes.h"
+
+#include "base/ranges.h"
+#include "deploy/yaml_serializer.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace {
+
+void removeOverriddenMembers(yaml::Node& node)
+{
+    std::set<std::string> seen;
+    for (auto i = std::ssize(node.members); i-- > 0;)
+        if (const auto member = node.members.begin() + i; seen.insert(member->key.scalar).second)
+            removeOverriddenMembers(member->value);
+        else
+            node.members.erase(member);
+    for (yaml::Node& item : node.items)
+        removeOverriddenMembers(item);
+}
+
+/// Quotes the values that the servers read as strings, but Helm and Kubernetes would not. Returns whether any changed.
+bool quoteStringSettings(yaml::Node& node, bool isString)
+{
+    static constexpr auto stringKeys = std::to_array<std::string_view>({"alert", "annotations", "expr", "for",
+        "interval", "job_name", "keep_firing_for", "labels", "match", "match_re", "name", "params", "query_offset",
+        "receiver", "record", "regex", "replacement", "source_match", "target_match"});
+    bool isChanged = isString && node.kind == yaml::Node::Kind::Scalar && yaml::tagOf(node) != "!!str";
+    node.quoted = node.quoted || isChanged || node.scalar.find('\n') != std::string::npos;
+    for (yaml::Node& item : node.items)
+        isChanged = quoteStringSettings(item, isString) || isChanged;
+    for (auto& [key, value] : node.members) {
+        isChanged = isChanged || yaml::tagOf(key) != "!!str" || key.part != 0 || (isString && value.isNull());
+        if (isString && value.isNull())
+            value = makeStringNode("");
+        isChanged = quoteStringSettings(value, isString || containsValue(stringKeys, key.scalar)) || isChanged;
+    }
+    return isChanged;
+}
+
+} // namespace
+
+yaml::Node parseResolvedYaml(const std::string& text)
+{
+    yaml::Node out = yaml::load(text, {}, yaml::Dialect::GoV2).value_or(yaml::Node{});
+    if (memberOf(&out, "groups") != nullptr && text.find("<<") != std::string::npos) // rule files merge differently
+        out = yaml::load(text, {}, yaml::Dialect::GoV3).value_or(out);
+    removeOverriddenMembers(out);
+    return out;
+}
+
+yaml::Node makeStringNode(std::string text)
+{
+    return {.kind = yaml::Node::Kind::Scalar, .scalar = std::move(text), .quoted = true, .items = {}, .members = {}};
+}
+
+yaml::Node makeListNode(std::vector<yaml::Node> items)
+{
+    return {.kind = yaml::Node::Kind::Sequence, .scalar = {}, .items = std::move(items), .members = {}};
+}
+
+yaml::Node takeMember(yaml::Node& map, std::string_view key)
+{
+    const yaml::Node* found = memberOf(&map, key);
+    yaml::Node out = found != nullptr ? *found : yaml::Node{};
+    std::erase_if(map.members, [&](const yaml::Member& member) { return member.key.scalar == key; });
+    return out;
+}
+
+void convertToStrings(yaml::Node& node) { quoteStringSettings(node, true); }
+
+std::string formatYaml(const yaml::Node& node)
+{
+    const std::string text = toBlockYaml(node);
+    std::string compact;
+    bool followsDash = false;
+    for (const std::string& line : splitLines(text)) {
+        const std::string content = line.substr(std::min(indentOf(line), line.size()));
+        compact += (followsDash ? content : line) + (content == "-" ? " " : "\n");
+        followsDash = content == "-";
+    }
+    return canonicalYaml(parseResolvedYaml(compact)) == canonicalYaml(node) ? compact
+                                                                            : text; // a text may have such lines
+}
+
+std::string indentedText(std::string_view text, std::size_t spaces) { return textOf(indented(linesOf(text), spaces)); }
+
+AnnotatedLines embeddableLines(AnnotatedLines lines, yaml::Node node)
+{
+    std::erase_if(lines, [](const AnnotatedLine& line) { return line.text == "---"; });
+    yaml::Node embedded = parseResolvedYaml("value:\n" + indentedText(textOf(lines), 2));
+    if (quoteStringSettings(node, false) || canonicalYaml(takeMember(embedded, "value")) != canonicalYaml(node))
+        return linesOf(formatYaml(node));
+    return lines;
+}
+
+Status addMissingMembers(YamlEditor& file, const yaml::Node& defaults, const EditReason& reason, const YamlPath& path)
+{
+    for (const auto& [key, value] : defaults.members) {
+        const YamlPath member = path / key.scalar;
+        if (file.at(member) != nullptr || (file.has(member) && !value.members.empty())) {
+            HALAB_TRY(addMissingMembers(file, value, reason, member));
+        } else if (!file.has(member) && memberOf(file.at(path), key.scalar) == nullptr) {
+            yaml::Node added;
+            ensureMember(added, key.scalar) = value;
+            HALAB_TRY(file.addMembers(path, formatYaml(added), reason));
+        }
+    }
+    return {};
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,127 @@
+#include "lint/rules/sending.h"
+
+#include "alertmanager/notify/templates.h"
+#include "base/i18n.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "deploy/setups.h"
+#include "deploy/yaml_values.h"
+#include "lint/rule_table.h"
+#include "lint/server_facts.h"
+
+#include <algorithm>
+#include <set>
+
+namespace halab::deploy::lint {
+
+namespace {
+
+/// Returns the names in actions such as {{ template "name" . }}, for one `keyword`.
+std::set<std::string> findTemplateNames(std::string_view text, const std::string& keyword)
+{
+    static const Regex action = *Regex::compile(R"(^\{\{-?\s*(\w+)\s*["`]([^"`\\\n]+)["`])");
+    std::set<std::string> out;
+    for (auto at = text.find("{{"); at != std::string_view::npos; at = text.find("{{", at + 2))
+        if (std::string words;
+            action.expandFirst(text.substr(at), "${1} ${2}", words) && words.starts_with(keyword + " "))
+            out.insert(words.substr(keyword.size() + 1));
+    return out;
+}
+
+void collectTemplateUses(const yaml::Node& node, const std::string& file, std::vector<SourceValue>& out)
+{
+    for (const std::string& name : findTemplateNames(node.scalar, "template"))
+        if (!findTemplateNames(node.scalar, "define").contains(name))
+            out.push_back({.value = name, .location = locationOf(node, file)});
+    for (const yaml::Node& item : node.items)
+        collectTemplateUses(item, file, out);
+    for (const yaml::Member& member : node.members)
+        collectTemplateUses(member.value, file, out);
+}
+
+void checkTemplateUndefined(const DeploymentView& view, RuleReporter& report)
+{
+    for (const DeployedServer& server : view.deployment().servers)
+        if (server.alertmanager && !view.deployment().isRunning && wereAllTemplatesRead(server))
+            for (const SourceValue& name : findUndefinedTemplates(server))
+                report.add(
+                    {&server}, name.location, formatText(I18n::tr("The template “%1” is not defined."), {name.value}));
+}
+
+void checkReceiverOnLocalhost(const DeploymentView& view, RuleReporter& report)
+{
+    for (const DeployedServer& server : view.deployment().servers) {
+        if (!server.alertmanager || view.deployment().isRunning || !isContainer(server) || isOnHostNetwork(server))
+            continue;
+        for (const DeployedReceiver& receiver : server.alertmanager->receivers)
+            for (const DeployedIntegration& integration : receiver.integrations)
+                if (const auto url = parseUrl(integration.url.value); url && isLoopback(url->host) &&
+                    view.resolveAddress(server,
+                            {.value = "localhost:" + std::to_string(url->portOrDefault()), .location = {}},
+                            ServerKind::Other)
+                        .resolvesToNothing())
+                    report.add({&server}, integration.url.location,
+                        formatText(I18n::tr("The receiver %1 is at localhost, which is Alertmanager's own container."),
+                            {receiver.name.value}));
+    }
+}
+
+} // namespace
+
+std::vector<SourceValue> findUndefinedTemplates(const DeployedServer& alertmanager)
+{
+    const ServerFile* file = configurationFile(alertmanager);
+    std::vector<SourceValue> out;
+    if (const auto* receivers = file == nullptr ? nullptr : memberOf(file->document.root.get(), "receivers"))
+        collectTemplateUses(*receivers, file->document.location.file, out);
+    if (file == nullptr || out.empty())
+        return out;
+    std::set<std::string> defined;
+    for (const SourceDocument* document : referencedDocuments(alertmanager, *file, "templates")) {
+        defined.emplace(fileNameOf(document->location.file));
+        for (const char* keyword : {"define", "block"})
+            defined.merge(findTemplateNames(document->text, keyword));
+    }
+    const auto defaults = halab::alertmanager::Templates::defaults({.traits = halab::alertmanager::newestRelease()});
+    std::erase_if(out, [&](const SourceValue& name) {
+        const auto expanded = defaults->text("{{ template \"" + name.value + "\" }}", {});
+        return defined.contains(name.value) || expanded || !expanded.error().message.ends_with("not defined");
+    });
+    return out;
+}
+
+bool wereAllTemplatesRead(const DeployedServer& alertmanager)
+{
+    const ServerFile* file = configurationFile(alertmanager);
+    if (file == nullptr)
+        return false;
+    const auto documents = referencedDocuments(alertmanager, *file, "templates");
+    return documents.size() >= itemsOf(memberOf(file->document.root.get(), "templates")).size() &&
+        std::ranges::all_of(documents, &SourceDocument::known) &&
+        (alertmanager.operatorGeneratedFiles.empty() || !documents.empty());
+}
+
+const LintRule templateUndefined{
+    .id = "template-undefined",
+    .severity = Severity::Warning,
+    .description = "A receiver uses a template that neither Alertmanager nor a file under templates defines.",
+    .consequence = "Alertmanager starts, and then gives up each notification of this integration.",
+    .fix = I18n::trNoop("Correct the name, or define the template in a file that is listed under templates."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
+    .check = checkTemplateUndefined,
+};
+
+const LintRule receiverOnLocalhost{
+    .id = "receiver-on-localhost",
+    .severity = Severity::Warning,
+    .description = "Alertmanager runs in a container with its own network, and a webhook points to localhost.",
+    .consequence = "Nothing else listens in that container, so each notification fails.",
+    .fix = I18n::trNoop("Use the name of the receiver's container, or the address of its machine."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml, needs::alertmanagerNetwork}),
+    .check = checkReceiverOnLocalhost,
+};
+
+} // namespace halab::deploy::lint

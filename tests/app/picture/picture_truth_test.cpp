@@ -1,0 +1,235 @@
+// Solves every lab in simulation, and compares cards, phones and the story with what the nodes' HTTP APIs report. It
+// compares at the end of every step, at every event of the story, and when a notification log entry arrives.
+// The same run shows whether the cards tell the lab's story, and whether the picture fits its space.
+// Further runs make random mistakes: HALAB_SEEDS=20 plays every lab with 20 seeds, from HALAB_SEED on.
+
+#include "app/guide/mistake_maker.h"
+#include "app/picture/caption_claims.h"
+#include "app/picture/picture_space.h"
+#include "app/played_lab.h"
+#include "base/json.h"
+#include "common/node_state/state_history.h"
+#include "common/node_state/state_texts.h"
+#include "host/vocabulary.h"
+#include "lab/words/step_story.h"
+#include "support/registry.h"
+
+#include <QDir>
+
+using namespace halab;
+using namespace halab::app;
+using namespace std::chrono_literals;
+
+class PictureTruthTest : public QObject {
+    Q_OBJECT
+
+    /// Returns the API path that reports the state of a node of this kind, or nullptr.
+    static const char* pathOf(lab::NodeKind kind)
+    {
+        using enum lab::NodeKind;
+        return kind == Prometheus  ? "/api/v1/alerts"
+            : kind == Alertmanager ? "/api/v2/alerts"
+            : kind == Receiver     ? "/api/notifications"
+                                   : nullptr;
+    }
+
+    static QString reportedBy(lab::NodeKind kind, const json::Value& response)
+    {
+        const auto& list = kind == lab::NodeKind::Prometheus ? response["data"]["alerts"] : response;
+        QStringList out;
+        for (std::size_t i = 0; i < list.size(); ++i) {
+            const auto& entry = list.at(i);
+            out << QString::fromStdString(kind == lab::NodeKind::Receiver
+                    ? entry["status"].text()
+                    : entry["labels"]["alertname"].text() + (entry["state"].text() == "pending" ? " pending" : ""));
+        }
+        out.sort();
+        return out.join(", ");
+    }
+
+    /// The views' data for one run.
+    struct Picture {
+        StateHistory history;
+        lab::StoryBuilder story;
+        std::map<std::string, std::vector<Time>> starts;
+
+        QString shownFor(const lab::NodeView& node, lab::Snapshot snapshot, Time at) const
+        {
+            snapshot.now = at;
+            // A receiver reports only what it has received since its last start.
+            const Time start = *std::prev(std::ranges::upper_bound(starts.at(node.name), at));
+            auto state = history.at(snapshot, {.phone = true}, start);
+            QStringList out;
+            for (const auto& token : state.tokens[node.name])
+                if (!token.isResolved)
+                    out << token.title.section(" · ", 0, 0) + (token.status.startsWith("pending") ? " pending" : "");
+            if (const auto phone = state.cards[node.name].phone)
+                out = QStringList(phone->firingCount, "firing") + QStringList(phone->resolvedCount, "resolved");
+            using enum lab::StoryBlock::Kind;
+            const auto inStory = std::ranges::count_if(story.blocks(zeroTime, at), [&](const lab::StoryBlock& block) {
+                return block.node == node.name && block.from >= start &&
+                    (block.kind == Received || (block.isOpen() && (block.kind == Pending || block.kind == Firing)));
+            });
+            out.sort();
+            if (node.kind != lab::NodeKind::Alertmanager && inStory != out.size())
+                out << QString("but %1 in the story").arg(inStory);
+            return out.join(", ");
+        }
+    };
+
+    /// Patterns that a badge or token of the lab must match at some time.
+    const QMultiMap<QString, QString> m_expectedCardTexts{
+        {"lose-one-prometheus", "alertmanager-2: InstanceDown.*: waits 3 s, .* left"},
+        {"lose-one-prometheus", "alertmanager-2: InstanceDown.*: stays quiet, already sent"},
+        {"tell-every-one", "alertmanager-.: AppDown · app-1: "},
+        {"one-label-too-many", "alertmanager-1: AppDown · replica="}, // two alerts with one name
+        {"rolling-upgrade", "alertmanager-.: .*: start delay, .* left"},
+        {"elected-replica", "store: keeps only prometheus-"},
+        {"lose-one-prometheus", "^prometheus-1 to prometheus-2: last scrape failed"},
+        {"lose-one-prometheus", "^alertmanager-1 to alertmanager-2: log entry: InstanceDown was sent"},
+        {"silence-sync", "^alertmanager-2 to alertmanager-1: silence for InstanceDown"},
+        {"silence-sync", "^alertmanager-1 to alertmanager-2: end of the silence for InstanceDown"},
+        {"name-each-other", "^alertmanager-3 to alertmanager-1: 3 joins failed"},
+        {"half-a-reload", "^alertmanager-2: .*Group keys in its log: .*job=.*\\{alertname=.AppDown.\\}"},
+        {"lost-silences", "^alertmanager-1: .*1 in memory, 0 in the snapshot on disk"},
+        {"lost-silences", "^alertmanager-2: .*0 in memory, 1 in the snapshot on disk"},
+        {"lost-silences", "^alertmanager-2: disk wiped$"},
+        {"lost-silences", "^alertmanager-2: (disk wiped, )?restarted$"}, // a start is no reload
+        {"safe-drain", "^prometheus-0: evicted, restarted$"},
+        {"store-away", "prometheus-1: samples wait for store"},
+    };
+    std::optional<test::PictureSpace> m_space;
+
+    static QStringList cardTextsOf(const StateHistory& history, const lab::Snapshot& snapshot)
+    {
+        QStringList out;
+        for (const auto& [node, action] :
+            history.forStep(snapshot, snapshot.guide, snapshot.guide.currentStep - 1).actions)
+            out << QString("%1: %2").arg(node.c_str(), action);
+        const auto state = history.forStep(snapshot, snapshot.guide, -1);
+        for (const auto& note : state.linkNotes)
+            out << QString("%1 to %2: %3").arg(note.from.c_str(), note.to.c_str(), note.texts.first());
+        for (const auto& link : snapshot.links)
+            out << QString("%1 to %2: %3").arg(link.from.c_str(), link.to.c_str(), link.deadEnd.c_str());
+        for (const auto& node : snapshot.nodes)
+            out << QString("%1: %2").arg(node.name.c_str(), StateText::accessibleDescription(state, node));
+        for (const auto& [node, tokens] : state.tokens)
+            for (const auto& token : tokens)
+                out << QString("%1: %2: %3").arg(node.c_str(), token.title, token.status).replace(QChar::Nbsp, u' ');
+        return out;
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        test::LabWindow::useOwnSettings();
+        m_space.emplace();
+        for (const auto& name : m_expectedCardTexts.uniqueKeys())
+            QVERIFY2(QDir(test::LabWindow::labs()).exists(name), qPrintable(name));
+    }
+
+    void cleanupTestCase() { m_space.reset(); }
+
+    void pictureMatchesTheNodes_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<int>("seed"); // of the mistakes; 0 for none
+        for (const auto& name :
+            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            QTest::newRow(qPrintable(name)) << name << 0;
+            const bool isAlwaysTried =
+                QStringList{"silence-sync", "lose-one-prometheus", "split-brain", "lost-silences"}.contains(name);
+            const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
+            const int count = std::max(int(isAlwaysTried), qEnvironmentVariableIntValue("HALAB_SEEDS"));
+            for (int seed = first; seed < first + count; ++seed)
+                QTest::addRow("%s with mistakes %d", qPrintable(name), seed) << name << seed;
+        }
+    }
+
+    void pictureMatchesTheNodes()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const int, seed);
+        struct Report {
+            lab::NodeView node;
+            lab::SnapshotPtr snapshot;
+            Time answeredAt;
+            QString text;
+        };
+        Picture picture;
+        std::vector<Report> reports;
+        std::set<Time> eventTimes;
+        QStringList cardTexts;
+        m_space->beginLab();
+        // Not qHash(), which differs between processes even with a fixed seed.
+        test::MistakeMaker mistakes((std::uint64_t{qChecksum(name.toUtf8())} << 32U) + std::uint64_t(seed));
+        int comparedCount = 0;
+        // Compares during the run, because the history keeps only the latest states of an alert that flaps.
+        const auto compareReports = [&] {
+            for (const auto& report : std::exchange(reports, {})) {
+                ++comparedCount;
+                // The node answered at some moment between the request and the response.
+                QStringList shown{picture.shownFor(report.node, *report.snapshot, report.snapshot->now)};
+                eventTimes.insert(report.answeredAt);
+                for (auto at = eventTimes.upper_bound(report.snapshot->now);
+                     at != eventTimes.end() && *at <= report.answeredAt && shown.last() != report.text; ++at)
+                    shown << picture.shownFor(report.node, *report.snapshot, *at);
+                QVERIFY2(shown.contains(report.text),
+                    qPrintable(QString("%1 at %2 s has [%3], but shows [%4] after %5")
+                                   .arg(report.node.name.c_str())
+                                   .arg(seconds(report.answeredAt - report.snapshot->startedAt))
+                                   .arg(report.text, shown.last(), mistakes.log())));
+            }
+        };
+        const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            picture.history.add(events);
+            if (seed == 0)
+                m_space->observe(snapshot, picture.history);
+            if (seed == 0 && m_expectedCardTexts.contains(name))
+                cardTexts << cardTextsOf(picture.history, snapshot);
+            for (const auto& event : events) {
+                picture.story.onEvent(event);
+                if (event.kind == kind::nodeStarted)
+                    picture.starts[event.node].push_back(event.at);
+                eventTimes.insert(event.at);
+            }
+            compareReports();
+        };
+        const auto askNodes = [&](lab::Session& session) {
+            session.world().runUntil([] { return false; }, 1us); // lets the other events of this instant happen
+            const auto snapshot = std::make_shared<const lab::Snapshot>(session.snapshot());
+            for (const auto& node : snapshot->nodes) {
+                if (node.state != lab::NodeState::Running || !pathOf(node.kind))
+                    continue;
+                http::Request request;
+                request.path = pathOf(node.kind);
+                session.request(node.name, request, 100ms,
+                    [&reports, &session, node, snapshot](const Result<http::Response>& response) {
+                        if (const auto body = json::parse(response ? response->body : ""))
+                            reports.push_back({node, snapshot, session.world().now(), reportedBy(node.kind, *body)});
+                    });
+            }
+        };
+        test::CaptionClaims captions;
+        QStringList problems;
+        test::playLab(name, onSnapshot, {}, askNodes, [&](lab::Session& session) {
+            for (const auto& problem : captions.findProblems(session))
+                if (problems.filter(problem).isEmpty())
+                    problems
+                        << QString("%1 s: %2").arg(seconds(session.world().now() - session.startedAt())).arg(problem);
+            return seed != 0 && mistakes.act(session);
+        });
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n') + "\nafter " + mistakes.log()));
+        QVERIFY(seed != 0 || name != "lose-one-prometheus" || captions.judgedCount() > 0);
+        if (seed == 0)
+            m_space->verifyLab(name);
+        cardTexts.removeDuplicates();
+        for (const auto& pattern : m_expectedCardTexts.values(seed == 0 ? name : QString()))
+            QVERIFY2(!cardTexts.filter(QRegularExpression(pattern)).isEmpty(),
+                qPrintable(pattern + " in " + cardTexts.join("; ")));
+        QVERIFY(comparedCount > 0);
+    }
+};
+
+HALAB_TEST(PictureTruthTest, "picture_truth")
+#include "picture_truth_test.moc"
