@@ -197,7 +197,7 @@ int dispatch(int argc, char** argv)
     }
     if (halab::app::linkFromArgument(first)) // before addresses: nobody asks the page's server
         return halab::app::openWindow(arguments);
-    if (halab::running::hasHttpScheme(first)) {
+    if (halab::observe::hasHttpScheme(first)) {
         QCoreApplication application(argc, argv);
         return halab::app::openClusterCopyInWindow(arguments);
     }

@@ -210,13 +210,13 @@ CommandResponse runSaveCommand(const lab::Session& session, const std::string& f
     if (disk.exists(folder + "/lab.yaml"))
         return rejectCommand(folder + " already contains a lab. Choose another folder.");
     const auto files =
-        deploy::labFilesToSave(disk, session.exercise().folder, session.exercise().timing, session.asLabFiles());
+        convert::labFilesToSave(disk, session.exercise().folder, session.exercise().timing, session.asLabFiles());
     for (const auto& [path, text] : files) {
         if (disk.exists(folder + "/" + path))
             return rejectCommand(
                 folder + "/" + path + " already exists and will not be overwritten. Choose an empty folder.");
     }
-    const auto written = deploy::writeCluster(disk, folder, {.files = files, .notes = {}});
+    const auto written = convert::writeCluster(disk, folder, {.files = files, .notes = {}});
     return written ? CommandResponse("Saved to " + folder + ".") : rejectCommand(written.error().toString() + ".");
 }
 
@@ -230,20 +230,20 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
     if (acceptsLosses)
         words >> targetName;
     std::getline(words >> std::ws, folder);
-    const auto* target = deploy::findExportTarget(targetName);
+    const auto* target = exports::findExportTarget(targetName);
     if (!target || folder.empty())
         return rejectCommand("Name a target and a folder: export " +
-            joined(deploy::exportTargets(), "|", &deploy::ExportTarget::name) + " FOLDER.");
+            joined(exports::exportTargets(), "|", &exports::ExportTarget::name) + " FOLDER.");
     const auto machine = makeMachineHost();
     const auto& exercise = session.exercise();
     auto deployment =
-        deploy::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
+        convert::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
     if (deployment)
-        deployment = deploy::restoreImportedSettings(machine->host().disk(), exercise.folder, *deployment);
+        deployment = convert::restoreImportedSettings(machine->host().disk(), exercise.folder, *deployment);
     auto exported =
-        deployment ? deploy::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
+        deployment ? convert::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
     if (exported)
-        exported = deploy::runExportTrial(std::move(*exported));
+        exported = export_trial::runExportTrial(std::move(*exported));
     const auto saved = exported ? saveExport(*exported, folder, false) : tl::unexpected(exported.error());
     if (!saved)
         return rejectCommand(saved.error().toString() + ".");
@@ -251,13 +251,13 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
         return rejectCommand(
             "Do not apply the files in " + folder + ". They have new errors: " + joined(exported->newErrors, " "));
     if (exported->alertVerdicts.hasLosses() && !acceptsLosses)
-        return rejectCommand(deploy::describeLostAlerts(exported->alertVerdicts) + " " + folder +
+        return rejectCommand(exports::describeLostAlerts(exported->alertVerdicts) + " " + folder +
             "/REPORT.md says which. To do without them: export --accept-lost-alerts TARGET FOLDER.");
     std::string out = "Exported " + std::to_string(exported->files.size()) + " files to " + folder + ".";
-    for (const deploy::ExportSummaryLine& line : deploy::summarizeExport(*exported))
-        if (line.tone == deploy::ExportSummaryLine::Tone::Error)
+    for (const exports::ExportSummaryLine& line : exports::summarizeExport(*exported))
+        if (line.tone == exports::ExportSummaryLine::Tone::Error)
             out += " " + line.text + " " + joined(line.details, " ");
-    return out + " " + deploy::describeNextStep(*exported, "README.md");
+    return out + " " + exports::describeNextStep(*exported, "README.md");
 }
 
 } // namespace

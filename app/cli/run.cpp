@@ -43,9 +43,9 @@ int reportRunError(const std::string& message)
 /// Returns the folder of the lab to run. If `names` holds deployment files or server addresses instead of a lab, first
 /// generates a lab from them. `notes` then receives remarks about the generated lab.
 Result<std::string> resolveLabFolder(const std::vector<std::string>& names, const ServerQueryOptions& queryOptions,
-    const DeploymentFileOptions& fileOptions, deploy::ClusterNotes& notes)
+    const DeploymentFileOptions& fileOptions, convert::ClusterNotes& notes)
 {
-    if (running::hasHttpScheme(names.front()))
+    if (observe::hasHttpScheme(names.front()))
         return copyRunningCluster(names, queryOptions, notes);
     auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     const bool isPath = names.size() > 1 || isReadablePath(names.front());
@@ -220,7 +220,7 @@ int runLab(const Arguments& arguments)
     options.records = !recordingPath.empty();
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
-    deploy::ClusterNotes notes;
+    convert::ClusterNotes notes;
     std::optional<QTemporaryDir> extractionFolder; // Created only if needed, because a killed process leaves it behind.
     if (*recorded &&
         !extractionFolder.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())

@@ -12,18 +12,18 @@ namespace halab::app {
 
 int verifyLink(const std::string& command, const std::string& text)
 {
-    const auto link = links::decodeLink(text);
+    const auto link = share::decodeLink(text);
     const auto playback =
-        link.and_then([](const auto& parsed) { return runToCompletion(links::LinkPlayer(parsed, labsFolder())); });
+        link.and_then([](const auto& parsed) { return runToCompletion(share::LinkPlayer(parsed, labsFolder())); });
     if (!playback) {
         terminal::error(command, playback.error().toString());
         return exitUnknown;
     }
     // Indented, so that link content cannot imitate the verdict.
-    terminal::lines("  ", trimSpace(links::describeLink(*link)));
+    terminal::lines("  ", trimSpace(share::describeLink(*link)));
     for (const auto& [path, contents] : link->files)
         terminal::line("  file " + path + ", " + std::to_string(contents.size()) + " bytes");
-    terminal::line(links::describeDigestMatch(*link, playback->traceDigest));
+    terminal::line(share::describeDigestMatch(*link, playback->traceDigest));
     return playback->traceDigest == link->traceDigest ? exitPass : exitFail;
 }
 

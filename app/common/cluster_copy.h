@@ -15,6 +15,6 @@ namespace halab::app {
 /// server addresses always give the same folder. Fails if no server responded. `notes` receives messages about the
 /// parts that were filled in or simulated.
 Result<std::string> writeClusterCopy(
-    const running::ClusterObservation& observation, deploy::ClusterNotes* notes = nullptr);
+    const observe::ClusterObservation& observation, convert::ClusterNotes* notes = nullptr);
 
 } // namespace halab::app

@@ -43,7 +43,7 @@ Result<deploy::DeploymentInput> readDeploymentFiles(
     deploy::addReferencedFiles(disk, std::nullopt, *files);
     files->options = {.deploymentName = options.deploymentName,
         .command = options.command,
-        .arguments = joined(paths, " ", deploy::quotedForShell)};
+        .arguments = joined(paths, " ", exports::quotedForShell)};
     const std::string withoutRendering = options.command + " " + files->options.arguments;
     // Trying a repair reads the files again, which should not run the tools again.
     const auto outputs = std::make_shared<std::map<std::string, Result<std::string>>>();

@@ -18,12 +18,12 @@ tl::unexpected<Error> exportFolderError(const std::string& folder, const std::st
     return fail(ErrorKind::InvalidInput, folder + " " + reason);
 }
 
-Status writeExportFiles(const deploy::ExportResult& exported, const std::string& folder)
+Status writeExportFiles(const exports::ExportResult& exported, const std::string& folder)
 {
     std::vector<std::string> texts;
     texts.reserve(exported.files.size());
     FileChanges changes;
-    for (const deploy::ExportedFile& file : exported.files) {
+    for (const exports::ExportedFile& file : exported.files) {
         std::string& text = texts.emplace_back(deploy::textOf(file.lines));
         if (file.isSecret())
             text.pop_back(); // some receivers would send the line break along
@@ -34,10 +34,10 @@ Status writeExportFiles(const deploy::ExportResult& exported, const std::string&
     // A container mounts a folder below secrets/. So that one keeps other users out, and the files can be readable.
     const QDir dir(QString::fromStdString(folder));
     const auto owner = QFile::ReadOwner | QFile::WriteOwner;
-    for (const deploy::ExportedFile& file : exported.files)
+    for (const exports::ExportedFile& file : exported.files)
         if (file.isSecret() &&
             QFile::setPermissions(
-                dir.filePath(QString::fromUtf8(deploy::exportSecretsFolder)), owner | QFile::ExeOwner))
+                dir.filePath(QString::fromUtf8(exports::exportSecretsFolder)), owner | QFile::ExeOwner))
             QFile::setPermissions(
                 dir.filePath(QString::fromStdString(file.path)), owner | QFile::ReadGroup | QFile::ReadOther);
     return {};
@@ -58,11 +58,11 @@ ExportFolderState exportFolderState(const std::string& folder)
     QFile readme(dir.filePath(QStringLiteral("README.md")));
     const bool hasExportMark = readme.open(QIODevice::ReadOnly) &&
         readme.readLine(200).trimmed() ==
-            QByteArray(deploy::exportReadmeMarker.data(), qsizetype(deploy::exportReadmeMarker.size()));
+            QByteArray(exports::exportReadmeMarker.data(), qsizetype(exports::exportReadmeMarker.size()));
     return hasExportMark ? ExportFolderState::HoldsExport : ExportFolderState::Occupied;
 }
 
-Result<SavedExport> saveExport(const deploy::ExportResult& exported, const std::string& folder, bool mayReplace)
+Result<SavedExport> saveExport(const exports::ExportResult& exported, const std::string& folder, bool mayReplace)
 {
     const ExportFolderState state = exportFolderState(folder);
     if (const QFileInfo info(QString::fromStdString(folder)); info.exists() && !info.isDir())
@@ -78,7 +78,7 @@ Result<SavedExport> saveExport(const deploy::ExportResult& exported, const std::
     while (walk.hasNext())
         if (const auto path = dir.relativeFilePath(walk.next()).toStdString(); !path.starts_with(".git/") &&
             exported.file(path) == nullptr &&
-            std::ranges::count(exported.missingValues, path, &deploy::MissingValue::name) == 0)
+            std::ranges::count(exported.missingValues, path, &exports::MissingValue::name) == 0)
             out.leftovers.push_back(path);
     std::ranges::sort(out.leftovers);
     return out;

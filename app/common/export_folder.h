@@ -23,6 +23,6 @@ struct SavedExport {
 
 /// Writes the export to `folder`. Replaces an older export only if `mayReplace` is true. On error, leaves the folder
 /// unchanged.
-Result<SavedExport> saveExport(const deploy::ExportResult& exported, const std::string& folder, bool mayReplace);
+Result<SavedExport> saveExport(const exports::ExportResult& exported, const std::string& folder, bool mayReplace);
 
 } // namespace halab::app

@@ -10,12 +10,12 @@ namespace halab::app {
 
 std::optional<std::string> readLinkFile(const std::string& path)
 {
-    constexpr qint64 prefixBytes = 1024, bytesMax = 4 * links::linkFileLengthMax; // Allows for UTF-16 and wrapping.
+    constexpr qint64 prefixBytes = 1024, bytesMax = 4 * share::linkFileLengthMax; // Allows for UTF-16 and wrapping.
     QFile file(QString::fromStdString(path));
     if (!QFileInfo(file).isFile() || !file.open(QIODevice::ReadOnly))
         return std::nullopt;
     const auto prefix = QByteArray::fromStdString(decodeTextFile(file.peek(prefixBytes).toStdString())).trimmed();
-    if (path.ends_with(linkFileSuffix) || (!prefix.contains(' ') && links::containsLink(prefix.toStdString())))
+    if (path.ends_with(linkFileSuffix) || (!prefix.contains(' ') && share::containsLink(prefix.toStdString())))
         return decodeTextFile(file.read(bytesMax).toStdString());
     return std::nullopt;
 }
@@ -24,7 +24,7 @@ std::optional<std::string> linkFromArgument(const std::string& argument)
 {
     if (QFileInfo::exists(QString::fromStdString(argument)))
         return readLinkFile(argument);
-    return links::containsLink(argument) ? std::optional(argument) : std::nullopt;
+    return share::containsLink(argument) ? std::optional(argument) : std::nullopt;
 }
 
 } // namespace halab::app

@@ -17,11 +17,11 @@ namespace {
 /// Alertmanager's peers. This is enough to reach every member of a typical cluster.
 constexpr int discoveryRoundsMax = 4;
 
-running::ClusterObservation observeOnce(running::ClusterObserver& observer)
+observe::ClusterObservation observeOnce(observe::ClusterObserver& observer)
 {
     QEventLoop loop;
-    running::ClusterObservation out;
-    observer.poll([&](running::ClusterObservation observation) {
+    observe::ClusterObservation out;
+    observer.poll([&](observe::ClusterObservation observation) {
         out = std::move(observation);
         loop.quit();
     });
@@ -31,12 +31,12 @@ running::ClusterObservation observeOnce(running::ClusterObserver& observer)
 
 } // namespace
 
-Result<running::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile)
+Result<observe::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile)
 {
-    running::ClusterApiClientOptions out;
+    observe::ClusterApiClientOptions out;
     if (!httpConfigFile.empty()) {
         const auto machine = makeMachineHost();
-        auto client = running::loadHttpConfigFile(machine->host().disk(), httpConfigFile);
+        auto client = observe::loadHttpConfigFile(machine->host().disk(), httpConfigFile);
         HALAB_TRY(client);
         out.client = std::move(*client);
     }
@@ -54,27 +54,27 @@ Result<ObservedCluster> observeCluster(const std::vector<std::string>& addresses
     auto& host = machine->host();
     const auto clientOptions = loadClientOptions(options.httpConfigFile);
     HALAB_TRY(clientOptions);
-    running::ClusterApiClient client(host, *clientOptions);
-    running::ClusterObserver observer(host, client);
+    observe::ClusterApiClient client(host, *clientOptions);
+    observe::ClusterObserver observer(host, client);
     std::size_t count = addresses.size();
-    const auto parsedAddresses = running::parseServerAddresses(addresses);
+    const auto parsedAddresses = observe::parseServerAddresses(addresses);
     HALAB_TRY(parsedAddresses);
-    for (const running::ServerAddress& address : *parsedAddresses)
+    for (const observe::ServerAddress& address : *parsedAddresses)
         observer.add(address);
     ObservedCluster out;
     for (int round = 1;; ++round) {
         if (options.progress)
             options.progress("Asking " + std::to_string(count) + (count == 1 ? " server…" : " servers…"));
-        out.observation = running::withoutDuplicateServers(observeOnce(observer));
+        out.observation = observe::withoutDuplicateServers(observeOnce(observer));
         if (options.progress)
             options.progress({}); // Clear the status line, because a prompt may follow.
-        out.unqueried = running::discoverServers(out.observation);
+        out.unqueried = observe::discoverServers(out.observation);
         std::erase_if(out.unqueried, [&](const auto& server) { return client.isAllowed(server.address); });
         if (out.unqueried.empty() || round == discoveryRoundsMax || !options.confirmDiscovered ||
             !options.confirmDiscovered(out.unqueried))
             break;
         count += out.unqueried.size();
-        for (const running::DiscoveredServer& server : out.unqueried)
+        for (const observe::DiscoveredServer& server : out.unqueried)
             observer.add(server.address, server.discoveredBy, server.isAddressGuessed);
     }
     return out;

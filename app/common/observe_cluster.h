@@ -15,19 +15,19 @@ namespace halab::app {
 
 /// Returns the HTTP client options for querying running servers: the settings in `httpConfigFile` (may be empty) and
 /// the proxies from the environment.
-Result<running::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile);
+Result<observe::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile);
 
 struct ObserveClusterOptions {
     std::string httpConfigFile{}; ///< The value of --http.config.file; may be empty.
     /// Decides whether to also query the servers discovered through the queried ones. If unset, they are not queried.
-    std::function<bool(const std::vector<running::DiscoveredServer>&)> confirmDiscovered{};
+    std::function<bool(const std::vector<observe::DiscoveredServer>&)> confirmDiscovered{};
     /// Optional. Receives a status line, or an empty string to clear it.
     std::function<void(const std::string&)> progress{};
 };
 
 struct ObservedCluster {
-    running::ClusterObservation observation{};
-    std::vector<running::DiscoveredServer> unqueried{}; ///< Servers that were discovered but not queried.
+    observe::ClusterObservation observation{};
+    std::vector<observe::DiscoveredServer> unqueried{}; ///< Servers that were discovered but not queried.
 };
 
 /// Queries the servers, running an event loop until all have responded or timed out. Fails only for an invalid address

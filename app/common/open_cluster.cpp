@@ -74,7 +74,7 @@ std::string contentsChecksum(const ContentsByPath& texts)
 /// Creates or updates a folder with the cluster's files and returns its path. A folder that was edited by hand is
 /// preserved, and the next numeric suffix is tried.
 Result<std::string> writeClusterFolder(
-    Disk& disk, const std::string& preferredFolder, const deploy::ClusterFiles& cluster)
+    Disk& disk, const std::string& preferredFolder, const convert::ClusterFiles& cluster)
 {
     for (int number = 1;; ++number) {
         auto folder = preferredFolder + (number == 1 ? "" : "-" + std::to_string(number));
@@ -109,7 +109,7 @@ bool isGeneratedCluster(const std::string& folder)
 }
 
 Result<std::string> writeGeneratedCluster(
-    const deploy::ClusterFiles& cluster, const std::string& title, const std::string& key)
+    const convert::ClusterFiles& cluster, const std::string& title, const std::string& key)
 {
     const auto keyHash = QString::number(fnv1a(key), 16).right(8).toStdString();
     const auto machine = makeMachineHost();
@@ -118,7 +118,7 @@ Result<std::string> writeGeneratedCluster(
 }
 
 Result<std::string> openAsCluster(
-    const std::vector<std::string>& paths, deploy::ClusterNotes* notes, const DeploymentFileOptions& options)
+    const std::vector<std::string>& paths, convert::ClusterNotes* notes, const DeploymentFileOptions& options)
 {
     if (paths.empty())
         return fail(ErrorKind::InvalidInput, "name a file or a folder");
@@ -131,19 +131,19 @@ Result<std::string> openAsCluster(
     const Disk& disk = machine->host().disk();
     const auto input = readDeploymentFiles(disk, paths, options);
     HALAB_TRY(input);
-    const auto selected = deploy::selectDeployment(*input);
+    const auto selected = convert::selectDeployment(*input);
     HALAB_TRY(selected);
     const auto title = clusterTitleForPaths(paths);
-    auto cluster = deploy::makeClusterFiles(selected->deployment, title);
+    auto cluster = convert::makeClusterFiles(selected->deployment, title);
     HALAB_TRY(cluster);
     const auto absolute = [](const std::string& path) {
         return QFileInfo(QString::fromStdString(path)).absoluteFilePath().toStdString();
     };
     if (!options.rendersWithTools && std::ranges::find(paths, "-") == paths.end()) // an export can read these again
-        cluster->files[deploy::importedFromFileName] = joined(paths, "\n", absolute) + "\n" +
+        cluster->files[convert::importedFromFileName] = joined(paths, "\n", absolute) + "\n" +
             (options.deploymentName.empty()
                     ? ""
-                    : std::string(deploy::importedDeploymentPrefix) + absolute(selected->name) + "\n");
+                    : std::string(convert::importedDeploymentPrefix) + absolute(selected->name) + "\n");
     auto folder = writeGeneratedCluster(*cluster, title, clusterKeyForPaths(paths) + options.deploymentName);
     HALAB_TRY(folder);
     if (notes)

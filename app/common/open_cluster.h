@@ -15,13 +15,13 @@ namespace halab::app {
 /// Returns a lab folder for `paths`: the lab itself if they name one, otherwise a folder generated in the user's data
 /// folder. The same paths give the same folder, and the input files are never changed. `notes` receives what was
 /// omitted or replaced by stand-ins. Errors name the user's file and line.
-Result<std::string> openAsCluster(const std::vector<std::string>& paths, deploy::ClusterNotes* notes = nullptr,
+Result<std::string> openAsCluster(const std::vector<std::string>& paths, convert::ClusterNotes* notes = nullptr,
     const DeploymentFileOptions& options = {});
 
 /// Writes a cluster as a lab under clustersFolder() and returns the lab's folder. The same `title` and `key` reuse the
 /// same folder. If that folder was edited by hand, it is preserved and a numbered folder is used instead.
 Result<std::string> writeGeneratedCluster(
-    const deploy::ClusterFiles& cluster, const std::string& title, const std::string& key);
+    const convert::ClusterFiles& cluster, const std::string& title, const std::string& key);
 
 /// Returns the parent folder of generated clusters: halab/clusters in the user's data folder.
 std::string clustersFolder();

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -123,4 +123,4 @@ Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& f
     return disk.apply(FileChanges::inFolder(folder, files.files));
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -13,7 +13,7 @@
 #include <tuple>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -25,23 +25,23 @@ struct DeploymentPart {
     bool isSample = false;
     bool hasRemotePartner = false; ///< True if it names an Alertmanager that must be on another machine.
 
-    const DeployedServer& first() const { return *servers.front(); }
+    const deploy::DeployedServer& first() const { return *servers.front(); }
     bool isKubernetes() const { return variantFamily == "kubernetes"; }
 };
 
 bool namesRemoteAlertmanager(const lint::DeploymentView& view, const DeploymentCandidate& servers)
 {
-    const auto ownCount = std::ranges::count(servers, ServerKind::Alertmanager, &DeployedServer::kind);
-    return std::ranges::any_of(servers, [&](const DeployedServer* server) {
-        const auto isRemote = [&](const SourceValue* address) {
-            const auto resolved = view.resolveAddress(*server, *address, ServerKind::Alertmanager);
+    const auto ownCount = std::ranges::count(servers, deploy::ServerKind::Alertmanager, &deploy::DeployedServer::kind);
+    return std::ranges::any_of(servers, [&](const deploy::DeployedServer* server) {
+        const auto isRemote = [&](const deploy::SourceValue* address) {
+            const auto resolved = view.resolveAddress(*server, *address, deploy::ServerKind::Alertmanager);
             const std::string host = lint::parseHostAndPort(address->value).host;
             return resolved.isOutsideSiteOf(*server) && host.find('.') != std::string::npos && !lint::isLoopback(host);
         };
-        std::vector<const SourceValue*> targets;
+        std::vector<const deploy::SourceValue*> targets;
         if (server->prometheus)
-            for (const AlertmanagerTargets& entry : server->prometheus->alertmanagers)
-                for (const SourceValue& target : entry.targets.staticTargets)
+            for (const deploy::AlertmanagerTargets& entry : server->prometheus->alertmanagers)
+                for (const deploy::SourceValue& target : entry.targets.staticTargets)
                     targets.push_back(&target);
         // As many targets as own Alertmanagers may be those, at the address of their machine.
         return std::ranges::any_of(server->flagsNamed("cluster.peer"), isRemote) ||
@@ -49,29 +49,31 @@ bool namesRemoteAlertmanager(const lint::DeploymentView& view, const DeploymentC
     });
 }
 
-std::vector<DeploymentPart> findDeploymentParts(const DeploymentInput& input, const lint::DeploymentView& view)
+std::vector<DeploymentPart> findDeploymentParts(const deploy::DeploymentInput& input, const lint::DeploymentView& view)
 {
     static const Regex machineNumber = *Regex::compile(
         R"((?i)\b(machine|host|node|vm|server|mon|monitor|site|dc|zone|replica|compose|prom|prometheus|alertmanager))"
         R"((?:[-_.]?\d+|[-_.][a-c])\b)");
     std::map<std::string, DeploymentCandidate> bySite;
-    for (const DeployedServer& server : input.deployment.servers)
-        if (server.kind != ServerKind::Other)
-            bySite[server.site == standaloneSite ? server.location.file : server.site].push_back(&server);
-    const std::string root = rootFolderOf(input.files);
+    for (const deploy::DeployedServer& server : input.deployment.servers)
+        if (server.kind != deploy::ServerKind::Other)
+            bySite[server.site == deploy::standaloneSite ? server.location.file : server.site].push_back(&server);
+    const std::string root = deploy::rootFolderOf(input.files);
     std::vector<DeploymentPart> out;
     for (auto& [site, servers] : bySite) {
         DeploymentPart& part = out.emplace_back();
         part.servers = std::move(servers);
-        part.file = entryFileOf(input, part.first());
-        part.isSample = isSamplePath(input.files, part.file);
+        part.file = deploy::entryFileOf(input, part.first());
+        part.isSample = deploy::isSamplePath(input.files, part.file);
         if (const auto variant = input.variants.find(site); variant != input.variants.end())
             part.variantFamily = variant->second.family;
         if (part.isKubernetes())
             continue;
-        if (const auto path = part.file.substr(commonFolder(root, part.file).size()); machineNumber.matches(path))
+        if (const auto path = part.file.substr(deploy::commonFolder(root, part.file).size());
+            machineNumber.matches(path))
             part.machinePattern = machineNumber.replaceAll(path, "$1");
-        part.hasRemotePartner = part.first().site != standaloneSite && namesRemoteAlertmanager(view, part.servers);
+        part.hasRemotePartner =
+            part.first().site != deploy::standaloneSite && namesRemoteAlertmanager(view, part.servers);
     }
     return out;
 }
@@ -81,23 +83,25 @@ bool areAlternatives(const DeploymentPart& a, const DeploymentPart& b)
 {
     if (a.variantFamily.empty() || a.variantFamily != b.variantFamily || (a.hasRemotePartner && b.hasRemotePartner))
         return false;
-    const auto hostOf = [](const DeployedServer* server) {
+    const auto hostOf = [](const deploy::DeployedServer* server) {
         return server->names.empty() ? server->name : server->names.front().substr(0, server->names.front().find('.'));
     };
-    return std::ranges::find_first_of(a.servers, b.servers, [&](const DeployedServer* x, const DeployedServer* y) {
-        return x->kind == y->kind && (x->location == y->location || hostOf(x) == hostOf(y));
-    }) != a.servers.end();
+    return std::ranges::find_first_of(
+               a.servers, b.servers, [&](const deploy::DeployedServer* x, const deploy::DeployedServer* y) {
+                   return x->kind == y->kind && (x->location == y->location || hostOf(x) == hostOf(y));
+               }) != a.servers.end();
 }
 
 /// Joins the parts that the user named together, that refer to each other, or that are numbered like machines.
-std::vector<DeploymentCandidate> joinConnectedParts(const DeploymentInput& input, const lint::DeploymentView& view)
+std::vector<DeploymentCandidate> joinConnectedParts(
+    const deploy::DeploymentInput& input, const lint::DeploymentView& view)
 {
     const lint::AddressBook addresses(input.deployment);
     const auto areConnected = [&](const DeploymentPart& a, const DeploymentPart& b) {
         if (input.individualFiles.contains(a.file) && input.individualFiles.contains(b.file))
             return true;
         // An annotated or unfinished copy of a configuration resembles a replica, but does not load.
-        const bool isSameGroup = a.first().site == standaloneSite
+        const bool isSameGroup = a.first().site == deploy::standaloneSite
             ? &view.groupOf(a.first()) == &view.groupOf(b.first()) &&
                 hasRejectedFile(view, a.servers) == hasRejectedFile(view, b.servers)
             : addresses.siteGroupOf(a.first()) == addresses.siteGroupOf(b.first());
@@ -121,23 +125,25 @@ std::vector<DeploymentCandidate> joinConnectedParts(const DeploymentInput& input
 }
 
 /// Returns the group of Alertmanagers without a Prometheus that best fits `prometheus`, or nullptr.
-const DeploymentCandidate* findPartnerAlertmanagers(const DeploymentInput& input, const lint::DeploymentView& view,
-    const std::vector<DeploymentCandidate>& groups, const DeployedServer& prometheus)
+const DeploymentCandidate* findPartnerAlertmanagers(const deploy::DeploymentInput& input,
+    const lint::DeploymentView& view, const std::vector<DeploymentCandidate>& groups,
+    const deploy::DeployedServer& prometheus)
 {
-    const std::string& file = entryFileOf(input, prometheus);
+    const std::string& file = deploy::entryFileOf(input, prometheus);
     const auto fitOf = [&](const DeploymentCandidate& group) {
-        const std::string& other = entryFileOf(input, *group.front());
-        return std::tuple(isSamplePath(input.files, file) == isSamplePath(input.files, other),
-            commonFolder(file, other).size(), group.front()->site != standaloneSite, !hasRejectedFile(view, group),
-            -std::ssize(other));
+        const std::string& other = deploy::entryFileOf(input, *group.front());
+        return std::tuple(deploy::isSamplePath(input.files, file) == deploy::isSamplePath(input.files, other),
+            deploy::commonFolder(file, other).size(), group.front()->site != deploy::standaloneSite,
+            !hasRejectedFile(view, group), -std::ssize(other));
     };
     // Such a file is often meant for another program, such as vmagent.
-    const bool onlyScrapes = prometheus.site == standaloneSite && prometheus.prometheus &&
+    const bool onlyScrapes = prometheus.site == deploy::standaloneSite && prometheus.prometheus &&
         prometheus.prometheus->alertmanagers.empty() && prometheus.prometheus->ruleFiles.empty();
     const DeploymentCandidate* best = nullptr;
     for (const DeploymentCandidate& group : groups)
-        if (!hasServerOfKind(group, ServerKind::Prometheus) &&
-            (!onlyScrapes || group.front()->site == standaloneSite) && (best == nullptr || fitOf(group) > fitOf(*best)))
+        if (!hasServerOfKind(group, deploy::ServerKind::Prometheus) &&
+            (!onlyScrapes || group.front()->site == deploy::standaloneSite) &&
+            (best == nullptr || fitOf(group) > fitOf(*best)))
             best = &group;
     return best;
 }
@@ -146,21 +152,21 @@ const DeploymentCandidate* findPartnerAlertmanagers(const DeploymentInput& input
 DeploymentCandidate takeUnusedAlertmanagers(const lint::DeploymentView& view, DeploymentCandidate& servers)
 {
     std::set<const lint::ReplicaGroup*> used;
-    for (const DeployedServer* server : servers) {
+    for (const deploy::DeployedServer* server : servers) {
         if (!server->prometheus)
             continue;
-        for (const AlertmanagerTargets& entry : server->prometheus->alertmanagers) {
+        for (const deploy::AlertmanagerTargets& entry : server->prometheus->alertmanagers) {
             if (!entry.targets.discoveryKeys.empty())
                 return {};
-            for (const SourceValue& target : entry.targets.staticTargets)
-                for (const DeployedServer* member :
-                    view.resolveAddress(*server, target, ServerKind::Alertmanager).servers)
-                    if (member->kind == ServerKind::Alertmanager)
+            for (const deploy::SourceValue& target : entry.targets.staticTargets)
+                for (const deploy::DeployedServer* member :
+                    view.resolveAddress(*server, target, deploy::ServerKind::Alertmanager).servers)
+                    if (member->kind == deploy::ServerKind::Alertmanager)
                         used.insert(&view.groupOf(*member));
         }
     }
-    const auto unused = std::ranges::stable_partition(servers, [&](const DeployedServer* server) {
-        return used.empty() || server->kind != ServerKind::Alertmanager || !server->isOperatorManaged ||
+    const auto unused = std::ranges::stable_partition(servers, [&](const deploy::DeployedServer* server) {
+        return used.empty() || server->kind != deploy::ServerKind::Alertmanager || !server->isOperatorManaged ||
             used.contains(&view.groupOf(*server));
     }).begin();
     DeploymentCandidate out(unused, servers.end());
@@ -171,15 +177,15 @@ DeploymentCandidate takeUnusedAlertmanagers(const lint::DeploymentView& view, De
 } // namespace
 
 std::vector<DeploymentCandidate> findDeploymentCandidates(
-    const DeploymentInput& input, const lint::DeploymentView& view)
+    const deploy::DeploymentInput& input, const lint::DeploymentView& view)
 {
     const auto groups = joinConnectedParts(input, view);
     std::vector<DeploymentCandidate> out;
     std::set<const DeploymentCandidate*> partners;
     for (DeploymentCandidate servers : groups) {
-        if (!hasServerOfKind(servers, ServerKind::Prometheus))
+        if (!hasServerOfKind(servers, deploy::ServerKind::Prometheus))
             continue;
-        if (!hasServerOfKind(servers, ServerKind::Alertmanager))
+        if (!hasServerOfKind(servers, deploy::ServerKind::Alertmanager))
             if (const auto* partner = findPartnerAlertmanagers(input, view, groups, *servers.front())) {
                 partners.insert(partner);
                 servers.insert(servers.end(), partner->begin(), partner->end());
@@ -190,7 +196,7 @@ std::vector<DeploymentCandidate> findDeploymentCandidates(
             out.push_back(std::move(unused));
     }
     for (const DeploymentCandidate& group : groups)
-        if (!hasServerOfKind(group, ServerKind::Prometheus) && !partners.contains(&group))
+        if (!hasServerOfKind(group, deploy::ServerKind::Prometheus) && !partners.contains(&group))
             out.push_back(group);
     return out;
 }
@@ -203,9 +209,9 @@ bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate
     });
 }
 
-bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind)
+bool hasServerOfKind(const DeploymentCandidate& servers, deploy::ServerKind kind)
 {
-    return std::ranges::find(servers, kind, &DeployedServer::kind) != servers.end();
+    return std::ranges::find(servers, kind, &deploy::DeployedServer::kind) != servers.end();
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -7,17 +7,17 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// Servers that work together. The file of the first one names the deployment.
-using DeploymentCandidate = std::vector<const DeployedServer*>;
+using DeploymentCandidate = std::vector<const deploy::DeployedServer*>;
 
 /// Returns the deployments in `input`. An Alertmanager that is defined apart from any Prometheus can be in several.
 std::vector<DeploymentCandidate> findDeploymentCandidates(
-    const DeploymentInput& input, const lint::DeploymentView& view);
+    const deploy::DeploymentInput& input, const lint::DeploymentView& view);
 
 /// Returns true if one of `servers` certainly cannot start with its files.
 bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate& servers);
-bool hasServerOfKind(const DeploymentCandidate& servers, ServerKind kind);
+bool hasServerOfKind(const DeploymentCandidate& servers, deploy::ServerKind kind);
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// The size of a cluster for buildCluster().
 struct ClusterCounts {
@@ -56,9 +56,9 @@ ClusterFiles buildEmptyCluster(); ///< Returns a cluster without nodes, to draw 
 /// in these files resolve to lab nodes. An address that is unreachable in the deployment stays unreachable. Receivers
 /// and scrape targets are replaced by simulated nodes. If our Prometheus or Alertmanager rejects a configuration, the
 /// error names the user's file and line.
-Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title);
+Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, const std::string& title);
 
 /// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files);
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// A suffix that makes a host name unreachable in the lab. A copy of a live cluster appends it to addresses that fail
 /// in the real cluster.
@@ -43,7 +43,7 @@ struct ClusterNodes {
     /// deployment.
     ClusterNotes notes;
     ClusterNotes guesses; ///< The notes about guesses that decide whether any alert arrives.
-    std::set<std::string> proxiedReceivers; ///< See lab::drill::DrillCluster::proxiedReceivers.
+    std::set<std::string> proxiedReceivers; ///< See drill::DrillCluster::proxiedReceivers.
 
     /// Returns the node that represents `server`, or nullptr.
     lab::NodeSpec* nodeFor(const std::string& server);
@@ -51,7 +51,7 @@ struct ClusterNodes {
 
 /// Converts `deployment` to lab nodes. If HA Lab's Prometheus or Alertmanager rejects the configuration, returns that
 /// error with the user's file and line.
-Result<ClusterNodes> makeClusterNodes(const Deployment& deployment);
+Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment);
 
 /// Callback that returns true if an alert is spurious: it fires only because the deployment's real scrape targets do
 /// not exist in the lab.
@@ -62,4 +62,4 @@ void silenceSpuriousAlerts(ClusterNodes& cluster, const SpuriousAlertPredicate& 
 
 ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title);
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 struct ClusterNote {
     enum class Kind {
@@ -42,4 +42,4 @@ inline std::vector<std::string> textsOf(const ClusterNotes& notes)
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

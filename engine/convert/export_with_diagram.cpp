@@ -9,13 +9,13 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
-Result<std::string> renderExportDiagram(const ExportResult& exported)
+Result<std::string> renderExportDiagram(const exports::ExportResult& exported)
 {
-    auto cluster = makeClusterNodes(readExportBack(exported).deployment);
+    auto cluster = makeClusterNodes(exports::readExportBack(exported).deployment);
     HALAB_TRY(cluster);
     // Remove the filler nodes, which a lab adds only to generate some activity.
     std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
@@ -31,23 +31,23 @@ Result<std::string> renderExportDiagram(const ExportResult& exported)
 
 } // namespace
 
-Result<ExportResult> exportWithDiagram(
-    const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers)
+Result<exports::ExportResult> exportWithDiagram(
+    const deploy::Deployment& deployment, const exports::ExportTarget& target, const exports::ExportOptions& answers)
 {
-    auto out = exportDeployment(deployment, target, answers);
+    auto out = exports::exportDeployment(deployment, target, answers);
     HALAB_TRY(out);
     const auto diagram = renderExportDiagram(*out);
     if (diagram) {
-        out->files.push_back({.path = exportDiagramFileName, .lines = linesOf(*diagram)});
+        out->files.push_back({.path = exportDiagramFileName, .lines = deploy::linesOf(*diagram)});
         out->runbook.picture = "![The servers, their machines and their links](" + std::string(exportDiagramFileName) +
             ")\n\nHA Lab drew this from the exported files. The receivers and targets in it stand for yours." +
-            (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n");
+            (exports::platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n");
     } else {
         out->runbook.picture = "There is no picture, because HA Lab cannot run these files yet: " +
-            escapeMarkdownLine(diagram.error().toString()) + "\n";
+            exports::escapeMarkdownLine(diagram.error().toString()) + "\n";
     }
-    writeExportDocuments(*out);
+    exports::writeExportDocuments(*out);
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -4,13 +4,13 @@
 
 #include "export/target.h"
 
-namespace halab::deploy {
+namespace halab::convert {
 
 inline constexpr char exportDiagramFileName[] = "cluster.svg";
 
 /// Calls exportDeployment() and adds a topology diagram next to README.md. If the diagram cannot be drawn from the
 /// exported files, the README says why.
-Result<ExportResult> exportWithDiagram(
-    const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers);
+Result<exports::ExportResult> exportWithDiagram(
+    const deploy::Deployment& deployment, const exports::ExportTarget& target, const exports::ExportOptions& answers);
 
-} // namespace halab::deploy
+} // namespace halab::convert

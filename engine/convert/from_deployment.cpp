@@ -17,7 +17,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace translation {
 
@@ -25,15 +25,15 @@ namespace {
 
 /// Returns how long the cluster needs to settle: 15 s for startup, plus twice the longest scrape or evaluation
 /// interval. The interval is capped at two minutes.
-Duration settlingTimeOf(const Deployment& deployment)
+Duration settlingTimeOf(const deploy::Deployment& deployment)
 {
     constexpr Duration start = std::chrono::seconds{15}, intervalMax = std::chrono::minutes{2};
     Duration longest{};
-    for (const DeployedServer& server : deployment.servers) {
+    for (const deploy::DeployedServer& server : deployment.servers) {
         if (!server.prometheus)
             continue;
         longest = std::max({longest, server.prometheus->scrapeInterval, server.prometheus->evaluationInterval});
-        for (const ScrapeJob& job : server.prometheus->jobs)
+        for (const deploy::ScrapeJob& job : server.prometheus->jobs)
             longest = std::max(longest, job.interval.value_or(longest));
     }
     return start + 2 * std::min(longest, intervalMax);
@@ -53,23 +53,23 @@ void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, 
             {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
 }
 
-ClusterNote::Kind noteKindOf(const Gap& gap)
+ClusterNote::Kind noteKindOf(const deploy::Gap& gap)
 {
-    if (gap.key == otherDeploymentKey)
+    if (gap.key == deploy::otherDeploymentKey)
         return ClusterNote::Kind::OtherDeployment;
-    return gap.reason == Gap::Reason::Assumed ? ClusterNote::Kind::General : ClusterNote::Kind::Unread;
+    return gap.reason == deploy::Gap::Reason::Assumed ? ClusterNote::Kind::General : ClusterNote::Kind::Unread;
 }
 
 /// Adds a note for each part of the deployment that could not be read or determined. Skips what does not matter to a
 /// lab: storage, releases, and flags that the lab sets itself.
-void addGapNotes(Deployment deployment, ClusterNotes& notes)
+void addGapNotes(deploy::Deployment deployment, ClusterNotes& notes)
 {
-    for (DeployedServer& server : deployment.servers)
-        std::erase_if(server.flags, [](const ServerFlag& flag) { return isLabManagedFlag(flag.name); });
-    for (const GapWithServers& listed : gapsOf(deployment))
-        if (const ServerAspect aspect = listed.gap.aspect;
-            aspect != ServerAspect::Storage && aspect != ServerAspect::Release)
-            notes.emplace_back(formatGapLine(listed), noteKindOf(listed.gap));
+    for (deploy::DeployedServer& server : deployment.servers)
+        std::erase_if(server.flags, [](const deploy::ServerFlag& flag) { return isLabManagedFlag(flag.name); });
+    for (const deploy::GapWithServers& listed : deploy::gapsOf(deployment))
+        if (const deploy::ServerAspect aspect = listed.gap.aspect;
+            aspect != deploy::ServerAspect::Storage && aspect != deploy::ServerAspect::Release)
+            notes.emplace_back(deploy::formatGapLine(listed), noteKindOf(listed.gap));
 }
 
 } // namespace
@@ -81,14 +81,14 @@ Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes,
     if (m_nodes.empty())
         return fail(ErrorKind::NotFound, "it contains neither a Prometheus nor an Alertmanager");
     ClusterNodes out;
-    for (const DeployedServer& server : m_input.deployment.servers) {
+    for (const deploy::DeployedServer& server : m_input.deployment.servers) {
         if (server.prometheus) {
             connectAlerts(server);
             connectScrapes(server);
-        } else if (server.kind == ServerKind::Alertmanager) {
+        } else if (server.kind == deploy::ServerKind::Alertmanager) {
             connectAlertmanager(server);
         }
-        if (server.kind != ServerKind::Other)
+        if (server.kind != deploy::ServerKind::Other)
             out.nodeNameByServer[server.name] = nodesOf(server).front()->name;
         for (const NodeSpec* node : nodesOf(server))
             out.serverNameByNode[node->name] = server.name;
@@ -128,7 +128,7 @@ lab::NodeSpec* ClusterNodes::nodeFor(const std::string& server)
     return node == nodes.end() ? nullptr : &*node;
 }
 
-Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
+Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment)
 {
     auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
                                          : lint::checkDeployment(translation::toDeploymentInput(deployment));
@@ -139,7 +139,7 @@ Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
     auto withFiles = withOperatorFiles(deployment, notes, guesses);
     auto cluster =
         translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes, std::move(guesses));
-    const auto secrets = findSecrets(deployment);
+    const auto secrets = deploy::findSecrets(deployment);
     if (!cluster) {
         cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
         return cluster;
@@ -171,7 +171,7 @@ ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
     return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};
 }
 
-Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title)
+Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, const std::string& title)
 {
     auto cluster = makeClusterNodes(deployment);
     HALAB_TRY(cluster);
@@ -181,4 +181,4 @@ Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::s
     return toLabFolder(*cluster, title);
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

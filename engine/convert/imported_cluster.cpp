@@ -9,75 +9,80 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
 /// Applies the differences between `opened` and `current`, two states of a node, to the server that it stands for.
-void applyNodeEdits(const DeployedServer& opened, const DeployedServer& current, DeployedServer& server)
+void applyNodeEdits(
+    const deploy::DeployedServer& opened, const deploy::DeployedServer& current, deploy::DeployedServer& server)
 {
-    const auto isEdited = [&](const ServerFlag& flag) {
-        return !std::ranges::equal(
-            opened.flagsNamed(flag.name), current.flagsNamed(flag.name), {}, &SourceValue::value, &SourceValue::value);
+    const auto isEdited = [&](const deploy::ServerFlag& flag) {
+        return !std::ranges::equal(opened.flagsNamed(flag.name), current.flagsNamed(flag.name), {},
+            &deploy::SourceValue::value, &deploy::SourceValue::value);
     };
     std::erase_if(server.flags, isEdited);
-    for (const ServerFlag& flag : current.flags)
+    for (const deploy::ServerFlag& flag : current.flags)
         if (isEdited(flag))
             server.flags.push_back(flag);
     for (const auto& [name, variable] : current.environment)
         if (!opened.environment.contains(name) || opened.environment.at(name).value != variable.value)
             server.environment[name] = variable;
     auto& files = server.operatorGeneratedFiles.empty() ? server.files : server.operatorGeneratedFiles;
-    for (const ServerFile& file : current.files) {
-        if (const ServerFile* before = opened.file(file.path);
+    for (const deploy::ServerFile& file : current.files) {
+        if (const deploy::ServerFile* before = opened.file(file.path);
             before != nullptr && before->document.text == file.document.text)
             continue;
-        std::erase_if(files, [&](const ServerFile& old) { return old.path == file.path; });
+        std::erase_if(files, [&](const deploy::ServerFile& old) { return old.path == file.path; });
         files.push_back(file);
         server.prometheus = current.prometheus;
         server.alertmanager = current.alertmanager;
     }
 }
 
-bool hasSameFiles(const DeployedServer& opened, const DeployedServer& current)
+bool hasSameFiles(const deploy::DeployedServer& opened, const deploy::DeployedServer& current)
 {
-    return std::ranges::all_of(current.files, [&](const ServerFile& file) {
-        const ServerFile* before = opened.file(file.path);
+    return std::ranges::all_of(current.files, [&](const deploy::ServerFile& file) {
+        const deploy::ServerFile* before = opened.file(file.path);
         return before != nullptr && before->document.text == file.document.text;
     });
 }
 
 } // namespace
 
-Result<Deployment> applyClusterEdits(const Deployment& source, const Deployment& cluster)
+Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, const deploy::Deployment& cluster)
 {
     const auto nodes = makeClusterNodes(source);
     HALAB_TRY(nodes);
     const auto opened = readLabFiles(toLabFolder(*nodes, "opened").files);
     HALAB_TRY(opened);
-    const bool isRedesigned = std::ranges::any_of(cluster.servers, [&](const DeployedServer& node) {
-        const DeployedServer* before = opened->server(node.name);
+    const bool isRedesigned = std::ranges::any_of(cluster.servers, [&](const deploy::DeployedServer& node) {
+        const deploy::DeployedServer* before = opened->server(node.name);
         return before != nullptr
             ? before->placement.machine != node.placement.machine || before->placement.zone != node.placement.zone
-            : node.kind != ServerKind::Other;
+            : node.kind != deploy::ServerKind::Other;
     });
-    Deployment out = source;
-    std::erase_if(out.servers, [](const DeployedServer& server) { return server.kind != ServerKind::Other; });
-    for (const DeployedServer& node : cluster.servers) {
-        if (node.kind == ServerKind::Other)
+    deploy::Deployment out = source;
+    std::erase_if(
+        out.servers, [](const deploy::DeployedServer& server) { return server.kind != deploy::ServerKind::Other; });
+    for (const deploy::DeployedServer& node : cluster.servers) {
+        if (node.kind == deploy::ServerKind::Other)
             continue;
         const auto siblings = opened->serversOfKind(node.kind); // a new node is a copy of one of them
-        const auto same = std::ranges::find(siblings, node.name, &DeployedServer::name);
-        const DeployedServer* before = same != siblings.end() ? *same : siblings.empty() ? nullptr : siblings.front();
+        const auto same = std::ranges::find(siblings, node.name, &deploy::DeployedServer::name);
+        const deploy::DeployedServer* before = same != siblings.end() ? *same
+            : siblings.empty()                                        ? nullptr
+                                                                      : siblings.front();
         const auto name = nodes->serverNameByNode.find(before != nullptr ? before->name : "");
-        const DeployedServer* original = name != nodes->serverNameByNode.end() ? source.server(name->second) : nullptr;
+        const deploy::DeployedServer* original =
+            name != nodes->serverNameByNode.end() ? source.server(name->second) : nullptr;
         if (original == nullptr && same != siblings.end() && !isRedesigned && hasSameFiles(*before, node))
             continue; // HA Lab added this node so that the cluster can run, and the user has not adopted it.
         if (before == nullptr || original == nullptr || (!original->prometheus && !original->alertmanager)) {
             out.servers.push_back(node);
             continue;
         }
-        DeployedServer& server = out.servers.emplace_back(*original);
+        deploy::DeployedServer& server = out.servers.emplace_back(*original);
         applyNodeEdits(*before, node, server);
         const auto nodeCount = std::ranges::count_if(
             nodes->serverNameByNode, [&](const auto& entry) { return entry.second == original->name; });
@@ -93,25 +98,27 @@ Result<Deployment> applyClusterEdits(const Deployment& source, const Deployment&
     return out;
 }
 
-Result<Deployment> restoreImportedSettings(const Disk& disk, const std::string& folder, const Deployment& cluster)
+Result<deploy::Deployment> restoreImportedSettings(
+    const Disk& disk, const std::string& folder, const deploy::Deployment& cluster)
 {
     const std::string listPath = folder + "/" + importedFromFileName;
     if (!disk.exists(listPath))
         return cluster;
     const auto list = disk.read(listPath);
     HALAB_TRY(list);
-    auto paths = splitLines(*list);
-    ReadOptions options;
+    auto paths = deploy::splitLines(*list);
+    deploy::ReadOptions options;
     if (!paths.empty() && paths.back().starts_with(importedDeploymentPrefix)) {
         options.deploymentName = paths.back().substr(importedDeploymentPrefix.size());
         paths.pop_back();
     }
-    auto files = collectFiles(disk, paths);
+    auto files = deploy::collectFiles(disk, paths);
     if (files) {
-        addReferencedFiles(disk, std::nullopt, *files);
+        deploy::addReferencedFiles(disk, std::nullopt, *files);
         files->options = options;
     }
-    const auto source = files ? selectDeployment(readDeployment(std::move(*files))) : tl::unexpected(files.error());
+    const auto source =
+        files ? selectDeployment(deploy::readDeployment(std::move(*files))) : tl::unexpected(files.error());
     if (!source)
         return fail(ErrorKind::NotFound,
             "the export needs the files from which this cluster was opened: " + source.error().toString() +
@@ -129,4 +136,4 @@ std::map<std::string, std::string> labFilesToSave(const Disk& disk, const std::s
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

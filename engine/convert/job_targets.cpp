@@ -10,19 +10,20 @@
 #include <fnmatch.h>
 #include <optional>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
 /// Returns the scrape config of `job` from the main configuration or a file that it refers to, or nullptr.
-const yaml::Node* findScrapeConfigNode(const DeployedServer& server, const ServerFile& main, const std::string& job)
+const yaml::Node* findScrapeConfigNode(
+    const deploy::DeployedServer& server, const deploy::ServerFile& main, const std::string& job)
 {
-    std::vector<const ServerFile*> files{&main};
-    if (memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
-        std::ranges::copy(filesReferencedBy(server, main), std::back_inserter(files));
-    for (const ServerFile* file : files)
-        for (const yaml::Node& config : itemsOf(memberOf(file->document.root.get(), "scrape_configs")))
-            if (const auto* name = memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
+    std::vector<const deploy::ServerFile*> files{&main};
+    if (deploy::memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
+        std::ranges::copy(exports::filesReferencedBy(server, main), std::back_inserter(files));
+    for (const deploy::ServerFile* file : files)
+        for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "scrape_configs")))
+            if (const auto* name = deploy::memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
                 return &config;
     return nullptr;
 }
@@ -31,49 +32,50 @@ const yaml::Node* findScrapeConfigNode(const DeployedServer& server, const Serve
 /// exporter about its targets.
 std::optional<std::string> relabelledExporterAddress(const yaml::Node* job)
 {
-    for (const yaml::Node& rule : itemsOf(memberOf(job, "relabel_configs"))) {
-        const auto* label = memberOf(&rule, "target_label");
-        const auto* address = memberOf(&rule, "replacement");
+    for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(job, "relabel_configs"))) {
+        const auto* label = deploy::memberOf(&rule, "target_label");
+        const auto* address = deploy::memberOf(&rule, "replacement");
         if (label && address && label->scalar == "__address__" && address->scalar.find('$') == std::string::npos)
             return address->scalar;
     }
     return std::nullopt;
 }
 
-void appendFileTargets(const ServerFile& file, std::vector<SourceValue>& out)
+void appendFileTargets(const deploy::ServerFile& file, std::vector<deploy::SourceValue>& out)
 {
-    for (const yaml::Node& group : itemsOf(file.document.root.get()))
-        for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
+    for (const yaml::Node& group : deploy::itemsOf(file.document.root.get()))
+        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
             if (out.size() < fileTargetsMax)
                 out.push_back({.value = target.scalar, .location = file.document.location});
 }
 
-void appendFileSdTargets(
-    const DeployedServer& server, const ServerFile& main, const yaml::Node* job, std::vector<SourceValue>& out)
+void appendFileSdTargets(const deploy::DeployedServer& server, const deploy::ServerFile& main, const yaml::Node* job,
+    std::vector<deploy::SourceValue>& out)
 {
-    for (const yaml::Node& source : itemsOf(memberOf(job, "file_sd_configs")))
-        for (const yaml::Node& name : itemsOf(memberOf(&source, "files")))
-            for (const ServerFile& file : server.files)
+    for (const yaml::Node& source : deploy::itemsOf(deploy::memberOf(job, "file_sd_configs")))
+        for (const yaml::Node& name : deploy::itemsOf(deploy::memberOf(&source, "files")))
+            for (const deploy::ServerFile& file : server.files)
                 if (isTargetFile(file) &&
-                    ::fnmatch(resolvePath(folderOf(main.path), name.scalar).c_str(), file.path.c_str(), FNM_PATHNAME) ==
-                        0)
+                    ::fnmatch(deploy::resolvePath(folderOf(main.path), name.scalar).c_str(), file.path.c_str(),
+                        FNM_PATHNAME) == 0)
                     appendFileTargets(file, out);
 }
 
 } // namespace
 
-bool isTargetFile(const ServerFile& file)
+bool isTargetFile(const deploy::ServerFile& file)
 {
-    const auto& groups = itemsOf(file.document.root.get());
-    return !groups.empty() &&
-        std::ranges::all_of(groups, [](const yaml::Node& group) { return memberOf(&group, "targets") != nullptr; });
+    const auto& groups = deploy::itemsOf(file.document.root.get());
+    return !groups.empty() && std::ranges::all_of(groups, [](const yaml::Node& group) {
+        return deploy::memberOf(&group, "targets") != nullptr;
+    });
 }
 
-std::vector<SourceValue> targetsOfJob(const DeployedServer& server, const ScrapeJob& job)
+std::vector<deploy::SourceValue> targetsOfJob(const deploy::DeployedServer& server, const deploy::ScrapeJob& job)
 {
     auto out = job.targets.staticTargets;
     out.insert(out.end(), job.targets.dnsTargets.begin(), job.targets.dnsTargets.end());
-    const ServerFile* main = mainConfigFile(server);
+    const deploy::ServerFile* main = exports::mainConfigFile(server);
     const yaml::Node* node = main == nullptr ? nullptr : findScrapeConfigNode(server, *main, job.name.value);
     if (node == nullptr)
         return out;
@@ -83,16 +85,16 @@ std::vector<SourceValue> targetsOfJob(const DeployedServer& server, const Scrape
     return out;
 }
 
-std::vector<std::string> remoteWriteHosts(const DeployedServer& server)
+std::vector<std::string> remoteWriteHosts(const deploy::DeployedServer& server)
 {
     std::vector<std::string> out;
-    const ServerFile* main = mainConfigFile(server);
+    const deploy::ServerFile* main = exports::mainConfigFile(server);
     for (const yaml::Node& config :
-        itemsOf(main == nullptr ? nullptr : memberOf(main->document.root.get(), "remote_write")))
-        if (const auto* address = memberOf(&config, "url"); address != nullptr)
+        deploy::itemsOf(main == nullptr ? nullptr : deploy::memberOf(main->document.root.get(), "remote_write")))
+        if (const auto* address = deploy::memberOf(&config, "url"); address != nullptr)
             if (const auto url = parseUrl(address->scalar))
                 out.push_back(url->host);
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

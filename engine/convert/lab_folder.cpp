@@ -5,20 +5,20 @@
 #include "cluster/design/workshop.h"
 #include "lab/loading/loader.h"
 
-namespace halab::deploy {
+namespace halab::convert {
 
-Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder)
+Result<deploy::Deployment> readLabFolder(const Disk& disk, const std::string& folder)
 {
     const auto nodes = lab::loadNodes(disk, folder);
     HALAB_TRY(nodes);
     const auto exercise = lab::loadExercise(disk, folder);
-    auto out = makeLabDeployment(*nodes, folder, exercise ? exercise->site : lab::Site{});
+    auto out = deploy::makeLabDeployment(*nodes, folder, exercise ? exercise->site : lab::Site{});
     if (exercise)
         setLabProperties(out, *exercise);
     return out;
 }
 
-void setLabProperties(Deployment& deployment, const lab::Exercise& exercise)
+void setLabProperties(deploy::Deployment& deployment, const lab::Exercise& exercise)
 {
     deployment.isLab = hasLabTimings(exercise);
     if (deployment.isLab && exercise.isCluster() && exercise.title != lab::workshopTitle)
@@ -31,4 +31,4 @@ bool hasLabTimings(const lab::Exercise& exercise)
         containsValue(exercise.timings, "workshop") || containsValue(exercise.timings, "classroom");
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

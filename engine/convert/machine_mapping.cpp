@@ -7,16 +7,16 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
-using PlacedBy = ServerPlacement::Source;
+using PlacedBy = deploy::ServerPlacement::Source;
 
 /// Returns the key that identifies the server's machine. An ambiguous machine name is prefixed with the server's site,
 /// which is the scope in which its host names resolve. A unique name gets no prefix, because two containers on one
 /// machine can be on separate networks, and so in separate sites.
-std::string machineKey(const DeployedServer& server)
+std::string machineKey(const deploy::DeployedServer& server)
 {
     const std::string& machine = server.placement.machine;
     const bool isGloballyUnique = server.placement.source == PlacedBy::Address || server.site.starts_with(machine);
@@ -26,7 +26,7 @@ std::string machineKey(const DeployedServer& server)
 /// Returns a short machine name for the lab, such as "mon1" for "Docker of compose project hosts/mon1". `isOnlyOne`
 /// means that the deployment has a single machine. A Docker or Podman host is then just called "machine", because its
 /// folder name carries no information.
-std::string shortMachineName(const ServerPlacement& placement, bool isOnlyOne)
+std::string shortMachineName(const deploy::ServerPlacement& placement, bool isOnlyOne)
 {
     std::string name = placement.machine.substr(0, placement.machine.find('|'));
     if (placement.source == PlacedBy::Address)
@@ -40,21 +40,21 @@ std::string shortMachineName(const ServerPlacement& placement, bool isOnlyOne)
     return name.empty() || name == "." || name == "this machine" ? "machine" : name;
 }
 
-bool hasOwnLocalhost(const DeployedServer& server)
+bool hasOwnLocalhost(const deploy::DeployedServer& server)
 {
     return lint::isContainer(server) && !lint::isOnHostNetwork(server);
 }
 
 /// Returns the names and addresses by which others may refer to the server or its machine.
-std::set<std::string> knownHostNames(const DeployedServer& server)
+std::set<std::string> knownHostNames(const deploy::DeployedServer& server)
 {
     std::set<std::string> out(server.names.begin(), server.names.end());
     if (server.placement.source != PlacedBy::Scheduler)
         out.insert(server.placement.machine);
-    for (const PublishedPort& port : server.publishedPorts)
+    for (const deploy::PublishedPort& port : server.publishedPorts)
         out.insert(port.address);
     for (const char* name : {"web.listen-address", "cluster.listen-address", "cluster.advertise-address"})
-        if (const SourceValue* flagValue = server.flag(name); flagValue != nullptr && flagValue->known)
+        if (const deploy::SourceValue* flagValue = server.flag(name); flagValue != nullptr && flagValue->known)
             out.insert(lint::parseHostAndPort(flagValue->value).host);
     std::erase_if(
         out, [](const std::string& address) { return address.empty() || address == "0.0.0.0" || address == "::"; });
@@ -70,23 +70,23 @@ void addNoteForNames(const std::set<std::string>& names, const std::string& sent
 
 } // namespace
 
-MachineMapping::MachineMapping(const Deployment& deployment, std::set<std::string>& takenNames)
+MachineMapping::MachineMapping(const deploy::Deployment& deployment, std::set<std::string>& takenNames)
     : m_deployment(deployment)
 {
     std::set<std::string> used = takenNames;
     std::set<std::string> keys;
-    for (const DeployedServer& server : deployment.servers) {
+    for (const deploy::DeployedServer& server : deployment.servers) {
         used.insert(server.name);
-        if (server.kind != ServerKind::Other)
+        if (server.kind != deploy::ServerKind::Other)
             keys.insert(machineKey(server));
     }
     const auto nameFor = [&](const std::string& preferred) {
         return *takenNames.insert(claimNodeName(preferred, used)).first;
     };
     std::map<std::string, std::string> zones;
-    for (const DeployedServer& server : deployment.servers) {
-        const ServerPlacement& placement = server.placement;
-        if (server.kind == ServerKind::Other || placement.machine.empty())
+    for (const deploy::DeployedServer& server : deployment.servers) {
+        const deploy::ServerPlacement& placement = server.placement;
+        if (server.kind == deploy::ServerKind::Other || placement.machine.empty())
             continue;
         const auto [name, isNew] = m_machineNames.try_emplace(machineKey(server));
         if (isNew) {
@@ -99,7 +99,7 @@ MachineMapping::MachineMapping(const Deployment& deployment, std::set<std::strin
         std::string& zone = zones[(placement.isZoneAssumed ? server.site + "|" : "") + placement.zone];
         machineZone = zone = zone.empty() ? nameFor(placement.zone) : zone;
     }
-    for (const DeployedServer& server : deployment.servers) {
+    for (const deploy::DeployedServer& server : deployment.servers) {
         // Empty for another program whose machine is not part of the lab.
         const std::string machine = machineOf(server);
         for (const std::string& address : knownHostNames(server))
@@ -107,25 +107,25 @@ MachineMapping::MachineMapping(const Deployment& deployment, std::set<std::strin
     }
 }
 
-std::string MachineMapping::machineOf(const DeployedServer& server) const
+std::string MachineMapping::machineOf(const deploy::DeployedServer& server) const
 {
     const auto found =
         server.placement.machine.empty() ? m_machineNames.end() : m_machineNames.find(machineKey(server));
     return found == m_machineNames.end() ? std::string() : found->second;
 }
 
-void MachineMapping::assignPlacement(const DeployedServer& server, lab::NodeSpec& node) const
+void MachineMapping::assignPlacement(const deploy::DeployedServer& server, lab::NodeSpec& node) const
 {
-    const auto isReplica = [&](const DeployedServer& other) {
+    const auto isReplica = [&](const deploy::DeployedServer& other) {
         return &other != &server && other.kind == server.kind && other.site == server.site;
     };
     node.machine = machineOf(server);
     node.hasOwnLocalhost = !node.machine.empty() && hasOwnLocalhost(server);
     node.mayShareMachine = server.placement.mayShareMachine && std::ranges::any_of(m_deployment.servers, isReplica);
-    node.hasVolume = server.storage.outlivesServer != Tristate::No;
+    node.hasVolume = server.storage.outlivesServer != deploy::Tristate::No;
 }
 
-std::string MachineMapping::resolveMachine(const DeployedServer& from, const std::string& host) const
+std::string MachineMapping::resolveMachine(const deploy::DeployedServer& from, const std::string& host) const
 {
     if (lint::isLoopback(host)) // It is unknown whether running servers share their machine's localhost.
         return hasOwnLocalhost(from) || m_deployment.isRunning ? std::string() : machineOf(from);
@@ -152,10 +152,10 @@ void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes,
     const lab::Site site = siteOf(nodes);
     std::set<std::string> scheduledMachines, zones, declaredMachines, sources, unknownPersistence, withoutMachine,
         sharing, withoutVolume;
-    for (const DeployedServer& server : m_deployment.servers) {
-        if (server.kind == ServerKind::Other)
+    for (const deploy::DeployedServer& server : m_deployment.servers) {
+        if (server.kind == deploy::ServerKind::Other)
             continue;
-        if (server.storage.outlivesServer == Tristate::Unknown)
+        if (server.storage.outlivesServer == deploy::Tristate::Unknown)
             unknownPersistence.insert(server.name);
         const lab::MachineSpec* machine = site.machine(machineOf(server));
         if (machine == nullptr)
@@ -195,4 +195,4 @@ void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes,
         unknownPersistence, I18n::tr("It is not known whether the data of %1 outlast a restart. Here they do."), notes);
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -12,29 +12,29 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 class MachineMapping {
 public:
     /// Names the machines and zones, avoiding all server names, and adds these names to `takenNames`. `deployment` must
     /// outlive this object.
-    MachineMapping(const Deployment& deployment, std::set<std::string>& takenNames);
+    MachineMapping(const deploy::Deployment& deployment, std::set<std::string>& takenNames);
 
     /// Sets the lab node's `machine`, `hasOwnLocalhost`, `mayShareMachine` and `hasVolume` to match the deployed
     /// `server`.
-    void assignPlacement(const DeployedServer& server, lab::NodeSpec& node) const;
+    void assignPlacement(const deploy::DeployedServer& server, lab::NodeSpec& node) const;
     /// Returns the machine that `from` reaches under the name or address `host`, or an empty string if it is unknown or
     /// ambiguous.
-    std::string resolveMachine(const DeployedServer& from, const std::string& host) const;
+    std::string resolveMachine(const deploy::DeployedServer& from, const std::string& host) const;
     /// Returns the lab's machines and zones, omitting the machines on which none of `nodes` runs.
     lab::Site siteOf(const std::vector<lab::NodeSpec>& nodes) const;
     /// Appends notes on what is unknown about the nodes' placement and storage, and what the lab assumes.
     void addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes) const;
 
 private:
-    std::string machineOf(const DeployedServer& server) const;
+    std::string machineOf(const deploy::DeployedServer& server) const;
 
-    const Deployment& m_deployment;
+    const deploy::Deployment& m_deployment;
     /// Maps each machine of the real deployment to its name in the lab. The keys come from machineKey().
     std::map<std::string, std::string> m_machineNames;
     /// The machines that have each host name or address.
@@ -42,4 +42,4 @@ private:
     lab::Site m_site;
 };
 
-} // namespace halab::deploy
+} // namespace halab::convert

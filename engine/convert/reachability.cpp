@@ -7,15 +7,15 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
 /// Returns true if the lint `findings` show that the Alertmanager `server` advertises a gossip address that its peers
 /// cannot use.
-bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, const DeployedServer& server)
+bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, const deploy::DeployedServer& server)
 {
-    const SourceValue* advertised = server.flag("cluster.advertise-address");
+    const deploy::SourceValue* advertised = server.flag("cluster.advertise-address");
     return std::ranges::any_of(findings, [&](const lint::CheckFinding& finding) {
         return (finding.rule == lint::advertiseAddressMissing.id && finding.location == server.location) ||
             (finding.rule == lint::advertisedAddressUnreachable.id && advertised != nullptr &&
@@ -25,11 +25,11 @@ bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, 
 
 } // namespace
 
-ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer& server,
+ServerPortRole portRoleAt(const lint::DeploymentView& view, const deploy::DeployedServer& server,
     const lint::ResolvedAddress& reach, const std::string& host)
 {
-    const auto gossip = server.kind == ServerKind::Alertmanager ? lint::gossipPortOf(server) : std::uint16_t{0};
-    const auto leadsToGossip = [&](const PublishedPort& published) {
+    const auto gossip = server.kind == deploy::ServerKind::Alertmanager ? lint::gossipPortOf(server) : std::uint16_t{0};
+    const auto leadsToGossip = [&](const deploy::PublishedPort& published) {
         return published.hostPort == reach.port && published.port == gossip;
     };
     if (gossip != 0 && gossip != lint::webPortOf(server) &&
@@ -48,7 +48,8 @@ ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer
 }
 
 std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
-    const std::vector<lint::CheckFinding>& findings, const DeployedServer& from, const DeployedServer& to)
+    const std::vector<lint::CheckFinding>& findings, const deploy::DeployedServer& from,
+    const deploy::DeployedServer& to)
 {
     if (advertisesUnusableAddress(findings, to))
         return lab::Blocked::All;
@@ -63,11 +64,11 @@ std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
         : to.gossipIngressPorts;
     if (gossipPorts.empty())
         return std::nullopt;
-    if (std::ranges::none_of(gossipPorts, &PublishedPort::tcp)) // Joining needs TCP.
+    if (std::ranges::none_of(gossipPorts, &deploy::PublishedPort::tcp)) // Joining needs TCP.
         return lab::Blocked::All;
     const bool needsUdp = to.flag("cluster.tls-config") == nullptr;
-    return needsUdp && std::ranges::none_of(gossipPorts, &PublishedPort::udp) ? std::optional(lab::Blocked::Udp)
-                                                                              : std::nullopt;
+    return needsUdp && std::ranges::none_of(gossipPorts, &deploy::PublishedPort::udp) ? std::optional(lab::Blocked::Udp)
+                                                                                      : std::nullopt;
 }
 
 bool isMaskedByLab(const lint::CheckFinding& finding)
@@ -75,4 +76,4 @@ bool isMaskedByLab(const lint::CheckFinding& finding)
     return finding.severity != lint::Severity::Hint && lint::ruleOf(finding).isMaskedByLab;
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -50,4 +50,4 @@ ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec)
         .files = lab::generateLabFiles({.title = "A message, played again", .timingsYaml = {}}, nodes), .notes = {}};
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

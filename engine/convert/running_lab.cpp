@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -276,12 +276,12 @@ Result<std::map<std::string, std::string>> withoutTiming(const Disk& disk, const
         {.title = exercise->title, .timingsYaml = {}, .site = exercise->site}, exercise->nodes);
 }
 
-Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
+Result<deploy::Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
 {
     const auto exercise = loadUntimedLab(disk, folder, timing, files, pendingEdits);
     HALAB_TRY(exercise);
-    auto deployment = makeLabDeployment(exercise->nodes, folder, exercise->site);
+    auto deployment = deploy::makeLabDeployment(exercise->nodes, folder, exercise->site);
     setLabProperties(deployment, *exercise);
     return deployment;
 }
@@ -304,11 +304,11 @@ std::map<std::string, std::string> separateTiming(const Disk& disk, const std::s
     return lab::generateLabFiles({.title = timed->title, .timingsYaml = preset, .site = timed->site}, nodes);
 }
 
-Result<Deployment> readLabFiles(const std::map<std::string, std::string>& files)
+Result<deploy::Deployment> readLabFiles(const std::map<std::string, std::string>& files)
 {
     const auto exercise = loadLabFromFiles(files);
     HALAB_TRY(exercise);
-    return makeLabDeployment(exercise->nodes, "/lab", exercise->site);
+    return deploy::makeLabDeployment(exercise->nodes, "/lab", exercise->site);
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// Builds the deployment from `files`, the lab's current state as a lab folder (Session::asLabFiles). `folder` and
 /// `timing` are what the lab was opened with. `pendingEdits` are edits that the nodes have not received yet.
-Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
+Result<deploy::Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits = {});
 
 /// Returns `files` as they should be saved: with the lab's own values in the configurations, and those of the timing in
@@ -25,7 +25,7 @@ std::map<std::string, std::string> separateTiming(const Disk& disk, const std::s
     const std::string& timing, const std::map<std::string, std::string>& files);
 
 /// Reads the files of a lab folder, given by their paths in it.
-Result<Deployment> readLabFiles(const std::map<std::string, std::string>& files);
+Result<deploy::Deployment> readLabFiles(const std::map<std::string, std::string>& files);
 
 /// Returns the configuration text `current` with the changes of the lab's timing preset undone. Values that the user
 /// has edited are kept. `original` is the lab author's file, and `timed` is that file with the preset applied.
@@ -38,4 +38,4 @@ Result<std::map<std::string, std::string>> withoutTiming(const Disk& disk, const
 /// Applies to `current` the changes by which `timed` differs from `original`. This is the inverse of revertTiming().
 std::string reapplyTiming(std::string current, const std::string& original, const std::string& timed);
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -9,7 +9,7 @@
 #include <array>
 #include <string_view>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -49,7 +49,7 @@ public:
             const auto found = std::ranges::find(standInUrls, member.key.scalar, &StandInUrl::section);
             if (member.key.scalar.ends_with("_file") && !member.key.scalar.ends_with("log_file") &&
                 !member.value.scalar.empty())
-                addFile(resolvePath(m_folder, member.value.scalar), standInContent(member.key.scalar, section));
+                addFile(deploy::resolvePath(m_folder, member.value.scalar), standInContent(member.key.scalar, section));
             else if (member.key.scalar == "token_url")
                 addService("login", member.value.scalar);
             else
@@ -106,4 +106,4 @@ std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node)
     return std::move(visitor.services);
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

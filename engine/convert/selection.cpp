@@ -16,7 +16,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -28,20 +28,22 @@ struct RankedDeployment {
 };
 
 RankedDeployment rankDeployment(
-    const DeploymentInput& input, const lint::DeploymentView& view, const DeploymentCandidate& servers)
+    const deploy::DeploymentInput& input, const lint::DeploymentView& view, const DeploymentCandidate& servers)
 {
-    const std::string& file = entryFileOf(input, *servers.front());
-    const auto mayAlert = [](const DeployedServer* server) {
+    const std::string& file = deploy::entryFileOf(input, *servers.front());
+    const auto mayAlert = [](const deploy::DeployedServer* server) {
         return server->prometheus &&
             std::ranges::any_of(server->prometheus->alertmanagers, lint::hasAlertmanagerTargets);
     };
-    const auto isStarted = [](const DeployedServer* server) { return server->site != standaloneSite; };
-    const auto isConfigured = [](const DeployedServer* server) { return server->prometheus || server->alertmanager; };
-    const auto hasRulesOrReceivers = [](const DeployedServer* server) {
-        return (server->prometheus && !server->prometheus->alerts.empty()) ||
-            (server->alertmanager && hasIntegrations(*server->alertmanager));
+    const auto isStarted = [](const deploy::DeployedServer* server) { return server->site != deploy::standaloneSite; };
+    const auto isConfigured = [](const deploy::DeployedServer* server) {
+        return server->prometheus || server->alertmanager;
     };
-    const auto isOnKubernetes = [&](const DeployedServer* server) {
+    const auto hasRulesOrReceivers = [](const deploy::DeployedServer* server) {
+        return (server->prometheus && !server->prometheus->alerts.empty()) ||
+            (server->alertmanager && deploy::hasIntegrations(*server->alertmanager));
+    };
+    const auto isOnKubernetes = [&](const deploy::DeployedServer* server) {
         const auto variant = input.variants.find(server->site);
         return variant != input.variants.end() && variant->second.family == "kubernetes";
     };
@@ -51,17 +53,18 @@ RankedDeployment rankDeployment(
     std::erase_if(unstarted, isStarted);
     return {.servers = servers,
         .name = file,
-        .completeness = {hasServerOfKind(servers, ServerKind::Prometheus) &&
-                hasServerOfKind(servers, ServerKind::Alertmanager),
-            !isSamplePath(input.files, file), !hasRejectedFile(view, unstarted), std::ranges::any_of(servers, mayAlert),
-            std::ranges::all_of(servers, isStarted), !hasRejectedFile(view, servers), isOnOnePlatform,
-            std::ranges::all_of(servers, isConfigured)},
+        .completeness = {hasServerOfKind(servers, deploy::ServerKind::Prometheus) &&
+                hasServerOfKind(servers, deploy::ServerKind::Alertmanager),
+            !deploy::isSamplePath(input.files, file), !hasRejectedFile(view, unstarted),
+            std::ranges::any_of(servers, mayAlert), std::ranges::all_of(servers, isStarted),
+            !hasRejectedFile(view, servers), isOnOnePlatform, std::ranges::all_of(servers, isConfigured)},
         .preference = {std::ssize(servers), std::ranges::count_if(servers, hasRulesOrReceivers),
-            file.find("prod", rootFolderOf(input.files).size()) != std::string::npos ? 1 : 0, -std::ssize(file)}};
+            file.find("prod", deploy::rootFolderOf(input.files).size()) != std::string::npos ? 1 : 0,
+            -std::ssize(file)}};
 }
 
 /// Returns the deployments with unique names, best first.
-std::vector<RankedDeployment> rankDeployments(const DeploymentInput& input)
+std::vector<RankedDeployment> rankDeployments(const deploy::DeploymentInput& input)
 {
     const lint::DeploymentView view(input);
     std::vector<RankedDeployment> out;
@@ -77,46 +80,46 @@ std::vector<RankedDeployment> rankDeployments(const DeploymentInput& input)
 }
 
 /// Returns the deployment of `input` without the other Prometheus servers and Alertmanagers, and without their sites.
-Deployment withOnlyServers(const DeploymentInput& input, const DeploymentCandidate& kept)
+deploy::Deployment withOnlyServers(const deploy::DeploymentInput& input, const DeploymentCandidate& kept)
 {
     std::set<std::string> droppedSites, droppedFiles;
-    Deployment out = input.deployment;
+    deploy::Deployment out = input.deployment;
     out.servers.clear();
-    for (const DeployedServer& server : input.deployment.servers) {
-        if (server.kind == ServerKind::Other || containsValue(kept, &server)) {
+    for (const deploy::DeployedServer& server : input.deployment.servers) {
+        if (server.kind == deploy::ServerKind::Other || containsValue(kept, &server)) {
             out.servers.push_back(server);
         } else {
             droppedSites.insert(server.site);
-            droppedFiles.insert(entryFileOf(input, server));
+            droppedFiles.insert(deploy::entryFileOf(input, server));
         }
     }
-    for (const DeployedServer* server : kept) {
+    for (const deploy::DeployedServer* server : kept) {
         droppedSites.erase(server->site);
-        droppedFiles.erase(entryFileOf(input, *server));
+        droppedFiles.erase(deploy::entryFileOf(input, *server));
     }
     const auto isDropped = [&](const auto& item) { return droppedSites.contains(item.site); };
     std::erase_if(out.servers, isDropped);
     std::erase_if(out.resources, isDropped);
     std::erase_if(out.frontends, isDropped);
     std::erase_if(out.knownDomains, isDropped);
-    for (ServiceFrontend& frontend : out.frontends)
+    for (deploy::ServiceFrontend& frontend : out.frontends)
         std::erase_if(frontend.servers, [&](const std::string& name) { return out.server(name) == nullptr; });
-    std::erase_if(out.gaps, [&](const Gap& gap) { return droppedFiles.contains(gap.location.file); });
+    std::erase_if(out.gaps, [&](const deploy::Gap& gap) { return droppedFiles.contains(gap.location.file); });
     std::erase_if(out.ignoredSettings,
-        [&](const IgnoredSetting& setting) { return droppedFiles.contains(setting.key.location.file); });
+        [&](const deploy::IgnoredSetting& setting) { return droppedFiles.contains(setting.key.location.file); });
     return out;
 }
 
 /// Removes qualifiers such as " on compose.yaml" that only told a server from those of other deployments.
-void restoreServerNames(Deployment& deployment)
+void restoreServerNames(deploy::Deployment& deployment)
 {
-    for (DeployedServer& server : deployment.servers) {
+    for (deploy::DeployedServer& server : deployment.servers) {
         const std::string name = server.baseName();
-        if (name == server.name || std::ranges::count(deployment.servers, name, &DeployedServer::baseName) > 1)
+        if (name == server.name || std::ranges::count(deployment.servers, name, &deploy::DeployedServer::baseName) > 1)
             continue;
-        for (ServiceFrontend& frontend : deployment.frontends)
+        for (deploy::ServiceFrontend& frontend : deployment.frontends)
             std::ranges::replace(frontend.servers, server.name, name);
-        for (IgnoredSetting& setting : deployment.ignoredSettings)
+        for (deploy::IgnoredSetting& setting : deployment.ignoredSettings)
             if (setting.subject == server.name)
                 setting.subject = name;
         server.name = name;
@@ -125,16 +128,17 @@ void restoreServerNames(Deployment& deployment)
 
 } // namespace
 
-Result<SelectedDeployment> selectDeployment(const DeploymentInput& input)
+Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input)
 {
     const auto ranked = rankDeployments(input);
     if (ranked.empty() && !input.errors.empty())
         return tl::unexpected(input.errors.front());
     if (ranked.empty())
-        return fail(ErrorKind::NotFound, explainNoServers(input));
+        return fail(ErrorKind::NotFound, deploy::explainNoServers(input));
     const std::string& wanted = input.options.deploymentName;
-    const auto chosen =
-        wanted.empty() ? ranked.begin() : std::ranges::find(ranked, normalizePath(wanted), &RankedDeployment::name);
+    const auto chosen = wanted.empty()
+        ? ranked.begin()
+        : std::ranges::find(ranked, deploy::normalizePath(wanted), &RankedDeployment::name);
     if (chosen == ranked.end())
         return fail(ErrorKind::NotFound,
             formatText(I18n::tr("There is no deployment %1. These were found: %2."),
@@ -147,18 +151,18 @@ Result<SelectedDeployment> selectDeployment(const DeploymentInput& input)
         if (other.name == out.name)
             continue;
         out.otherNames.push_back(other.name);
-        out.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
-            .location = {.file = entryFileOf(input, *other.servers.front())},
+        out.deployment.gaps.push_back({.reason = deploy::Gap::Reason::Skipped,
+            .location = {.file = deploy::entryFileOf(input, *other.servers.front())},
             .text = formatText(I18n::tr("This is another deployment than %1, so it is left out. To choose it: %2"),
                 {out.name, commandForDeployment(input.options, other.name)}),
-            .key = otherDeploymentKey});
+            .key = deploy::otherDeploymentKey});
     }
     return out;
 }
 
-std::string commandForDeployment(const ReadOptions& options, const std::string& name)
+std::string commandForDeployment(const deploy::ReadOptions& options, const std::string& name)
 {
-    return options.command + " " + options.arguments + " --deployment=" + quotedForShell(name);
+    return options.command + " " + options.arguments + " --deployment=" + exports::quotedForShell(name);
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

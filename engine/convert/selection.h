@@ -8,19 +8,20 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 struct SelectedDeployment {
-    Deployment deployment; ///< It has a gap for each deployment that was left out, with the command that selects it.
+    deploy::Deployment
+        deployment; ///< It has a gap for each deployment that was left out, with the command that selects it.
     std::string name; ///< The value of --deployment that selects it, usually the path of its main file.
     std::vector<std::string> otherNames; ///< The deployments that were left out, best first.
 };
 
 /// Returns the deployment that `input.options` names, or else the most complete one. Returns an error with the likely
 /// reason if the input has no Prometheus or Alertmanager.
-Result<SelectedDeployment> selectDeployment(const DeploymentInput& input);
+Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input);
 
 /// Returns the user's command with the flag that selects the deployment `name`.
-std::string commandForDeployment(const ReadOptions& options, const std::string& name);
+std::string commandForDeployment(const deploy::ReadOptions& options, const std::string& name);
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -26,15 +26,15 @@
 #include <charconv>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
 using lab::NodeKind, lab::NodeSpec;
 
-NodeKind toNodeKind(ServerKind kind)
+NodeKind toNodeKind(deploy::ServerKind kind)
 {
-    return kind == ServerKind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager;
+    return kind == deploy::ServerKind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager;
 }
 
 /// Finds the YAML node that starts at `line` in `reparsed`, and returns its counterpart in `original`, or nullptr. Both
@@ -55,17 +55,17 @@ const yaml::Node* findOriginalYamlNode(const yaml::Node& reparsed, const yaml::N
 
 /// Converts a line number in `document` to a line number in the user's file. Returns 0 if the line is unknown. The
 /// numbers can differ, because the document may be embedded in the file or generated from Helm values.
-int lineInFile(const SourceDocument& document, int line)
+int lineInFile(const deploy::SourceDocument& document, int line)
 {
     if (line <= 0 || document.location.line <= 0)
         return 0;
-    const auto reparsed = document.root ? makeDocument(document.text, {.file = {}, .line = 1}).root : nullptr;
+    const auto reparsed = document.root ? deploy::makeDocument(document.text, {.file = {}, .line = 1}).root : nullptr;
     const yaml::Node* node = reparsed ? findOriginalYamlNode(*reparsed, *document.root, line) : nullptr;
     return node != nullptr ? node->line : line + document.location.line - 1;
 }
 
 /// Returns `error` with its location mapped from the document's text to the user's file.
-Error withUserLocation(Error error, const SourceDocument& document)
+Error withUserLocation(Error error, const deploy::SourceDocument& document)
 {
     static const Regex positionPattern = *Regex::compile(R"(line \d+: |\b\d+:\d+: )");
     error.file = document.location.file;
@@ -78,9 +78,9 @@ Error withUserLocation(Error error, const SourceDocument& document)
 
 /// Returns a file's path in the lab folder: "conf/rules/node.yml" for "/etc/prometheus/rules/node.yml" if `main` is
 /// "/etc/prometheus/prometheus.yml".
-std::string pathInLab(const ServerFile& main, const std::string& path)
+std::string pathInLab(const deploy::ServerFile& main, const std::string& path)
 {
-    const auto relative = relativeToFolder(folderOf(main.path), path);
+    const auto relative = deploy::relativeToFolder(folderOf(main.path), path);
     return "conf/" + std::string(relative.empty() ? fileNameOf(path) : relative);
 }
 
@@ -90,16 +90,16 @@ void addNodeFile(NodeSpec& node, const std::string& path, const std::string& tex
     node.sources[path] = source;
 }
 
-bool hasRuleGroups(const ServerFile& file) { return file.document.root && file.document.root->find("groups"); }
+bool hasRuleGroups(const deploy::ServerFile& file) { return file.document.root && file.document.root->find("groups"); }
 
-bool hasScrapeConfigs(const ServerFile& file)
+bool hasScrapeConfigs(const deploy::ServerFile& file)
 {
     return file.document.root && file.document.root->find("scrape_configs");
 }
 
 /// Adds a note that a configuration key is ignored. `key` has the form "FILE:3: name". The line number refers to the
 /// document's text, and is mapped to the user's file.
-void noteIgnoredKey(std::string_view key, const SourceDocument& document, ClusterNotes& notes)
+void noteIgnoredKey(std::string_view key, const deploy::SourceDocument& document, ClusterNotes& notes)
 {
     SourceLocation location{.file = document.location.file};
     key.remove_prefix(std::min(location.file.size() + 1, key.size()));
@@ -110,7 +110,7 @@ void noteIgnoredKey(std::string_view key, const SourceDocument& document, Cluste
 }
 
 Status validatePrometheusFiles(
-    const DeployedServer& server, const ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
+    const deploy::DeployedServer& server, const deploy::ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
 {
     const auto& traits = lab::prometheusReleaseOf(node);
     std::vector<std::string> ignoredKeys;
@@ -125,9 +125,9 @@ Status validatePrometheusFiles(
     semantics.allowsDurationExpressions = semantics.allowsDurationExpressions || hasFeature("promql-duration-expr");
     for (const std::string& key : ignoredKeys)
         noteIgnoredKey(key, main.document, notes);
-    for (const ServerFile* file : filesReferencedBy(server, main)) {
+    for (const deploy::ServerFile* file : exports::filesReferencedBy(server, main)) {
         std::vector<UnknownKey> unknown;
-        const SourceDocument& rules = file->document;
+        const deploy::SourceDocument& rules = file->document;
         const auto groups = hasRuleGroups(*file)
             ? prometheus::readRuleFile(rules.text, rules.location.file, traits, semantics, false, &unknown)
             : Result<std::vector<prometheus::RuleGroupConfig>>();
@@ -140,7 +140,7 @@ Status validatePrometheusFiles(
 }
 
 Status validateAlertmanagerConfig(
-    const std::string& text, const ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
+    const std::string& text, const deploy::ServerFile& main, const NodeSpec& node, ClusterNotes& notes)
 {
     const auto config = alertmanager::loadConfig(text, main.document.location.file, lab::alertmanagerReleaseOf(node));
     if (!config)
@@ -159,9 +159,9 @@ std::string emulatedReleaseName(const NodeSpec& node)
 /// Returns the --like values to try for `server`, best match first. The other values are fallbacks for when the best
 /// match rejects the server's files. Only a Prometheus 2, or a Prometheus of unknown release, can fall back to an older
 /// release.
-std::vector<std::string> candidateReleases(const DeployedServer& server)
+std::vector<std::string> candidateReleases(const deploy::DeployedServer& server)
 {
-    const bool isPrometheus = server.kind == ServerKind::Prometheus;
+    const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
     const std::string newest(isPrometheus ? prometheus::newestRelease().name : alertmanager::newestRelease().name);
     const std::string firstFutureRelease = releaseText(releaseNumber(newest) + 1);
     if (!server.version)
@@ -180,8 +180,8 @@ std::vector<std::string> candidateReleases(const DeployedServer& server)
 
 /// Chooses the release that `node` emulates, and sets its --like flag. Takes the first release from candidateReleases()
 /// that accepts the server's files and flags. If no release accepts them, returns the first release's error.
-Status chooseRelease(
-    const DeployedServer& server, const ServerFile& main, const std::string& text, NodeSpec& node, ClusterNotes& notes)
+Status chooseRelease(const deploy::DeployedServer& server, const deploy::ServerFile& main, const std::string& text,
+    NodeSpec& node, ClusterNotes& notes)
 {
     Status firstFailure;
     for (const std::string& like : candidateReleases(server)) {
@@ -190,7 +190,7 @@ Status chooseRelease(
         ClusterNotes candidateNotes;
         auto checked = lab::kindOf(node.kind).validateArguments(candidate.arguments);
         if (checked)
-            checked = server.kind == ServerKind::Prometheus
+            checked = server.kind == deploy::ServerKind::Prometheus
                 ? validatePrometheusFiles(server, main, candidate, candidateNotes)
                 : validateAlertmanagerConfig(text, main, candidate, candidateNotes);
         if (!checked) {
@@ -208,24 +208,24 @@ Status chooseRelease(
     return firstFailure;
 }
 
-void noteReleaseDifferences(const DeployedServer& server, const NodeSpec& node, ClusterNotes& notes)
+void noteReleaseDifferences(const deploy::DeployedServer& server, const NodeSpec& node, ClusterNotes& notes)
 {
     const std::string program = lint::kindName(server.kind, 1), labRelease = emulatedReleaseName(node);
-    const auto version = server.version.value_or(Version{});
+    const auto version = server.version.value_or(deploy::Version{});
     const std::string userRelease = std::to_string(version.major) + "." + std::to_string(version.minor);
     if (!server.version || lint::isReleaseAssumed(server))
         notes.push_back(
             formatText(I18n::tr("The release of %1 is not known. Here it runs as %2."), {program, labRelease}));
     else if (userRelease != labRelease)
         notes.push_back(formatText(I18n::tr("You run %1 %2. Here it runs as %3."), {program, userRelease, labRelease}));
-    if (!server.image.empty() && !hasDirectEntrypoint(server.image))
+    if (!server.image.empty() && !deploy::hasDirectEntrypoint(server.image))
         notes.push_back(formatText(
             I18n::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
 }
 
 /// Gives the lab node HA Lab's built-in workshop configuration, and says so in `notes`. Used if the configuration file
 /// of the user's `server` is not available.
-void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
+void useWorkshopConfig(const deploy::DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
 {
     auto workshop = lab::workshopNode(node.kind, {});
     // It scrapes itself, and a host name that does not resolve would make an alert fire.
@@ -240,12 +240,12 @@ void useWorkshopConfig(const DeployedServer& server, NodeSpec& node, ClusterNote
 
 /// Copies the server's flags that the node accepts. Flags with unknown values are skipped; they are reported among the
 /// parts of the deployment that could not be read.
-void copySupportedFlags(const DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
+void copySupportedFlags(const deploy::DeployedServer& server, NodeSpec& node, ClusterNotes& notes)
 {
     const auto& kind = lab::kindOf(node.kind);
     const std::string like = "--like=" + candidateReleases(server).front();
     std::map<std::string, std::vector<std::string>> flags;
-    for (const ServerFlag& flag : server.flags) {
+    for (const deploy::ServerFlag& flag : server.flags) {
         if (flag.name == "web.config.file" && flag.value.location != server.location)
             notes.push_back(I18n::tr("The nodes use no TLS and no passwords, so --web.config.file has no effect."));
         // A single-character flag belongs to a shell.
@@ -255,24 +255,25 @@ void copySupportedFlags(const DeployedServer& server, NodeSpec& node, ClusterNot
         const std::string value = isSwitch ? "true" : flag.value.value;
         // Old charts and manifests pass a bare path, which the oldest Alertmanager that we emulate refuses.
         const bool isOutdated = flag.name == "web.external-url" && value == "/" &&
-            server.kind == ServerKind::Alertmanager && server.version && *server.version < Version{.minor = 25};
+            server.kind == deploy::ServerKind::Alertmanager && server.version &&
+            *server.version < deploy::Version{.minor = 25};
         if (!isOutdated && kind.validateArguments({like, lab::formatFlagArgument(flag.name, value)}))
             flags[flag.name].push_back(value);
         else
             notes.push_back(formatText(I18n::tr("The flag --%1 is left out, because the lab's %2 does not accept it."),
                 {flag.name, lint::kindName(server.kind, 1)}));
     }
-    if (server.kind == ServerKind::Alertmanager && lint::isGossipOff(server))
+    if (server.kind == deploy::ServerKind::Alertmanager && lint::isGossipOff(server))
         flags["cluster.listen-address"] = {""};
     node.arguments = lab::withFlags({}, flags);
     node.arguments.insert(node.arguments.begin(), like);
 }
 
 /// Copies only the environment variables that external labels use. The others may be secret.
-void copyLabelEnvironment(const DeployedServer& server, NodeSpec& node)
+void copyLabelEnvironment(const deploy::DeployedServer& server, NodeSpec& node)
 {
     for (const auto& [name, label] :
-        server.prometheus ? server.prometheus->externalLabels : std::map<std::string, SourceValue>())
+        server.prometheus ? server.prometheus->externalLabels : std::map<std::string, deploy::SourceValue>())
         for (const std::string& variable : lint::variablesIn(label.value))
             if (const auto found = server.environment.find(variable);
                 found != server.environment.end() && found->second.known)
@@ -383,22 +384,23 @@ std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view 
     return out;
 }
 
-Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes)
+Result<lab::NodeSpec> makeServerNode(
+    const deploy::DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes)
 {
     NodeSpec node;
     node.name = claimNodeName(server.name, taken);
     node.kind = toNodeKind(server.kind);
     node.webPort = lab::kindOf(node.kind).webPort;
     copySupportedFlags(server, node, notes);
-    if (const ServerFile* main = mainConfigFile(server)) {
-        const bool isPrometheus = server.kind == ServerKind::Prometheus;
+    if (const deploy::ServerFile* main = exports::mainConfigFile(server)) {
+        const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
         const auto text = isPrometheus ? main->document.text : expandUrlVariables(main->document.text, notes);
         auto chosen = chooseRelease(server, *main, text, node, notes);
-        if (!chosen && isTemplateFile(main->document))
+        if (!chosen && deploy::isTemplateFile(main->document))
             chosen.error().message = I18n::tr("This file is a template. Check the file that is made of it.");
         HALAB_TRY(chosen);
         addNodeFile(node, main->path, text, pathInLab(*main, main->path));
-        for (const ServerFile* file : filesReferencedBy(server, *main))
+        for (const deploy::ServerFile* file : exports::filesReferencedBy(server, *main))
             if (!isPrometheus || hasRuleGroups(*file) || hasScrapeConfigs(*file) || isTargetFile(*file))
                 addNodeFile(node, file->path, file->document.text, pathInLab(*main, file->path));
         setFlag(node, "config.file", {main->path});
@@ -415,4 +417,4 @@ Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std:
     return node;
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

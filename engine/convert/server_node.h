@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// Returns a valid, unused node name derived from `preferred`, and adds it to `taken`. "monitoring/prometheus:0"
 /// becomes "monitoring-prometheus-0". A name longer than `lengthMax` loses its middle; the default leaves space for a
@@ -25,7 +25,8 @@ bool isLabManagedFlag(std::string_view name);
 /// Builds the lab node that simulates `server`. The caller sets the node's aliases and peers. If HA Lab's Prometheus or
 /// Alertmanager rejects the configuration, returns that error with its location in the user's file. Appends notes about
 /// omitted settings to `notes`.
-Result<lab::NodeSpec> makeServerNode(const DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes);
+Result<lab::NodeSpec> makeServerNode(
+    const deploy::DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes);
 
 /// Gives the node a harmless stand-in for each secret file that its configuration names (password_file, ca_file …).
 /// Returns the services that the stand-in URLs and the OAuth token URLs point to.
@@ -40,4 +41,4 @@ std::string formatFileAndLine(const SourceLocation& location);
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values);
 std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view name);
 
-} // namespace halab::deploy
+} // namespace halab::convert

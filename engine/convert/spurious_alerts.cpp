@@ -13,7 +13,7 @@
 #include <array>
 #include <map>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -28,13 +28,13 @@ constexpr Duration spuriousSilenceDuration = std::chrono::hours{24 * 30};
 /// Calls `visit(rule, selector)` for each PromQL selector whose empty result can make an alerting rule fire, as in
 /// absent(). If the rule's expression contains `absent_over_time`, `unless` or `vector(`, all of its selectors are
 /// visited.
-template <class Visitor> void forEachAbsenceSelector(const Deployment& deployment, const Visitor& visit)
+template <class Visitor> void forEachAbsenceSelector(const deploy::Deployment& deployment, const Visitor& visit)
 {
     std::set<std::string> seen; // Replicas have the same rules.
-    for (const DeployedServer& server : deployment.servers) {
+    for (const deploy::DeployedServer& server : deployment.servers) {
         if (!server.prometheus)
             continue;
-        for (const AlertRule& alert : server.prometheus->alerts) {
+        for (const deploy::AlertRule& alert : server.prometheus->alerts) {
             const std::string& text = alert.expression.value;
             const auto parsed = seen.insert(alert.name.value + text).second ? promql::parseOfAnyRelease(text) : nullptr;
             if (!parsed)
@@ -141,18 +141,19 @@ std::set<std::string> addSpuriousAlertSilences(
 
 } // namespace
 
-std::set<std::string> findAbsenceAlerts(const Deployment& deployment)
+std::set<std::string> findAbsenceAlerts(const deploy::Deployment& deployment)
 {
     std::set<std::string> out;
-    forEachAbsenceSelector(deployment,
-        [&](const AlertRule& alert, const promql::VectorSelector& /*selector*/) { out.insert(alert.name.value); });
+    forEachAbsenceSelector(deployment, [&](const deploy::AlertRule& alert, const promql::VectorSelector& /*selector*/) {
+        out.insert(alert.name.value);
+    });
     return out;
 }
 
-void addExpectedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes)
+void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes)
 {
     std::set<std::string> series, alerts;
-    forEachAbsenceSelector(deployment, [&](const AlertRule& alert, const promql::VectorSelector& selector) {
+    forEachAbsenceSelector(deployment, [&](const deploy::AlertRule& alert, const promql::VectorSelector& selector) {
         const bool usesAbsent = alert.expression.value.find("absent") != std::string::npos;
         if (usesAbsent && isTargetMetric(selector.name) && series.size() < standInSeriesMax) {
             series.insert(formatMatchingSeries(selector));
@@ -185,4 +186,4 @@ void silenceSpuriousAlerts(ClusterNodes& cluster, const SpuriousAlertPredicate& 
             {joinAbbreviated(transient)}));
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -11,13 +11,13 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// Returns the names of the alerts that can fire when a series is missing.
-std::set<std::string> findAbsenceAlerts(const Deployment& deployment);
+std::set<std::string> findAbsenceAlerts(const deploy::Deployment& deployment);
 
 /// Keeps absence alerts from firing: the stand-in targets are made to expose the series that those alerts expect. Adds
 /// a note about this.
-void addExpectedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes);
+void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes);
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 namespace {
 
@@ -161,18 +161,18 @@ std::vector<lab::NodeSpec> makeTargetStandIns(
     return out;
 }
 
-void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes)
+void addStandInTemplates(const deploy::DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes)
 {
-    const ServerFile* main = configurationFile(server);
+    const deploy::ServerFile* main = deploy::configurationFile(server);
     if (main == nullptr || lint::wereAllTemplatesRead(server))
         return;
     std::set<std::string> names;
-    for (const SourceValue& name : lint::findUndefinedTemplates(server))
+    for (const deploy::SourceValue& name : lint::findUndefinedTemplates(server))
         names.insert(name.value);
-    const auto& patterns = itemsOf(memberOf(main->document.root.get(), "templates"));
+    const auto& patterns = deploy::itemsOf(deploy::memberOf(main->document.root.get(), "templates"));
     if (names.empty() || patterns.empty())
         return;
-    std::string path = resolvePath(folderOf(main->path), patterns.front().scalar);
+    std::string path = deploy::resolvePath(folderOf(main->path), patterns.front().scalar);
     replaceAll(path, "*", "stand-in");
     for (const std::string& name : names)
         node.files[path] += "{{ define \"" + name + "\" }}stand-in{{ end }}\n";
@@ -182,4 +182,4 @@ void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, Clus
         formatText(I18n::tr("These templates were not read, and are assumed to exist: %1."), {joinAbbreviated(names)}));
 }
 
-} // namespace halab::deploy
+} // namespace halab::convert

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::convert {
 
 /// Formats the shortest entry of NodeSpec::names that routes `endpoint` to the node's `nodePort`, such as
 /// "192.0.2.11:9095:9093".
@@ -29,6 +29,6 @@ std::vector<lab::NodeSpec> makeTargetStandIns(
     const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes);
 
 /// Defines the templates that the receivers of `server` use and that may be in files which were not read.
-void addStandInTemplates(const DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes);
+void addStandInTemplates(const deploy::DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes);
 
-} // namespace halab::deploy
+} // namespace halab::convert

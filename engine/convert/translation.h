@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy::translation {
+namespace halab::convert::translation {
 
 using lab::NodeKind, lab::NodeSpec;
 
@@ -40,9 +40,9 @@ enum class AddressResolution {
     Found,
 };
 
-inline DeploymentInput toDeploymentInput(Deployment deployment)
+inline deploy::DeploymentInput toDeploymentInput(deploy::Deployment deployment)
 {
-    DeploymentInput out;
+    deploy::DeploymentInput out;
     out.deployment = std::move(deployment);
     return out;
 }
@@ -50,7 +50,7 @@ inline DeploymentInput toDeploymentInput(Deployment deployment)
 /// Holds the state of one translation from a deployment to ClusterNodes.
 class DeploymentTranslator {
 public:
-    DeploymentTranslator(Deployment deployment, std::vector<lint::CheckFinding> findings)
+    DeploymentTranslator(deploy::Deployment deployment, std::vector<lint::CheckFinding> findings)
         : m_input(toDeploymentInput(std::move(deployment)))
         , m_view(m_input)
         , m_findings(std::move(findings))
@@ -64,43 +64,45 @@ public:
 private:
     /// An address that a Prometheus uses but at which nothing listens.
     struct UnreachableAddress {
-        const DeployedServer* from;
-        SourceValue address;
+        const deploy::DeployedServer* from;
+        deploy::SourceValue address;
         AddressPurpose purpose;
     };
 
     Status addServers();
     /// Returns the static target addresses that appear to refer to `configOnlyServer` in the Prometheus configurations.
     /// A config-only server is known only by its configuration file, so its own host names are unknown.
-    std::vector<std::string> addressesOf(const DeployedServer& configOnlyServer) const;
+    std::vector<std::string> addressesOf(const deploy::DeployedServer& configOnlyServer) const;
     /// Adds a copy of `node` for each instance that `server` represents.
-    void addInstances(const DeployedServer& server, const NodeSpec& node);
-    void connectAlerts(const DeployedServer& server);
+    void addInstances(const deploy::DeployedServer& server, const NodeSpec& node);
+    void connectAlerts(const deploy::DeployedServer& server);
     /// Cuts the links to the Alertmanagers at `address` that do not accept the alerts of `entry`.
-    void blockRefusedAlerts(const DeployedServer& server, const AlertmanagerTargets& entry, const SourceValue& address);
-    void connectScrapes(const DeployedServer& server);
-    void connectAlertmanager(const DeployedServer& server);
+    void blockRefusedAlerts(const deploy::DeployedServer& server, const deploy::AlertmanagerTargets& entry,
+        const deploy::SourceValue& address);
+    void connectScrapes(const deploy::DeployedServer& server);
+    void connectAlertmanager(const deploy::DeployedServer& server);
     /// If the server's real peers are unknown, sets --cluster.peer of `node` to all members of the server's replica
     /// group.
-    void assumePeers(const DeployedServer& server, NodeSpec& node);
+    void assumePeers(const deploy::DeployedServer& server, NodeSpec& node);
     /// Blocks the gossip traffic to `server` that is also blocked in the deployment.
-    void blockGossip(const DeployedServer& server);
+    void blockGossip(const deploy::DeployedServer& server);
     /// Adds a load balancer node if `address` is a single address in front of several Alertmanagers. Returns true if it
     /// added one.
-    bool addBalancer(const DeployedServer& from, const SourceValue& address);
+    bool addBalancer(const deploy::DeployedServer& from, const deploy::SourceValue& address);
     /// Returns the servers of kind `serverKind` that an address refers to, or may refer to.
-    std::vector<const DeployedServer*> serversAt(
-        const lint::ResolvedAddress& reach, const std::string& host, ServerKind serverKind) const;
+    std::vector<const deploy::DeployedServer*> serversAt(
+        const lint::ResolvedAddress& reach, const std::string& host, deploy::ServerKind serverKind) const;
     /// Resolves an address that the server `from` connects to. If the address belongs to a server of the deployment,
     /// adds it as an alias to the lab nodes that simulate that destination server.
-    AddressResolution resolveAddress(
-        const DeployedServer& from, const SourceValue& address, ServerKind serverKind, AddressPurpose purpose);
+    AddressResolution resolveAddress(const deploy::DeployedServer& from, const deploy::SourceValue& address,
+        deploy::ServerKind serverKind, AddressPurpose purpose);
     /// Routes the connections that the server `from` makes to `endpoint`, so that they reach port `nodePort` of the lab
     /// node `node`.
-    void routeToNode(NodeSpec& node, const DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort);
+    void routeToNode(
+        NodeSpec& node, const deploy::DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort);
     /// Records the external services, such as Slack, to which the server `from` sends notifications. The lab later
     /// imitates these services with stand-in nodes.
-    void addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
+    void addServices(const deploy::DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
     void addStandIns();
     /// Gives a Prometheus node the default configuration files from lab::workshopNode(), adapted to the existing nodes.
     void assignWorkshopFiles(NodeSpec& prometheus) const;
@@ -118,13 +120,13 @@ private:
 
     /// Returns the machine that the server `from` reaches at `host`, or an empty string if that is unknown. If `from`
     /// has several nodes, localhost counts as unknown, because each node has a different localhost.
-    std::string machineAt(const DeployedServer& from, const std::string& host)
+    std::string machineAt(const deploy::DeployedServer& from, const std::string& host)
     {
         const bool isAmbiguous = lint::isLoopback(host) && nodesOf(from).size() > 1;
         return isAmbiguous ? std::string() : m_machines.resolveMachine(from, host);
     }
 
-    std::vector<NodeSpec*> nodesOf(const DeployedServer& server)
+    std::vector<NodeSpec*> nodesOf(const deploy::DeployedServer& server)
     {
         std::vector<NodeSpec*> out;
         for (const std::size_t index : m_nodeIndices[&server])
@@ -132,13 +134,13 @@ private:
         return out;
     }
 
-    DeploymentInput m_input;
+    deploy::DeploymentInput m_input;
     lint::DeploymentView m_view;
     std::vector<lint::CheckFinding> m_findings;
     std::vector<NodeSpec> m_nodes;
     /// The lab nodes that represent each deployed server, as indices into m_nodes. A server with an unknown replica
     /// count can have several nodes.
-    std::map<const DeployedServer*, std::vector<std::size_t>> m_nodeIndices;
+    std::map<const deploy::DeployedServer*, std::vector<std::size_t>> m_nodeIndices;
     /// m_takenNames holds the node names in use. m_servedAddresses holds the addresses that already have a lab node:
     /// either a load balancer, or a server known only from its configuration file.
     std::set<std::string> m_takenNames, m_servedAddresses;
@@ -158,7 +160,7 @@ private:
     std::vector<UnreachableAddress> m_unreachable;
     /// The working alert connections. Each entry holds a Prometheus and the name of a lab node that receives its
     /// alerts.
-    std::set<std::pair<const DeployedServer*, std::string>> m_alertLinks;
+    std::set<std::pair<const deploy::DeployedServer*, std::string>> m_alertLinks;
     /// Notes for the user. m_faultNotes describes the deployment's faults. m_notes describes how the lab differs from
     /// the deployment.
     ClusterNotes m_faultNotes, m_notes;
@@ -169,4 +171,4 @@ private:
     std::set<std::string> m_proxiedReceivers;
 };
 
-} // namespace halab::deploy::translation
+} // namespace halab::convert::translation

@@ -15,22 +15,22 @@
 
 #include <algorithm>
 
-namespace halab::deploy::translation {
+namespace halab::convert::translation {
 
 namespace {
 
 /// Returns true if `host` means a different container on each machine. This happens when several machines run a Compose
 /// service of that name. `resolved` holds the servers that `from` reaches at `host`.
-bool isMachineLocalName(const Deployment& deployment, const DeployedServer& from,
-    const std::vector<const DeployedServer*>& resolved, const std::string& host)
+bool isMachineLocalName(const deploy::Deployment& deployment, const deploy::DeployedServer& from,
+    const std::vector<const deploy::DeployedServer*>& resolved, const std::string& host)
 {
-    const auto isOnSameMachine = [&](const DeployedServer* server) {
+    const auto isOnSameMachine = [&](const deploy::DeployedServer* server) {
         return server->placement.machine == from.placement.machine;
     };
-    const auto hasNameElsewhere = [&](const DeployedServer& server) {
+    const auto hasNameElsewhere = [&](const deploy::DeployedServer& server) {
         return !isOnSameMachine(&server) && std::ranges::find(server.names, host) != server.names.end();
     };
-    return from.placement.source == ServerPlacement::Source::Files && !from.placement.machine.empty() &&
+    return from.placement.source == deploy::ServerPlacement::Source::Files && !from.placement.machine.empty() &&
         !lint::isLoopback(host) && !lint::isIpLiteral(host) && std::ranges::all_of(resolved, isOnSameMachine) &&
         std::ranges::any_of(deployment.servers, hasNameElsewhere);
 }
@@ -41,22 +41,22 @@ namespace {
 
 /// Returns true if `host` refers to `server`. It may be the name of the server or its machine, the address of a
 /// published port, or the host in any of the server's flags except --cluster.peer.
-bool claimsHost(const DeployedServer& server, const std::string& host)
+bool claimsHost(const deploy::DeployedServer& server, const std::string& host)
 {
     const bool isMachine =
         !server.machine.empty() && (host == server.machine || host.starts_with(server.machine + "."));
-    const auto flagHasHost = [&](const ServerFlag& flag) {
+    const auto flagHasHost = [&](const deploy::ServerFlag& flag) {
         return flag.name != "cluster.peer" && lint::parseHostAndPort(flag.value.value).host == host;
     };
     return isMachine || host == server.name || std::ranges::any_of(server.flags, flagHasHost) ||
-        std::ranges::find(server.publishedPorts, host, &PublishedPort::address) != server.publishedPorts.end();
+        std::ranges::find(server.publishedPorts, host, &deploy::PublishedPort::address) != server.publishedPorts.end();
 }
 
 /// Returns the service discovery mechanisms of `targets` that find nothing in a lab.
-std::set<std::string> unsupportedDiscoveries(const TargetSources& targets)
+std::set<std::string> unsupportedDiscoveries(const deploy::TargetSources& targets)
 {
     std::set<std::string> out;
-    for (const SourceValue& discovery : targets.discoveryKeys)
+    for (const deploy::SourceValue& discovery : targets.discoveryKeys)
         if (!(discovery.value == "file_sd_configs" && targets.isFileSdComplete) &&
             !(discovery.value == "dns_sd_configs" && !targets.dnsTargets.empty()))
             out.insert(discovery.value);
@@ -66,7 +66,7 @@ std::set<std::string> unsupportedDiscoveries(const TargetSources& targets)
 } // namespace
 
 void DeploymentTranslator::routeToNode(
-    NodeSpec& node, const DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort)
+    NodeSpec& node, const deploy::DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort)
 {
     const bool isLocalhost = kernel::HostAliasTable::isLocalhost(endpoint.host);
     const auto callers = nodesOf(from);
@@ -86,24 +86,25 @@ void DeploymentTranslator::routeToNode(
     addNodeAlias(node, formatNodeAlias(node, endpoint, nodePort));
 }
 
-std::vector<const DeployedServer*> DeploymentTranslator::serversAt(
-    const lint::ResolvedAddress& reach, const std::string& host, ServerKind serverKind) const
+std::vector<const deploy::DeployedServer*> DeploymentTranslator::serversAt(
+    const lint::ResolvedAddress& reach, const std::string& host, deploy::ServerKind serverKind) const
 {
     auto servers = reach.servers;
     if (servers.empty())
-        for (const DeployedServer* server : m_input.deployment.serversOfKind(serverKind))
+        for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(serverKind))
             if (lint::DeploymentView::mayReferTo(reach, *server) && (reach.port != 0 || lint::isLoopback(host)))
                 servers.push_back(server);
-    std::erase_if(servers,
-        [&](const DeployedServer* server) { return !m_nodeIndices.contains(server) || server->kind != serverKind; });
-    const auto isUnrelated = [&](const DeployedServer* server) { return !claimsHost(*server, host); };
+    std::erase_if(servers, [&](const deploy::DeployedServer* server) {
+        return !m_nodeIndices.contains(server) || server->kind != serverKind;
+    });
+    const auto isUnrelated = [&](const deploy::DeployedServer* server) { return !claimsHost(*server, host); };
     if (reach.frontend == nullptr && !std::ranges::all_of(servers, isUnrelated))
         std::erase_if(servers, isUnrelated);
     return servers;
 }
 
-AddressResolution DeploymentTranslator::resolveAddress(
-    const DeployedServer& from, const SourceValue& address, ServerKind serverKind, AddressPurpose purpose)
+AddressResolution DeploymentTranslator::resolveAddress(const deploy::DeployedServer& from,
+    const deploy::SourceValue& address, deploy::ServerKind serverKind, AddressPurpose purpose)
 {
     if (m_servedAddresses.contains(address.value))
         return AddressResolution::Found;
@@ -121,7 +122,7 @@ AddressResolution DeploymentTranslator::resolveAddress(
     if (isMachineLocalName(m_input.deployment, from, servers, endpoint.host))
         aliasEndpoint.host += kernel::HostAliasTable::machineScopeSuffix;
     bool isGuess = !reach.isKnown && !lint::isLoopback(endpoint.host) && !claimsHost(*servers.front(), endpoint.host);
-    for (const DeployedServer* server : servers) {
+    for (const deploy::DeployedServer* server : servers) {
         ServerPortRole port = portRoleAt(m_view, *server, reach, endpoint.host);
         if (port == ServerPortRole::Other && purpose == AddressPurpose::Scrape) {
             out = std::max(out, AddressResolution::Unknown);
@@ -151,17 +152,17 @@ AddressResolution DeploymentTranslator::resolveAddress(
 
 /// Adds a load balancer node for a load-balanced Alertmanager address. Without that node, the lab's DNS would return
 /// the address of every Alertmanager.
-bool DeploymentTranslator::addBalancer(const DeployedServer& from, const SourceValue& address)
+bool DeploymentTranslator::addBalancer(const deploy::DeployedServer& from, const deploy::SourceValue& address)
 {
-    const auto reach = m_view.resolveAddress(from, address, ServerKind::Alertmanager);
-    if (reach.frontend == nullptr || reach.frontend->routing != ServiceFrontend::Routing::LoadBalanced ||
+    const auto reach = m_view.resolveAddress(from, address, deploy::ServerKind::Alertmanager);
+    if (reach.frontend == nullptr || reach.frontend->routing != deploy::ServiceFrontend::Routing::LoadBalanced ||
         reach.servers.size() < 2 || !m_servedAddresses.insert(address.value).second)
         return false;
     NodeSpec balancer;
     balancer.kind = NodeKind::Balancer;
     balancer.name = claimNodeName("balancer", m_takenNames);
     balancer.webPort = lab::kindOf(balancer.kind).webPort;
-    for (const DeployedServer* server : reach.servers)
+    for (const deploy::DeployedServer* server : reach.servers)
         for (const NodeSpec* node : nodesOf(*server))
             balancer.arguments.push_back("--target=" + node->name + ":" + std::to_string(node->webPort));
     addNodeAlias(balancer, formatNodeAlias(balancer, endpointOf(address.value), balancer.webPort));
@@ -172,17 +173,17 @@ bool DeploymentTranslator::addBalancer(const DeployedServer& from, const SourceV
 }
 
 void DeploymentTranslator::blockRefusedAlerts(
-    const DeployedServer& server, const AlertmanagerTargets& entry, const SourceValue& address)
+    const deploy::DeployedServer& server, const deploy::AlertmanagerTargets& entry, const deploy::SourceValue& address)
 {
     if (m_input.deployment.isRunning) // Running servers have already reported what works.
         return;
-    for (const DeployedServer* alertmanager :
-        m_view.resolveAddress(server, address, ServerKind::Alertmanager).servers) {
+    for (const deploy::DeployedServer* alertmanager :
+        m_view.resolveAddress(server, address, deploy::ServerKind::Alertmanager).servers) {
         const auto access = lint::checkAlertAccess(server, entry, *alertmanager);
-        if (access.isAccepted == Tristate::Unknown)
+        if (access.isAccepted == deploy::Tristate::Unknown)
             m_guesses.push_back(
                 I18n::tr("Prometheus is assumed to have the password or certificate for the Alertmanagers."));
-        if (access.isAccepted != Tristate::No)
+        if (access.isAccepted != deploy::Tristate::No)
             continue;
         m_faultNotes.push_back(formatText(
             I18n::tr("%1: %2 Here their link is cut."), {formatFileAndLine(access.location), access.problem.text}));
@@ -192,20 +193,20 @@ void DeploymentTranslator::blockRefusedAlerts(
     }
 }
 
-void DeploymentTranslator::connectAlerts(const DeployedServer& server)
+void DeploymentTranslator::connectAlerts(const deploy::DeployedServer& server)
 {
     for (const auto& entry : server.prometheus->alertmanagers) {
         auto addresses = entry.targets.staticTargets;
         for (const std::string& listed : entry.targets.fileSdTargets)
             addresses.push_back({.value = listed, .location = entry.location});
-        for (const SourceValue& address : entry.targets.dnsTargets)
+        for (const deploy::SourceValue& address : entry.targets.dnsTargets)
             if (!addBalancer(server, address))
                 addresses.push_back(address);
-        for (const SourceValue& address : addresses) {
+        for (const deploy::SourceValue& address : addresses) {
             if (!address.known || endpointOf(address.value).host.ends_with(unreachableHostSuffix))
                 continue;
             const AddressResolution resolution =
-                resolveAddress(server, address, ServerKind::Alertmanager, AddressPurpose::Alerts);
+                resolveAddress(server, address, deploy::ServerKind::Alertmanager, AddressPurpose::Alerts);
             blockRefusedAlerts(server, entry, address);
             if (resolution < AddressResolution::Unknown)
                 m_unreachable.push_back({.from = &server, .address = address, .purpose = AddressPurpose::Alerts});
@@ -221,24 +222,24 @@ void DeploymentTranslator::connectAlerts(const DeployedServer& server)
     }
 }
 
-void DeploymentTranslator::connectScrapes(const DeployedServer& server)
+void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
 {
     std::set<std::string> discovered;
-    for (const ScrapeJob& job : server.prometheus->jobs) {
+    for (const deploy::ScrapeJob& job : server.prometheus->jobs) {
         if (!unsupportedDiscoveries(job.targets).empty())
             discovered.insert(job.name.value);
         if (job.targets.fileSdTargets.size() > fileTargetsMax)
             m_notes.push_back(formatText(I18n::tr("The job %1 has %2 targets. Only the first %3 answer here."),
                 {job.name.value, std::to_string(job.targets.fileSdTargets.size()), std::to_string(fileTargetsMax)}));
-        for (const SourceValue& address : targetsOfJob(server, job)) {
+        for (const deploy::SourceValue& address : targetsOfJob(server, job)) {
             const auto endpoint = endpointOf(address.value);
             if (!address.known || endpoint.host.empty() || endpoint.host.ends_with(unreachableHostSuffix))
                 continue;
             const AddressResolution asAlertmanager =
-                resolveAddress(server, address, ServerKind::Alertmanager, AddressPurpose::Scrape);
+                resolveAddress(server, address, deploy::ServerKind::Alertmanager, AddressPurpose::Scrape);
             const AddressResolution resolution = asAlertmanager == AddressResolution::Found
                 ? asAlertmanager
-                : resolveAddress(server, address, ServerKind::Prometheus, AddressPurpose::Scrape);
+                : resolveAddress(server, address, deploy::ServerKind::Prometheus, AddressPurpose::Scrape);
             // An unknown host may be a program defined in other files, but nothing else listens on a container's
             // localhost.
             const bool isClosed = asAlertmanager == AddressResolution::PortClosed ||
@@ -263,24 +264,24 @@ void DeploymentTranslator::connectScrapes(const DeployedServer& server)
                 I18n::tr("%1 stores no samples here, so they wait in the queue of Prometheus."), {remoteHost}));
 }
 
-void DeploymentTranslator::assumePeers(const DeployedServer& server, NodeSpec& node)
+void DeploymentTranslator::assumePeers(const deploy::DeployedServer& server, NodeSpec& node)
 {
     const auto configuredPeers = server.flagsNamed("cluster.peer");
     const bool areKnown = server.areFlagsKnown
-        ? std::ranges::all_of(configuredPeers, &SourceValue::known)
-        : !configuredPeers.empty() && std::ranges::all_of(configuredPeers, &SourceValue::known);
+        ? std::ranges::all_of(configuredPeers, &deploy::SourceValue::known)
+        : !configuredPeers.empty() && std::ranges::all_of(configuredPeers, &deploy::SourceValue::known);
     const auto& members = m_view.groupOf(server).servers;
     if (areKnown || members.size() < 2 || lint::isGossipOff(server))
         return;
     std::vector<std::string> peers;
-    for (const DeployedServer* member : members)
+    for (const deploy::DeployedServer* member : members)
         for (const NodeSpec* peerNode : nodesOf(*member))
             peers.push_back(peerNode->name + ":" + std::to_string(gossipPort));
     setFlag(node, "cluster.peer", peers);
     m_notes.push_back(I18n::tr("The peers of the Alertmanagers are not known. Here they form one cluster."));
 }
 
-void DeploymentTranslator::connectAlertmanager(const DeployedServer& server)
+void DeploymentTranslator::connectAlertmanager(const deploy::DeployedServer& server)
 {
     // In these cases the peers are already node names.
     const bool hasResolvedPeers = m_input.deployment.isRunning || nodesOf(server).size() > 1;
@@ -289,7 +290,7 @@ void DeploymentTranslator::connectAlertmanager(const DeployedServer& server)
         for (const std::string& peer : flagValues(*node, "cluster.peer")) {
             const AddressResolution resolution = hasResolvedPeers
                 ? AddressResolution::Found
-                : resolveAddress(server, {.value = peer, .location = server.location}, ServerKind::Alertmanager,
+                : resolveAddress(server, {.value = peer, .location = server.location}, deploy::ServerKind::Alertmanager,
                       AddressPurpose::Gossip);
             const auto isPeerNode = [&](const NodeSpec& peerNode) { return peerNode.name == endpointOf(peer).host; };
             if (resolution == AddressResolution::Found ||
@@ -311,9 +312,9 @@ void DeploymentTranslator::connectAlertmanager(const DeployedServer& server)
     blockGossip(server);
 }
 
-void DeploymentTranslator::blockGossip(const DeployedServer& server)
+void DeploymentTranslator::blockGossip(const deploy::DeployedServer& server)
 {
-    for (const DeployedServer* other : m_input.deployment.serversOfKind(ServerKind::Alertmanager)) {
+    for (const deploy::DeployedServer* other : m_input.deployment.serversOfKind(deploy::ServerKind::Alertmanager)) {
         const auto blocked = other == &server ? std::nullopt : blockedGossip(m_view, m_findings, *other, server);
         if (!blocked || lint::isGossipOff(server))
             continue;
@@ -389,4 +390,4 @@ void DeploymentTranslator::simplifyAliases()
     }
 }
 
-} // namespace halab::deploy::translation
+} // namespace halab::convert::translation

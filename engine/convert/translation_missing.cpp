@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::translation {
+namespace halab::convert::translation {
 
 void DeploymentTranslator::assignWorkshopFiles(NodeSpec& prometheus) const
 {
@@ -75,8 +75,8 @@ void DeploymentTranslator::addMissingNodes()
     for (NodeSpec& node : m_nodes)
         if (peers.size() > 1 && std::ranges::find(peers, node.name + ":" + std::to_string(gossipPort)) != peers.end())
             setFlag(node, "cluster.peer", peers);
-    for (const DeployedServer* server : m_input.deployment.serversOfKind(ServerKind::Prometheus))
-        if (mainConfigFile(*server) == nullptr)
+    for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(deploy::ServerKind::Prometheus))
+        if (exports::mainConfigFile(*server) == nullptr)
             assignWorkshopFiles(*nodesOf(*server).front());
     if (hasKind(NodeKind::Prometheus))
         return;
@@ -86,4 +86,4 @@ void DeploymentTranslator::addMissingNodes()
         {addNode(NodeKind::Prometheus).name, app}));
 }
 
-} // namespace halab::deploy::translation
+} // namespace halab::convert::translation

@@ -9,54 +9,58 @@
 
 #include <algorithm>
 
-namespace halab::deploy::translation {
+namespace halab::convert::translation {
 
 namespace {
 
 constexpr std::size_t instancesMax = 9; ///< The maximum number of lab nodes created from one server configuration.
 
 /// Returns true if only the server's configuration is known, and neither its flags nor its host names.
-bool isConfigOnly(const DeployedServer& server) { return !server.areNamesKnown && !server.areFlagsKnown; }
+bool isConfigOnly(const deploy::DeployedServer& server) { return !server.areNamesKnown && !server.areFlagsKnown; }
 
 } // namespace
 
-std::vector<std::string> DeploymentTranslator::addressesOf(const DeployedServer& configOnlyServer) const
+std::vector<std::string> DeploymentTranslator::addressesOf(const deploy::DeployedServer& configOnlyServer) const
 {
-    const auto configOnlyCount = std::ranges::count_if(m_input.deployment.servers,
-        [&](const DeployedServer& other) { return isConfigOnly(other) && other.kind == configOnlyServer.kind; });
+    const auto configOnlyCount =
+        std::ranges::count_if(m_input.deployment.servers, [&](const deploy::DeployedServer& other) {
+            return isConfigOnly(other) && other.kind == configOnlyServer.kind;
+        });
     std::vector<std::string> out;
-    const auto collect = [&](const SourceValue& address) {
+    const auto collect = [&](const deploy::SourceValue& address) {
         const auto endpoint = endpointOf(address.value);
         const bool refersToServer = configOnlyCount == 1 || endpoint.host == configOnlyServer.name ||
             endpoint.host.starts_with(configOnlyServer.name + ".");
-        const bool matchesKind = configOnlyServer.kind == ServerKind::Alertmanager ||
+        const bool matchesKind = configOnlyServer.kind == deploy::ServerKind::Alertmanager ||
             (endpoint.port == 9090 && endpoint.host.find("prom") != std::string::npos);
         if (address.known && refersToServer && matchesKind && !lint::isLoopback(endpoint.host) &&
             std::ranges::find(out, address.value) == out.end() && out.size() < instancesMax)
             out.push_back(address.value);
     };
-    for (const DeployedServer* server : m_input.deployment.serversOfKind(ServerKind::Prometheus)) {
+    for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(deploy::ServerKind::Prometheus)) {
         if (!server->prometheus)
             continue;
         for (const auto& entry : server->prometheus->alertmanagers)
-            if (configOnlyServer.kind == ServerKind::Alertmanager)
+            if (configOnlyServer.kind == deploy::ServerKind::Alertmanager)
                 std::ranges::for_each(entry.targets.staticTargets, collect);
         for (const auto& job : server->prometheus->jobs)
-            if (configOnlyServer.kind == ServerKind::Prometheus)
+            if (configOnlyServer.kind == deploy::ServerKind::Prometheus)
                 std::ranges::for_each(job.targets.staticTargets, collect);
     }
     return out;
 }
 
-void DeploymentTranslator::addInstances(const DeployedServer& server, const NodeSpec& node)
+void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, const NodeSpec& node)
 {
-    const bool isAlertmanager = server.kind == ServerKind::Alertmanager;
+    const bool isAlertmanager = server.kind == deploy::ServerKind::Alertmanager;
     const auto addresses = isConfigOnly(server) ? addressesOf(server) : std::vector<std::string>{};
-    const bool hasAlertingConfig = std::ranges::any_of(m_input.deployment.servers,
-        [](const DeployedServer& other) { return other.prometheus && !other.prometheus->alertmanagers.empty(); });
+    const bool hasAlertingConfig =
+        std::ranges::any_of(m_input.deployment.servers, [](const deploy::DeployedServer& other) {
+            return other.prometheus && !other.prometheus->alertmanagers.empty();
+        });
     const auto* resource = m_view.resourceOf(server);
-    const auto serversOfResource = std::ranges::count_if(
-        m_input.deployment.servers, [&](const DeployedServer& other) { return m_view.resourceOf(other) == resource; });
+    const auto serversOfResource = std::ranges::count_if(m_input.deployment.servers,
+        [&](const deploy::DeployedServer& other) { return m_view.resourceOf(other) == resource; });
     const bool isReplicaCountUnknown = resource != nullptr && !resource->replicas && serversOfResource == 1;
     const bool isPair = isAlertmanager && isReplicaCountUnknown &&
         (isConfigOnly(server) ? !hasAlertingConfig : !flagValues(node, "cluster.peer").empty());
@@ -102,14 +106,14 @@ void DeploymentTranslator::addInstances(const DeployedServer& server, const Node
 
 Status DeploymentTranslator::addServers()
 {
-    for (const ServerKind kind : {ServerKind::Alertmanager, ServerKind::Prometheus})
-        for (const DeployedServer* server : m_input.deployment.serversOfKind(kind)) {
+    for (const deploy::ServerKind kind : {deploy::ServerKind::Alertmanager, deploy::ServerKind::Prometheus})
+        for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(kind)) {
             auto node = makeServerNode(*server, m_takenNames, m_notes);
             HALAB_TRY(node);
             std::vector<lab::NotificationEndpoint> secretServices;
             if (node->kind != lab::NodeKind::Prometheus || !lab::prometheusReleaseOf(*node).skipsLegacyKeys)
                 secretServices = addStandInSecrets(*node);
-            if (kind == ServerKind::Alertmanager)
+            if (kind == deploy::ServerKind::Alertmanager)
                 addStandInTemplates(*server, *node, m_guesses);
             addInstances(*server, *node);
             addServices(*server, std::move(secretServices));
@@ -117,7 +121,8 @@ Status DeploymentTranslator::addServers()
     return {};
 }
 
-void DeploymentTranslator::addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services)
+void DeploymentTranslator::addServices(
+    const deploy::DeployedServer& from, std::vector<lab::NotificationEndpoint> services)
 {
     for (lab::NotificationEndpoint& service : services) {
         for (const std::string& proxy : service.proxyHosts)
@@ -140,4 +145,4 @@ void DeploymentTranslator::publishWebPorts()
     }
 }
 
-} // namespace halab::deploy::translation
+} // namespace halab::convert::translation

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -103,4 +103,4 @@ model::Labels AlertCondition::retainedLabels(const model::Labels& series) const
     return out;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// Predicts the targets and the alert labels of an alerting expression. Only the first vector selector and the
 /// aggregations around it are analyzed.
@@ -46,4 +46,4 @@ private:
     std::vector<Grouping> m_groupings;
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

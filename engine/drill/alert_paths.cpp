@@ -13,7 +13,7 @@
 #include <map>
 #include <set>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -376,4 +376,4 @@ std::vector<AlertPath> findRulePaths(const ServerInventory& servers)
     return out;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// The origin of an alert: a Prometheus server, one of its alerting rules, and the scrape target that the alert is
 /// about.
@@ -72,4 +72,4 @@ AlertPaths findAlertPaths(const ServerInventory& servers);
 /// needs assumed labels is included only if it leads to a further receiver.
 std::vector<AlertPath> findRulePaths(const ServerInventory& servers);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -4,7 +4,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -39,4 +39,4 @@ std::string describeRuleCount(const DeliveryRow& row)
 
 std::string describeOutcomes(const DeliveryRow& row) { return joined(row.outcomes, "; ", describeDeliveryOutcome); }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

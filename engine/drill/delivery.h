@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// What one receiver gets of the alerts of a DeliveryRow.
 struct DeliveryOutcome {
@@ -45,4 +45,4 @@ std::string describeRuleCount(const DeliveryRow& row);
 /// Returns a translated text such as "chat after 3 min; pager NEVER: muted all week".
 std::string describeOutcomes(const DeliveryRow& row);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -14,7 +14,7 @@
 #include <set>
 #include <tuple>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -199,4 +199,4 @@ Result<std::vector<DeliveryRow>> surveyDeliveries(DrillCluster cluster, std::uin
     return out;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -10,9 +10,9 @@
 #include <cstdint>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// Returns the rows of the table, those with a lost alert first. Fails if a server does not start.
 Result<std::vector<DeliveryRow>> surveyDeliveries(DrillCluster cluster, std::uint64_t seed);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

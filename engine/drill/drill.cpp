@@ -15,7 +15,7 @@
 #include <numeric>
 #include <ranges>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// One planned row of the drill report: the failures to inject together, and the alerting guarantees (promises) to
 /// check.
@@ -431,4 +431,4 @@ Status replayRun(const Scenario& scenario, const DrillRun& run, const Trace::Sub
     return {};
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -21,7 +21,7 @@
 #include <memory>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 struct DrillOptions {
     /// Maximum number of failures injected in one run: 0, 1 or 2. With 0, the drill performs only the baseline run.
@@ -82,4 +82,4 @@ private:
 /// SimulatedOptions::start. To get a baseline for comparison, replay the same run without its failures.
 Status replayRun(const Scenario& scenario, const DrillRun& run, const Trace::Subscriber& listener);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

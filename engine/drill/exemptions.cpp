@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -25,8 +25,8 @@ Exemptions::Exemptions(
     , m_result(result)
     , m_activeReceivers(activeReceivers)
     , m_effects(scenario.cluster, run.failures)
-    , m_prometheusServers(nodesOf(scenario.cluster, NodeKind::Prometheus))
-    , m_alertmanagers(nodesOf(scenario.cluster, NodeKind::Alertmanager))
+    , m_prometheusServers(nodesOf(scenario.cluster, lab::NodeKind::Prometheus))
+    , m_alertmanagers(nodesOf(scenario.cluster, lab::NodeKind::Alertmanager))
 {
 }
 
@@ -180,9 +180,9 @@ Exemption Exemptions::forUnnoticedFailure() const
             return notification.sender == failure.names.front() && notification.receiverNode.empty() &&
                 notification.at >= m_run.failureStart && notification.at < m_run.failureStart + linkFirstUseMax;
         };
-        const NodeSpec* destination = nodeNamed(m_scenario.cluster, failure.names.back());
+        const lab::NodeSpec* destination = nodeNamed(m_scenario.cluster, failure.names.back());
         const bool isToReceiver = failure.kind == DrillFailure::Kind::Cut && destination != nullptr &&
-            destination->kind == NodeKind::Receiver;
+            destination->kind == lab::NodeKind::Receiver;
         if (failure.kind == DrillFailure::Kind::BlockUdp)
             out = Exemption::HiddenByTcp;
         else if (isToReceiver && std::ranges::none_of(m_result.notifications, isUndelivered))
@@ -221,4 +221,4 @@ Exemption Exemptions::find(DrillPromise promise, const PromiseViolation& violati
     return isSilencedDuringFailure && isGossipCut() ? Exemption::GossipCut : Exemption::None;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -7,7 +7,7 @@
 #include "drill/failure_effects.h"
 #include "drill/promise_evaluator.h"
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// Decides which violations in a drill run are exempt because no configuration could have prevented them. All
 /// constructor arguments must outlive this object.
@@ -62,4 +62,4 @@ private:
     DrillNodeNames m_prometheusServers, m_alertmanagers;
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -12,12 +12,12 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// The cluster under test. Nodes whose `start` is false are ignored.
 struct DrillCluster {
-    std::vector<NodeSpec> nodes;
-    Site site = {};
+    std::vector<lab::NodeSpec> nodes;
+    lab::Site site = {};
     std::vector<std::string> notes = {}; ///< Differences from the real deployment. Copied to DrillReport::assumptions.
     std::vector<std::string> caveats = {}; ///< Copied to DrillReport::caveats.
     /// Receiver nodes that are on a machine only because their proxy is. The service itself outlives that machine.
@@ -72,4 +72,4 @@ struct DrillRun {
     bool operator==(const DrillRun&) const = default;
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

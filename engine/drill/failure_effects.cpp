@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
-DrillNodeNames nodesOf(const DrillCluster& cluster, NodeKind kind)
+DrillNodeNames nodesOf(const DrillCluster& cluster, lab::NodeKind kind)
 {
     DrillNodeNames out;
-    for (const NodeSpec& node : cluster.nodes)
+    for (const lab::NodeSpec& node : cluster.nodes)
         if (node.start && node.kind == kind)
             out.push_back(node.name);
     return out;
@@ -18,23 +18,23 @@ DrillNodeNames nodesOf(const DrillCluster& cluster, NodeKind kind)
 DrillNodeNames nodesAt(const DrillCluster& cluster, bool isZone, const std::string& machineOrZone)
 {
     DrillNodeNames out;
-    for (const NodeSpec& node : cluster.nodes) {
-        const MachineSpec* machine = cluster.site.machine(node.machine);
+    for (const lab::NodeSpec& node : cluster.nodes) {
+        const lab::MachineSpec* machine = cluster.site.machine(node.machine);
         if (node.start && machine != nullptr && (isZone ? machine->zone : machine->name) == machineOrZone)
             out.push_back(node.name);
     }
     return out;
 }
 
-const NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name)
+const lab::NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name)
 {
-    const auto found = std::ranges::find(cluster.nodes, name, &NodeSpec::name);
+    const auto found = std::ranges::find(cluster.nodes, name, &lab::NodeSpec::name);
     return found == cluster.nodes.end() ? nullptr : &*found;
 }
 
 bool restartsEveryPrometheus(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
 {
-    return std::ranges::all_of(nodesOf(cluster, NodeKind::Prometheus), [&](const std::string& node) {
+    return std::ranges::all_of(nodesOf(cluster, lab::NodeKind::Prometheus), [&](const std::string& node) {
         return std::ranges::any_of(failures, [&](const DrillFailure& failure) {
             return (failure.kind == DrillFailure::Kind::Restart ||
                        failure.kind == DrillFailure::Kind::RollingRestart) &&
@@ -86,4 +86,4 @@ FailureEffects::FailureEffects(const DrillCluster& cluster, const std::vector<Dr
     interrupted.insert(down.begin(), down.end());
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

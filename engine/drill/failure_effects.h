@@ -9,16 +9,16 @@
 #include <utility>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 using DrillNodeNames = std::vector<std::string>;
 
 /// Returns the names of the started nodes of this kind, in cluster order.
-DrillNodeNames nodesOf(const DrillCluster& cluster, NodeKind kind);
+DrillNodeNames nodesOf(const DrillCluster& cluster, lab::NodeKind kind);
 /// Returns the names of the started nodes on a machine or, if `isZone`, in a zone.
 DrillNodeNames nodesAt(const DrillCluster& cluster, bool isZone, const std::string& machineOrZone);
 /// Returns the node with this name, or nullptr.
-const NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name);
+const lab::NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name);
 
 /// Returns true if `failures` restart every Prometheus, together or in turn.
 bool restartsEveryPrometheus(const DrillCluster& cluster, const std::vector<DrillFailure>& failures);
@@ -47,4 +47,4 @@ struct FailureEffects {
     }
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

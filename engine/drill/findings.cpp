@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -19,13 +19,13 @@ using AffectedAlerts = std::set<std::pair<std::string, std::string>>; ///< Pairs
 struct CauseSignature {
     AffectedAlerts affectedAlerts;
     std::set<std::pair<std::size_t, std::string>> affectedTestAlerts; ///< Pairs of test alert index and receiver.
-    std::set<NodeKind> failedNodeKinds;
-    std::set<NodeKind> lostStages; ///< The stages of the alerts' path for which no node is left.
+    std::set<lab::NodeKind> failedNodeKinds;
+    std::set<lab::NodeKind> lostStages; ///< The stages of the alerts' path for which no node is left.
     bool isOutage = false; ///< A node is down, and not only a link.
     bool isPartition = false; ///< Several links are cut.
 };
 
-std::set<NodeKind> findFailedNodeKinds(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
+std::set<lab::NodeKind> findFailedNodeKinds(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
 {
     const FailureEffects effects(cluster, failures);
     DrillNodeNames nodes(effects.interrupted.begin(), effects.interrupted.end());
@@ -33,9 +33,9 @@ std::set<NodeKind> findFailedNodeKinds(const DrillCluster& cluster, const std::v
         nodes.insert(nodes.end(), {first, second});
     for (const DrillFailure& failure : failures)
         nodes.insert(nodes.end(), failure.names.begin(), failure.names.end());
-    std::set<NodeKind> out;
+    std::set<lab::NodeKind> out;
     for (const std::string& name : nodes)
-        if (const NodeSpec* node = nodeNamed(cluster, name))
+        if (const lab::NodeSpec* node = nodeNamed(cluster, name))
             out.insert(node->kind);
     return out;
 }
@@ -56,16 +56,16 @@ CauseSignature computeCauseSignature(
     out.isOutage = !effects.down.empty();
     out.isPartition = effects.cutLinks.size() > 1;
     const auto isInterrupted = [&](const std::string& node) { return effects.interrupted.contains(node); };
-    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager})
+    for (const lab::NodeKind kind : {lab::NodeKind::Prometheus, lab::NodeKind::Alertmanager})
         if (std::ranges::all_of(nodesOf(scenario.cluster, kind), isInterrupted))
             out.lostStages.insert(kind);
     if (!out.lostStages.empty())
         return out;
     for (const PromiseViolation& violation : result.violations) {
         if (isInterrupted(violation.offending.receiverNode))
-            out.lostStages.insert(NodeKind::Receiver);
+            out.lostStages.insert(lab::NodeKind::Receiver);
         if (violation.alertIndex && isInterrupted(scenario.alerts[*violation.alertIndex].exporter))
-            out.lostStages.insert(NodeKind::Target);
+            out.lostStages.insert(lab::NodeKind::Target);
     }
     return out;
 }
@@ -106,10 +106,10 @@ bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignatur
     if (known.promise == DrillPromise::Noticed && signature.affectedAlerts.empty() && !signature.isOutage &&
         knownSignature.lostStages.empty() &&
         (knownSignature.isOutage || knownSignature.isPartition != signature.isPartition ||
-            knownSignature.failedNodeKinds.contains(NodeKind::Receiver) !=
-                signature.failedNodeKinds.contains(NodeKind::Receiver) ||
-            knownSignature.failedNodeKinds.contains(NodeKind::Prometheus) !=
-                signature.failedNodeKinds.contains(NodeKind::Prometheus)))
+            knownSignature.failedNodeKinds.contains(lab::NodeKind::Receiver) !=
+                signature.failedNodeKinds.contains(lab::NodeKind::Receiver) ||
+            knownSignature.failedNodeKinds.contains(lab::NodeKind::Prometheus) !=
+                signature.failedNodeKinds.contains(lab::NodeKind::Prometheus)))
         return false;
     return hasSameSymptoms(known.promise, knownSignature, signature);
 }
@@ -253,4 +253,4 @@ bool hasAvoidableViolation(const PromiseResult& result)
         result.violations.end();
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

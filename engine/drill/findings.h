@@ -13,7 +13,7 @@
 #include <optional>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 using DrillPromiseSet = std::bitset<promises.size()>; ///< Indexed by indexOf(DrillPromise).
 
@@ -39,4 +39,4 @@ std::vector<std::size_t> groupFindingsBySymptoms(
 /// Returns true if a better configuration could have prevented at least one of the violations.
 bool hasAvoidableViolation(const PromiseResult& result);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -57,4 +57,4 @@ std::set<std::string> findIdleRules(const ServerInventory::Prometheus& server)
     return idle;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -8,9 +8,9 @@
 #include <set>
 #include <string>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// Returns the names that only such alerting and recording rules of `server` have.
 std::set<std::string> findIdleRules(const ServerInventory::Prometheus& server);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -30,13 +30,13 @@ constexpr Duration shortReceiverDelay = std::chrono::seconds{5}, longReceiverDel
 
 bool isServer(const DrillCluster& cluster, const std::string& name)
 {
-    const NodeKind kind = nodeNamed(cluster, name)->kind;
-    return kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
+    const lab::NodeKind kind = nodeNamed(cluster, name)->kind;
+    return kind == lab::NodeKind::Prometheus || kind == lab::NodeKind::Alertmanager;
 }
 
 void addProcessFailures(const Scenario& scenario, std::vector<DrillFailure>& out)
 {
-    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager}) {
+    for (const lab::NodeKind kind : {lab::NodeKind::Prometheus, lab::NodeKind::Alertmanager}) {
         const DrillNodeNames nodes = nodesOf(scenario.cluster, kind);
         for (const std::string& node : nodes)
             for (const FailureKind failureKind :
@@ -47,8 +47,8 @@ void addProcessFailures(const Scenario& scenario, std::vector<DrillFailure>& out
         if (nodes.size() > 1)
             out.push_back({.kind = FailureKind::RollingRestart,
                 .names = nodes,
-                .delay = kind == NodeKind::Prometheus ? std::max(refireTime, rollingRestartInterval)
-                                                      : rollingRestartInterval});
+                .delay = kind == lab::NodeKind::Prometheus ? std::max(refireTime, rollingRestartInterval)
+                                                           : rollingRestartInterval});
     }
 }
 
@@ -58,7 +58,7 @@ void addMachineOrZoneFailures(
     const DrillCluster& cluster, bool isZone, std::vector<DrillFailure>& outages, std::vector<DrillFailure>& partitions)
 {
     DrillNodeNames domains = isZone ? cluster.site.zones : DrillNodeNames();
-    for (const MachineSpec& machine : isZone ? std::vector<MachineSpec>() : cluster.site.machines)
+    for (const lab::MachineSpec& machine : isZone ? std::vector<lab::MachineSpec>() : cluster.site.machines)
         domains.push_back(machine.name);
     std::erase_if(domains, [&](const std::string& domain) {
         return std::ranges::none_of(
@@ -80,18 +80,18 @@ void addMachineOrZoneFailures(
 
 void addLinkFailures(const DrillCluster& cluster, const DrillNodeNames& receivers, std::vector<DrillFailure>& out)
 {
-    Exercise exercise;
+    lab::Exercise exercise;
     exercise.nodes = cluster.nodes;
-    const auto links = wiringOf(exercise);
-    const DrillNodeNames alertmanagers = nodesOf(cluster, NodeKind::Alertmanager);
+    const auto links = lab::wiringOf(exercise);
+    const DrillNodeNames alertmanagers = nodesOf(cluster, lab::NodeKind::Alertmanager);
     const auto addCuts = [&](const DrillNodeNames& senders, const DrillNodeNames& destinations) {
         for (const std::string& from : senders)
             for (const std::string& to : destinations)
                 if (std::ranges::any_of(
-                        links, [&](const LinkView& link) { return link.from == from && link.to == to; }))
+                        links, [&](const lab::LinkView& link) { return link.from == from && link.to == to; }))
                     out.push_back({.kind = FailureKind::Cut, .names = {from, to}});
     };
-    addCuts(nodesOf(cluster, NodeKind::Prometheus), alertmanagers);
+    addCuts(nodesOf(cluster, lab::NodeKind::Prometheus), alertmanagers);
     for (auto first = alertmanagers.begin(); first != alertmanagers.end(); ++first)
         for (auto second = first + 1; second != alertmanagers.end(); ++second)
             out.push_back({.kind = FailureKind::Cut, .names = {*first, *second}});
@@ -117,13 +117,13 @@ Duration boundaryNotificationTime(const Scenario& scenario, const PromiseEvaluat
 bool makesRequestsHang(const Scenario& scenario, const DrillFailure& failure)
 {
     const bool waitsLong = scenario.sendTimeout > std::chrono::seconds{10};
-    const auto affects = [&](NodeKind kind) {
+    const auto affects = [&](lab::NodeKind kind) {
         return containsValue(nodesOf(scenario.cluster, kind), failure.names.front());
     };
     return sectionOf({failure}) == DrillRow::Section::Machines || failure.kind == FailureKind::MachinePartition ||
         failure.kind == FailureKind::ZonePartition ||
-        (failure.kind == FailureKind::Pause && waitsLong && affects(NodeKind::Alertmanager)) ||
-        (failure.kind == FailureKind::Cut && waitsLong && affects(NodeKind::Prometheus));
+        (failure.kind == FailureKind::Pause && waitsLong && affects(lab::NodeKind::Alertmanager)) ||
+        (failure.kind == FailureKind::Cut && waitsLong && affects(lab::NodeKind::Prometheus));
 }
 
 } // namespace
@@ -157,7 +157,7 @@ std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const Pro
                 appendUnique(receiverNames, notification.receiver);
         if (receiverNames.empty())
             continue;
-        const NodeSpec& node = *nodeNamed(scenario.cluster, failure.names.back());
+        const lab::NodeSpec& node = *nodeNamed(scenario.cluster, failure.names.back());
         failure.displayName = node.hasGenericName ? formatShortList(receiverNames)
                                                   : node.name + " (" + formatShortList(receiverNames) + ")";
     }
@@ -206,7 +206,7 @@ std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator&
     const FailureEffects effects(scenario.cluster, failures);
     std::vector<Duration> startTimes{before};
     const auto isKilled = [&](const std::string& node) { return effects.killed.contains(node); };
-    if (isThorough && std::ranges::any_of(nodesOf(scenario.cluster, NodeKind::Alertmanager), isKilled))
+    if (isThorough && std::ranges::any_of(nodesOf(scenario.cluster, lab::NodeKind::Alertmanager), isKilled))
         startTimes.push_back(boundary + milliseconds{10}); // before the notification log entry is gossiped
     if (isThorough && (makesRequestsHang(scenario, failure) || failure.kind == FailureKind::Restart))
         startTimes.push_back(before + std::chrono::seconds{30});
@@ -261,7 +261,7 @@ void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, D
         "Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing."));
     if (evaluator.hasHeartbeat())
         report.assumptions.push_back(I18n::tr("Somebody is notified when a heartbeat is 2 minutes overdue."));
-    DrillNodeNames undelivered, unused = nodesOf(scenario.cluster, NodeKind::Receiver), unplaced;
+    DrillNodeNames undelivered, unused = nodesOf(scenario.cluster, lab::NodeKind::Receiver), unplaced;
     for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
         const auto isForAlert = [&](const DrillNotification& expected) { return expected.alertIndex == i; };
         if (scenario.alerts[i].role == DrillTestAlert::Role::DueAtFailure &&
@@ -270,7 +270,7 @@ void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, D
     }
     std::erase_if(
         unused, [used = evaluator.usedReceivers()](const std::string& node) { return containsValue(used, node); });
-    for (const NodeSpec& node : scenario.cluster.nodes)
+    for (const lab::NodeSpec& node : scenario.cluster.nodes)
         if (node.start && node.machine.empty() && isServer(scenario.cluster, node.name))
             unplaced.push_back(node.name);
     const auto addNote = [&](const DrillNodeNames& names, const std::string& sentence) {
@@ -286,4 +286,4 @@ void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, D
                                         "with a new address. Alerts that end."));
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

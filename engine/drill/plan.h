@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// Plans the failure drill's baseline run, in which nothing fails. All other runs are compared with the baseline.
 DrillRun planBaselineRun(const Scenario& scenario);
@@ -39,4 +39,4 @@ std::vector<DrillRun> planLongHoldRuns(
 /// Adds notes to `report` that say what the drill assumes and which cases it does not test.
 void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 enum class DrillPromise {
     /// Despite the injected failure, each alert reaches all the receivers that it reaches in the run without failures.
@@ -59,4 +59,4 @@ std::string_view keywordOf(Exemption exemption);
 Exemption parseExemption(std::string_view keyword); ///< Returns Exemption::None for an unknown keyword.
 std::string describeExemption(Exemption exemption); ///< Returns a translated explanation, or an empty string for None.
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -25,7 +25,7 @@ bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
 {
     using Kind = DrillFailure::Kind;
     if (failure.kind == Kind::Cut) { // a third Alertmanager relays gossip between the two
-        const DrillNodeNames members = nodesOf(cluster, NodeKind::Alertmanager);
+        const DrillNodeNames members = nodesOf(cluster, lab::NodeKind::Alertmanager);
         return members.size() > 2 && containsValue(members, failure.names.front()) &&
             containsValue(members, failure.names.back());
     }
@@ -108,7 +108,7 @@ PromiseEvaluator::PromiseEvaluator(const Scenario& scenario, RunResult baseline,
 
 std::vector<std::string> PromiseEvaluator::usedReceivers() const
 {
-    DrillNodeNames out = nodesOf(m_scenario.cluster, NodeKind::Receiver);
+    DrillNodeNames out = nodesOf(m_scenario.cluster, lab::NodeKind::Receiver);
     std::erase_if(out, [&](const std::string& node) {
         return std::ranges::find(m_baseline.notifications, node, &DrillNotification::receiverNode) ==
             m_baseline.notifications.end();
@@ -122,7 +122,7 @@ std::vector<std::string> PromiseEvaluator::usedReceivers() const
 bool PromiseEvaluator::hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const
 {
     const auto isRelay = [&](const DrillNotification& candidate) {
-        const NodeSpec* node = nodeNamed(m_scenario.cluster, candidate.receiverNode);
+        const lab::NodeSpec* node = nodeNamed(m_scenario.cluster, candidate.receiverNode);
         return candidate.integration.starts_with("email") || (node != nullptr && !node->machine.empty());
     };
     return notification.receiver == other.receiver && notification.integration == other.integration &&
@@ -345,4 +345,4 @@ bool PromiseEvaluator::isUndecided(DrillPromise promise, const DrillRun& run, co
         });
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

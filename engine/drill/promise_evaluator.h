@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// How long a drill waits for a notification. An alert counts as lost if its notification is overdue by more than this.
 /// An injected failure counts as unnoticed if nobody is notified of it within this time.
@@ -123,4 +123,4 @@ private:
     std::vector<std::string> m_receiverNodes; ///< The receiver nodes that get test alerts in the baseline run.
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

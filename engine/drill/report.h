@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// One cell of the drill's result table. It holds the result for one alerting guarantee (promise) under one combination
 /// of failures. If that combination was simulated several times, the worst result counts.
@@ -140,4 +140,4 @@ struct DrillReport {
     std::vector<DeliveryRow> deliveries = {}; ///< See surveyDeliveries(). A Drill itself leaves this empty.
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -8,7 +8,7 @@
 
 #include <charconv>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -146,4 +146,4 @@ void RunRecorder::onEvent(const Event& event)
     }
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

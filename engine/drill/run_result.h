@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// One attempt by an Alertmanager to send a notification.
 struct DrillNotification {
@@ -72,4 +72,4 @@ private:
     explain::DeliveryTracker m_deliveries;
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 RunSimulator::RunSimulator(const Scenario& scenario, const Trace::Subscriber& listener)
     : m_scenario(scenario)
@@ -50,4 +50,4 @@ bool RunSimulator::advance(DrillRun& run, const ShouldExtend& shouldExtend)
     return m_elapsed >= run.end;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -9,7 +9,7 @@
 
 #include <functional>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 class RunSimulator {
 public:
@@ -34,9 +34,9 @@ public:
 private:
     const Scenario& m_scenario;
     RunRecorder m_recorder;
-    HeadlessCluster m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.
+    lab::HeadlessCluster m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.
     Status m_startStatus;
     Duration m_elapsed{};
 };
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -12,7 +12,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -186,13 +186,13 @@ void addLongHoldAlerts(const std::vector<AlertPath>& rulePaths, const std::vecto
 std::vector<std::string> findUnrelatedAlertmanagers(
     const DrillCluster& cluster, const std::vector<std::string>& senders)
 {
-    Exercise exercise;
+    lab::Exercise exercise;
     exercise.nodes = cluster.nodes;
-    const auto groups = peerGroupsOf(exercise);
-    const DrillNodeNames all = nodesOf(cluster, NodeKind::Alertmanager);
+    const auto groups = lab::peerGroupsOf(exercise);
+    const DrillNodeNames all = nodesOf(cluster, lab::NodeKind::Alertmanager);
     DrillNodeNames out = all;
-    for (const LinkView& link : wiringOf(exercise))
-        if (link.layer == LinkLayer::Alert && containsValue(senders, link.from))
+    for (const lab::LinkView& link : lab::wiringOf(exercise))
+        if (link.layer == lab::LinkLayer::Alert && containsValue(senders, link.from))
             std::erase_if(out, [&](const std::string& node) { return groups.at(node) == groups.at(link.to); });
     return out == all ? DrillNodeNames() : out;
 }
@@ -257,16 +257,16 @@ Scenario withOnlyAlert(Scenario scenario, std::optional<std::size_t> alertIndex)
         else
             scenario.alerts[i].role = Part::Plain; // gets no silence
     }
-    for (NodeSpec& node : scenario.cluster.nodes)
+    for (lab::NodeSpec& node : scenario.cluster.nodes)
         keepTestRules(node, indexLabel);
     return scenario;
 }
 
 Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
 {
-    for (NodeSpec& node : cluster.nodes) // a kill must lose the same state as in the real Alertmanager
-        if (node.kind == NodeKind::Alertmanager)
-            node.arguments = withFlags(node.arguments, {{"data.snapshots-only", {}}});
+    for (lab::NodeSpec& node : cluster.nodes) // a kill must lose the same state as in the real Alertmanager
+        if (node.kind == lab::NodeKind::Alertmanager)
+            node.arguments = lab::withFlags(node.arguments, {{"data.snapshots-only", {}}});
     cluster.site = cluster.site.completedBy(cluster.nodes);
     const auto servers = inspectServers(cluster, seed);
     HALAB_TRY(servers);
@@ -302,4 +302,4 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
     return out;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

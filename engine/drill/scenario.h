@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// The label that marks test alerts. An alert with this label never inhibits other alerts.
 inline constexpr char testLabel[] = "halab_drill";
@@ -88,4 +88,4 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed);
 /// finding. With std::nullopt, no test alert fires.
 Scenario withOnlyAlert(Scenario scenario, std::optional<std::size_t> alertIndex);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

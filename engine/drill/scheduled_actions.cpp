@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -33,14 +33,14 @@ std::string makeSilenceJson(std::size_t alertIndex)
 }
 
 /// Returns the lab commands that inject `failure`.
-std::vector<LabCommand> faultCommands(const DrillCluster& cluster, const DrillFailure& failure)
+std::vector<lab::LabCommand> faultCommands(const DrillCluster& cluster, const DrillFailure& failure)
 {
     using Kind = DrillFailure::Kind;
     const std::string& name = failure.names.front();
     const auto command = [](std::string fault, const std::string& node, const std::string& other = {}) {
-        return LabCommand{.fault = std::move(fault), .node = node, .otherNode = other};
+        return lab::LabCommand{.fault = std::move(fault), .node = node, .otherNode = other};
     };
-    std::vector<LabCommand> out;
+    std::vector<lab::LabCommand> out;
     switch (failure.kind) {
     case Kind::Kill:
     case Kind::Stop:
@@ -82,7 +82,7 @@ void addSilences(const Scenario& scenario, const DrillRun& run, std::vector<Sche
         const bool isLater = scenario.alerts[i].role == DrillTestAlert::Role::SilencedLater;
         if (!isLater && scenario.alerts[i].role != DrillTestAlert::Role::Silenced)
             continue;
-        DrillNodeNames nodes = nodesOf(scenario.cluster, NodeKind::Alertmanager);
+        DrillNodeNames nodes = nodesOf(scenario.cluster, lab::NodeKind::Alertmanager);
         const FailureEffects effects(scenario.cluster, run.failures);
         std::erase_if(nodes, [&](const std::string& node) {
             return (isLater && effects.down.contains(node)) || containsValue(scenario.unrelatedAlertmanagers, node);
@@ -102,10 +102,10 @@ std::vector<ScheduledAction> scheduleActions(const Scenario& scenario, const Dri
     addSilences(scenario, run, out);
     for (const DrillFailure& failure : run.failures) {
         Duration at = run.failureStart;
-        for (LabCommand& command : faultCommands(scenario.cluster, failure)) {
+        for (lab::LabCommand& command : faultCommands(scenario.cluster, failure)) {
             out.push_back({.at = at, .command = command});
             at += failure.kind == DrillFailure::Kind::RollingRestart ? failure.delay : Duration{};
-            command.fault = faultNamed(command.fault)->undoKeyword;
+            command.fault = lab::faultNamed(command.fault)->undoKeyword;
             if (run.end > run.failureEnd && !command.fault.empty())
                 out.push_back({.at = run.failureEnd, .command = command});
         }
@@ -114,4 +114,4 @@ std::vector<ScheduledAction> scheduleActions(const Scenario& scenario, const Dri
     return out;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

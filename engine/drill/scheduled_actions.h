@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 inline constexpr char silencesPath[] = "/api/v2/silences";
 /// How long a restarting node is down.
@@ -18,7 +18,7 @@ inline constexpr Duration restartDuration = std::chrono::seconds{10};
 struct ScheduledAction {
     /// When the action is performed, measured from the start of the cluster.
     Duration at{};
-    LabCommand command;
+    lab::LabCommand command;
     /// The silence that this action creates, as JSON. Empty if the action is a fault command instead.
     std::string silenceJson = {};
 };
@@ -26,4 +26,4 @@ struct ScheduledAction {
 /// Returns the actions of `run` in chronological order. All runs have the same actions until their failures start.
 std::vector<ScheduledAction> scheduleActions(const Scenario& scenario, const DrillRun& run);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

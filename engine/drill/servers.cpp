@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -22,7 +22,7 @@ constexpr Duration targetPollInterval = std::chrono::seconds{20};
 /// counts as healthy.
 constexpr int targetPollsMax = 4;
 
-template <class Options> Result<Options> applyNodeArguments(Options options, const NodeSpec& node)
+template <class Options> Result<Options> applyNodeArguments(Options options, const lab::NodeSpec& node)
 {
     Flags flags("", "");
     bindFlags(flags, options);
@@ -30,7 +30,7 @@ template <class Options> Result<Options> applyNodeArguments(Options options, con
     return options;
 }
 
-Result<ServerInventory::Prometheus> readPrometheus(const NodeSpec& node, Host& host)
+Result<ServerInventory::Prometheus> readPrometheus(const lab::NodeSpec& node, Host& host)
 {
     const auto options = applyNodeArguments(prometheus::Options(prometheus::defaultRelease()), node);
     HALAB_TRY(options);
@@ -51,9 +51,9 @@ Result<ServerInventory::Prometheus> readPrometheus(const NodeSpec& node, Host& h
         .groups = std::move(*groups)};
 }
 
-Result<ServerInventory::Alertmanager> readAlertmanager(const NodeSpec& node, Host& host)
+Result<ServerInventory::Alertmanager> readAlertmanager(const lab::NodeSpec& node, Host& host)
 {
-    const auto options = applyNodeArguments(alertmanagerDefaults(), node);
+    const auto options = applyNodeArguments(lab::alertmanagerDefaults(), node);
     HALAB_TRY(options);
     const auto text = host.disk().read(options->configFile);
     HALAB_TRY(text);
@@ -64,16 +64,17 @@ Result<ServerInventory::Alertmanager> readAlertmanager(const NodeSpec& node, Hos
 }
 
 /// Refreshes `server.targets` from its API. Returns false if a target has not been scraped yet.
-bool readTargets(HeadlessCluster& stage, const std::vector<NodeSpec>& nodes, ServerInventory::Prometheus& server)
+bool readTargets(
+    lab::HeadlessCluster& stage, const std::vector<lab::NodeSpec>& nodes, ServerInventory::Prometheus& server)
 {
     const auto body = stage.fetch(server.name, "/api/v1/targets?state=active");
     const json::Value response = json::parse(body.value_or("{}")).value_or(json::Value());
     const json::Value& activeTargets = response["data"]["activeTargets"];
-    const NodeNameResolver names(nodes);
-    const NodeSpec& scraper = *std::ranges::find(nodes, server.name, &NodeSpec::name);
+    const lab::NodeNameResolver names(nodes);
+    const lab::NodeSpec& scraper = *std::ranges::find(nodes, server.name, &lab::NodeSpec::name);
     const auto isServer = [&](const std::string& name) {
-        const NodeKind kind = std::ranges::find(nodes, name, &NodeSpec::name)->kind;
-        return kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
+        const lab::NodeKind kind = std::ranges::find(nodes, name, &lab::NodeSpec::name)->kind;
+        return kind == lab::NodeKind::Prometheus || kind == lab::NodeKind::Alertmanager;
     };
     bool areScraped = true;
     server.targets.clear();
@@ -92,14 +93,14 @@ bool readTargets(HeadlessCluster& stage, const std::vector<NodeSpec>& nodes, Ser
             for (const std::string& name : names.resolve(scraper, Endpoint{url->host, url->portOrDefault()})) {
                 target.server = isServer(name) ? name : target.server;
                 target.node = name;
-                target.machine = std::ranges::find(nodes, name, &NodeSpec::name)->machine;
+                target.machine = std::ranges::find(nodes, name, &lab::NodeSpec::name)->machine;
             }
         areScraped = areScraped && entry["health"].text() != "unknown";
     }
     return areScraped;
 }
 
-bool discoversNoAlertmanager(HeadlessCluster& stage, const ServerInventory::Prometheus& server)
+bool discoversNoAlertmanager(lab::HeadlessCluster& stage, const ServerInventory::Prometheus& server)
 {
     const auto discovers = [](const prometheus::AlertmanagerConfig& entry) { return entry.staticConfigs.empty(); };
     if (std::ranges::none_of(server.config.alertmanagers, discovers))
@@ -112,15 +113,15 @@ bool discoversNoAlertmanager(HeadlessCluster& stage, const ServerInventory::Prom
 
 Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed)
 {
-    HeadlessCluster stage(cluster.nodes, cluster.site, seed);
+    lab::HeadlessCluster stage(cluster.nodes, cluster.site, seed);
     HALAB_TRY(stage.start());
     ServerInventory out;
-    for (const NodeSpec& node : cluster.nodes) {
-        if (node.start && node.kind == NodeKind::Prometheus) {
+    for (const lab::NodeSpec& node : cluster.nodes) {
+        if (node.start && node.kind == lab::NodeKind::Prometheus) {
             auto server = readPrometheus(node, *stage.world().host(node.name));
             HALAB_TRY(server);
             out.prometheus.push_back(std::move(*server));
-        } else if (node.start && node.kind == NodeKind::Alertmanager) {
+        } else if (node.start && node.kind == lab::NodeKind::Alertmanager) {
             auto server = readAlertmanager(node, *stage.world().host(node.name));
             HALAB_TRY(server);
             out.alertmanagers.push_back(std::move(*server));
@@ -142,4 +143,4 @@ Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_
     return out;
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

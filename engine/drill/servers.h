@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// The configuration and scrape targets of a cluster's Prometheus servers and Alertmanagers.
 struct ServerInventory {
@@ -51,4 +51,4 @@ struct ServerInventory {
 /// for the first scrapes. Returns an error if a node fails to start or a configuration cannot be loaded.
 Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

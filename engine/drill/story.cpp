@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -270,4 +270,4 @@ void summarizeReport(DrillReport& report)
             {formatHumanDuration(std::chrono::round<std::chrono::seconds>(*delay))});
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

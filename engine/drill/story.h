@@ -5,7 +5,7 @@
 #include "drill/promise_evaluator.h"
 #include "drill/report.h"
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// Returns the text of a cell in the failure drill's result table, such as "lost" or "2 times". `violation` is nullptr
 /// if the guarantee `promise` was not violated.
@@ -25,4 +25,4 @@ DrillFinding makeNobodyNotifiedFinding(const Scenario& scenario, const DrillRun&
 /// Sets the report's outcome, headline and summary from its rows and findings.
 void summarizeReport(DrillReport& report);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

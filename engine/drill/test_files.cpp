@@ -14,7 +14,7 @@
 #include <functional>
 #include <set>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -132,12 +132,12 @@ void activateRoutes(yaml::Node& node, const alertmanager::Route& route, const al
         activateRoutes(ensureList(node, "routes")[i], *route.children()[i], config);
 }
 
-NodeSpec& editableNode(DrillCluster& cluster, const std::string& name)
+lab::NodeSpec& editableNode(DrillCluster& cluster, const std::string& name)
 {
-    return *std::ranges::find(cluster.nodes, name, &NodeSpec::name);
+    return *std::ranges::find(cluster.nodes, name, &lab::NodeSpec::name);
 }
 
-Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules)
+Status addTestRules(lab::NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules)
 {
     std::string text;
     for (std::size_t i = 0; i < server.groups.size(); ++i) {
@@ -165,7 +165,7 @@ Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, c
         [](yaml::Node& root) { ensureList(root, "rule_files").push_back(makeQuotedScalar(testRuleFile)); });
 }
 
-Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server)
+Status isolateTestAlerts(lab::NodeSpec& node, const ServerInventory::Alertmanager& server)
 {
     return editYamlFile(node, server.config.file, [&](yaml::Node& root) {
         for (yaml::Member& member : root.members) {
@@ -211,7 +211,7 @@ void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& serve
         });
 }
 
-void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel)
+void keepTestRules(lab::NodeSpec& node, const std::optional<std::string>& indexLabel)
 {
     const auto isOtherAlert = [&](const yaml::Node& rule) {
         const auto* label = rule.find("labels")->find(alertIndexLabel);
@@ -224,7 +224,7 @@ void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel)
     });
 }
 
-Status editYamlFile(NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit)
+Status editYamlFile(lab::NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit)
 {
     const auto found = std::ranges::find_if(
         node.files, [&](const auto& entry) { return entry.first == file || entry.first.ends_with("/" + file); });
@@ -238,4 +238,4 @@ Status editYamlFile(NodeSpec& node, const std::string& file, const std::function
     return {};
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// The copy of a user's rule that fires one test alert on one Prometheus.
 struct TestRule {
@@ -33,9 +33,9 @@ void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& serve
 
 /// Removes the rules of all test alerts from `node`, except those whose alertIndexLabel is `indexLabel`. An empty
 /// `indexLabel` keeps the alerts that share a group, and std::nullopt keeps none.
-void keepTestRules(NodeSpec& node, const std::optional<std::string>& indexLabel);
+void keepTestRules(lab::NodeSpec& node, const std::optional<std::string>& indexLabel);
 
 /// Applies `edit` to the YAML of the node's `file`. Fails if the file is missing or is not valid YAML.
-Status editYamlFile(NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit);
+Status editYamlFile(lab::NodeSpec& node, const std::string& file, const std::function<void(yaml::Node&)>& edit);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

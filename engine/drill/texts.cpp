@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -177,4 +177,4 @@ void appendUnique(std::vector<std::string>& names, const std::string& name)
         names.push_back(name);
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

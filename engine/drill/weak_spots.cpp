@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 namespace {
 
@@ -41,42 +41,42 @@ WeakSpot::Harm harmOfFinding(const DrillReport& report, const DrillFinding& find
     return finding.promise == DrillPromise::InTime ? DelaysAlerts : DuplicatesNotifications;
 }
 
-DrillNodeNames namesOfKind(const ClusterDesign& design, NodeKind kind)
+DrillNodeNames namesOfKind(const lab::ClusterDesign& design, lab::NodeKind kind)
 {
     return nodesOf({.nodes = design.nodes}, kind);
 }
 
 /// Returns the edit that adds the first missing link of `layer` from a node of `kind`, among those that `isNeeded`
 /// accepts.
-std::optional<DesignEdit> suggestLink(
-    const ClusterDesign& design, NodeKind kind, LinkLayer layer, const std::function<bool(const DesignLink&)>& isNeeded)
+std::optional<lab::DesignEdit> suggestLink(const lab::ClusterDesign& design, lab::NodeKind kind, lab::LinkLayer layer,
+    const std::function<bool(const lab::DesignLink&)>& isNeeded)
 {
     for (const std::string& node : namesOfKind(design, kind))
-        for (const DesignLink& link : listPossibleLinks(design.nodes, node))
+        for (const lab::DesignLink& link : lab::listPossibleLinks(design.nodes, node))
             if (link.from == node && link.layer == layer && isNeeded(link))
-                return makeLinkEdit(DesignEdit::link, link);
+                return lab::makeLinkEdit(lab::DesignEdit::link, link);
     return std::nullopt;
 }
 
 /// Returns the edit that completes the path from a target to a receiver: a missing kind of node, or a missing link.
-std::optional<DesignEdit> suggestMissingPart(const ClusterDesign& design)
+std::optional<lab::DesignEdit> suggestMissingPart(const lab::ClusterDesign& design)
 {
-    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager, NodeKind::Receiver})
+    for (const lab::NodeKind kind : {lab::NodeKind::Prometheus, lab::NodeKind::Alertmanager, lab::NodeKind::Receiver})
         if (namesOfKind(design, kind).empty())
-            return DesignEdit{.verb = DesignEdit::addNode, .name = std::string(kindOf(kind).keyword)};
-    const auto links = listDesignLinks(design.nodes);
-    const auto isOnlyLink = [&](const DesignLink& added) {
-        return std::ranges::none_of(links, [&](const DesignLink& link) {
+            return lab::DesignEdit{.verb = lab::DesignEdit::addNode, .name = std::string(lab::kindOf(kind).keyword)};
+    const auto links = lab::listDesignLinks(design.nodes);
+    const auto isOnlyLink = [&](const lab::DesignLink& added) {
+        return std::ranges::none_of(links, [&](const lab::DesignLink& link) {
             return link.from == added.from && link.layer == added.layer && link.to != added.to;
         });
     };
-    if (auto edit = suggestLink(design, NodeKind::Prometheus, LinkLayer::Alert, isOnlyLink))
+    if (auto edit = suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert, isOnlyLink))
         return edit;
-    return suggestLink(design, NodeKind::Alertmanager, LinkLayer::Notification, isOnlyLink);
+    return suggestLink(design, lab::NodeKind::Alertmanager, lab::LinkLayer::Notification, isOnlyLink);
 }
 
 /// Returns the edit that leaves a server of each kind when `failure` happens.
-std::optional<DesignEdit> suggestRedundancy(const ClusterDesign& design, const DrillFailure& failure)
+std::optional<lab::DesignEdit> suggestRedundancy(const lab::ClusterDesign& design, const DrillFailure& failure)
 {
     const DrillCluster cluster{.nodes = design.nodes, .site = design.site};
     const FailureEffects effects(cluster, {failure});
@@ -85,14 +85,14 @@ std::optional<DesignEdit> suggestRedundancy(const ClusterDesign& design, const D
         return std::ranges::any_of(
             effects.cutLinks, [&](const auto& link) { return link.first == node || link.second == node; });
     };
-    for (const NodeKind kind : {NodeKind::Alertmanager, NodeKind::Prometheus}) {
+    for (const lab::NodeKind kind : {lab::NodeKind::Alertmanager, lab::NodeKind::Prometheus}) {
         const auto servers = nodesOf(cluster, kind);
         if (servers.size() == 1 && (isDown(servers.front()) || isCutOff(servers.front())))
-            return DesignEdit{.verb = DesignEdit::replicate, .name = servers.front()};
+            return lab::DesignEdit{.verb = lab::DesignEdit::replicate, .name = servers.front()};
         const bool isPlace =
             failure.kind == DrillFailure::Kind::MachineOff || failure.kind == DrillFailure::Kind::ZoneOff;
         if (isPlace && servers.size() > 1 && std::ranges::all_of(servers, isDown))
-            return DesignEdit{.verb = DesignEdit::spread, .name = failure.names.front()};
+            return lab::DesignEdit{.verb = lab::DesignEdit::spread, .name = failure.names.front()};
     }
     return std::nullopt;
 }
@@ -125,19 +125,19 @@ std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
     return out;
 }
 
-std::optional<DesignEdit> suggestDesignFix(const ClusterDesign& design, const DrillFinding& finding)
+std::optional<lab::DesignEdit> suggestDesignFix(const lab::ClusterDesign& design, const DrillFinding& finding)
 {
-    const auto any = [](const DesignLink& /*link*/) { return true; };
+    const auto any = [](const lab::DesignLink& /*link*/) { return true; };
     if (finding.promise == DrillPromise::Once)
-        return suggestLink(design, NodeKind::Alertmanager, LinkLayer::Gossip, any);
+        return suggestLink(design, lab::NodeKind::Alertmanager, lab::LinkLayer::Gossip, any);
     if (auto edit = suggestMissingPart(design); edit || finding.run.failures.empty())
         return edit;
     if (auto edit = suggestRedundancy(design, finding.run.failures.front()))
         return edit;
-    const auto leadsToAlertmanager = [&](const DesignLink& link) {
-        return containsValue(namesOfKind(design, NodeKind::Alertmanager), link.to);
+    const auto leadsToAlertmanager = [&](const lab::DesignLink& link) {
+        return containsValue(namesOfKind(design, lab::NodeKind::Alertmanager), link.to);
     };
-    return suggestLink(design, NodeKind::Prometheus, LinkLayer::Alert, leadsToAlertmanager);
+    return suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert, leadsToAlertmanager);
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::lab::drill {
+namespace halab::drill {
 
 /// A finding of the drill that a change of the cluster can remove.
 struct WeakSpot {
@@ -39,6 +39,6 @@ std::vector<WeakSpot> findWeakSpots(const DrillReport& report);
 
 /// Returns the edit that adds the link, replica or machine whose lack explains `finding`, or std::nullopt. The edit is
 /// not tried, and may be only the first of several.
-std::optional<DesignEdit> suggestDesignFix(const ClusterDesign& design, const DrillFinding& finding);
+std::optional<lab::DesignEdit> suggestDesignFix(const lab::ClusterDesign& design, const DrillFinding& finding);
 
-} // namespace halab::lab::drill
+} // namespace halab::drill

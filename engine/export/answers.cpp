@@ -6,7 +6,7 @@
 #include "export/target.h"
 #include "host/address.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -49,4 +49,4 @@ Status validateReceiverUrl(const std::string& url)
     return fail(ErrorKind::InvalidInput, "enter a URL that starts with http:// or https://");
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

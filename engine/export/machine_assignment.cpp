@@ -8,17 +8,17 @@
 #include <cctype>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
 /// Returns the machine and zone that the server has in a cluster designed in HA Lab, with sanitized names. Returns an
 /// empty placement for any other server, because the export is meant to improve on an existing deployment's placement.
-ServerPlacement designedPlacement(const PlannedServer& member)
+deploy::ServerPlacement designedPlacement(const PlannedServer& member)
 {
     const bool isDesigned =
-        member.server != nullptr && member.server->placement.source == ServerPlacement::Source::Design;
-    ServerPlacement out = isDesigned ? member.server->placement : ServerPlacement{};
+        member.server != nullptr && member.server->placement.source == deploy::ServerPlacement::Source::Design;
+    deploy::ServerPlacement out = isDesigned ? member.server->placement : deploy::ServerPlacement{};
     const auto isUnsafe = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
     std::ranges::replace_if(out.zone, isUnsafe, '-'); // the zone may appear in a shell script
     out.machine = escapeLineForDisplay(out.machine);
@@ -30,10 +30,10 @@ void addDesignedMachines(ExportPlan& plan)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (auto placement = designedPlacement(member); !placement.machine.empty() &&
-                std::ranges::find(plan.machinePlacements, placement.machine, &ServerPlacement::machine) ==
+                std::ranges::find(plan.machinePlacements, placement.machine, &deploy::ServerPlacement::machine) ==
                     plan.machinePlacements.end())
                 plan.machinePlacements.push_back(std::move(placement));
-    const auto sortKey = [](const ServerPlacement& placement) {
+    const auto sortKey = [](const deploy::ServerPlacement& placement) {
         return std::pair(placement.machine.size(), placement.machine);
     }; // 2 before 10
     std::ranges::sort(plan.machinePlacements, {}, sortKey);
@@ -41,13 +41,13 @@ void addDesignedMachines(ExportPlan& plan)
 
 /// Assigns each server in `group` to a different machine. A server keeps its machine from the lab's design if possible.
 /// Adds a new machine to `machines` if no suitable machine is free.
-void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& machines)
+void assignGroupToMachines(ServerGroup& group, std::vector<deploy::ServerPlacement>& machines)
 {
     std::set<std::size_t> taken;
     std::vector<PlannedServer*> unassigned;
     for (PlannedServer& member : group.members) {
         const std::string designedMachine = designedPlacement(member).machine;
-        const auto found = std::ranges::find(machines, designedMachine, &ServerPlacement::machine);
+        const auto found = std::ranges::find(machines, designedMachine, &deploy::ServerPlacement::machine);
         member.machineIndex = static_cast<std::size_t>(found - machines.begin());
         if (designedMachine.empty() || !taken.insert(member.machineIndex).second)
             unassigned.push_back(&member);
@@ -65,11 +65,11 @@ void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& mac
 }
 
 /// Names each machine as in the design, as far as that is a safe and unique file name. Numbers the others.
-std::vector<std::string> chooseMachineNames(const std::vector<ServerPlacement>& machines)
+std::vector<std::string> chooseMachineNames(const std::vector<deploy::ServerPlacement>& machines)
 {
     std::set<std::string> taken{"", "hosts", "etc", "secrets"}; // these mean something else in an export
     std::vector<std::string> out;
-    for (const ServerPlacement& machine : machines) {
+    for (const deploy::ServerPlacement& machine : machines) {
         std::string name = machine.machine;
         std::ranges::replace_if(
             name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
@@ -99,11 +99,11 @@ void assignMachines(ExportPlan& plan)
     plan.machineNames = chooseMachineNames(plan.machinePlacements);
 }
 
-std::vector<std::string> exportedMachineNames(const Deployment& deployment)
+std::vector<std::string> exportedMachineNames(const deploy::Deployment& deployment)
 {
     ExportPlan plan;
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        for (const DeployedServer* server : deployment.serversOfKind(group->kind))
+        for (const deploy::DeployedServer* server : deployment.serversOfKind(group->kind))
             group->members.push_back({.server = server, .name = {}, .host = {}});
     assignMachines(plan);
     return plan.machineNames;
@@ -152,4 +152,4 @@ std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, 
         {{"_", std::string(indent, ' ')}, {"N", std::to_string(zones.size())}, {"SELECTOR", std::string(selector)}});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

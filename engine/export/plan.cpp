@@ -18,7 +18,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -32,19 +32,20 @@ bool isPlainName(std::string_view name)
     return !name.empty() && name.size() <= 63 && name.front() != '-' && std::ranges::all_of(name, isPlain);
 }
 
-void addGroupMembers(const Deployment& deployment, const PlatformTraits& platform, ServerGroup& group,
+void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits& platform, ServerGroup& group,
     std::vector<std::string>& omissionNotes)
 {
-    std::vector<const DeployedServer*> servers = deployment.serversOfKind(group.kind);
-    if (group.kind == ServerKind::Prometheus && platform.isKubernetes) { // all pods share one configuration
+    std::vector<const deploy::DeployedServer*> servers = deployment.serversOfKind(group.kind);
+    if (group.kind == deploy::ServerKind::Prometheus && platform.isKubernetes) { // all pods share one configuration
         const auto allServers = std::exchange(servers, serversOfFirstSite(deployment, servers));
-        for (const DeployedServer* server : allServers)
+        for (const deploy::DeployedServer* server : allServers)
             if (std::ranges::find(servers, server) == servers.end())
                 omissionNotes.push_back("`" + server->name +
                     "`: its external labels say that it belongs to another site than " + servers.front()->name +
                     ". Export each site from a folder of its own.");
     }
-    if (group.kind == ServerKind::Alertmanager && servers.size() > 1 && servers.size() < platform.minAlertmanagers &&
+    if (group.kind == deploy::ServerKind::Alertmanager && servers.size() > 1 &&
+        servers.size() < platform.minAlertmanagers &&
         (deployment.isLab || peerWaitFitsGroupIntervals(*servers.front(), platform.minAlertmanagers)))
         servers.resize(platform.minAlertmanagers, nullptr);
     for (std::size_t i = 0; i < servers.size(); ++i) {
@@ -74,7 +75,7 @@ Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
 void reportVersionChanges(
     const ServerGroup& group, const PlatformTraits& platform, std::vector<std::string>& omissionNotes)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string exportedVersion(isPrometheus ? versions::prometheus : versions::alertmanager);
     std::set<std::string> reportedVersions;
     for (const PlannedServer& member : group.members) {
@@ -108,7 +109,7 @@ void collectPathCandidates(const yaml::Node& node, std::string_view key, std::ve
 
 } // namespace
 
-std::uint16_t defaultWebPort(ServerKind kind) { return kind == ServerKind::Prometheus ? 9090 : 9093; }
+std::uint16_t defaultWebPort(deploy::ServerKind kind) { return kind == deploy::ServerKind::Prometheus ? 9090 : 9093; }
 
 std::string bothOrAll(std::size_t count) { return count == 2 ? "both" : "all"; }
 
@@ -133,22 +134,23 @@ std::string fillPlaceholders(std::string_view text, const std::vector<Placeholde
     return out;
 }
 
-const ServerFile* mainConfigFile(const DeployedServer& server)
+const deploy::ServerFile* mainConfigFile(const deploy::DeployedServer& server)
 {
-    const ServerFile* file = configurationFile(server);
+    const deploy::ServerFile* file = deploy::configurationFile(server);
     return file != nullptr && file->document.known ? file : nullptr;
 }
 
-std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, const ServerFile& main)
+std::vector<const deploy::ServerFile*> filesReferencedBy(
+    const deploy::DeployedServer& server, const deploy::ServerFile& main)
 {
     std::vector<std::string> texts;
     if (main.document.root)
         collectPathCandidates(*main.document.root, {}, texts);
     for (std::string& text : texts)
-        text = resolvePath(folderOf(main.path), text);
-    std::vector<const ServerFile*> out;
-    for (const ServerFile& file : server.files) {
-        const std::string path = normalizePath(file.path);
+        text = deploy::resolvePath(folderOf(main.path), text);
+    std::vector<const deploy::ServerFile*> out;
+    for (const deploy::ServerFile& file : server.files) {
+        const std::string path = deploy::normalizePath(file.path);
         const auto matchesFile = [&](const std::string& text) {
             return ::fnmatch(text.c_str(), path.c_str(), FNM_PATHNAME) == 0;
         };
@@ -158,10 +160,11 @@ std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, c
     return out;
 }
 
-std::string exportedRelativePath(const PlatformTraits& platform, const ServerFile& main, const std::string& path)
+std::string exportedRelativePath(
+    const PlatformTraits& platform, const deploy::ServerFile& main, const std::string& path)
 {
-    const std::string folder = folderOf(main.path), resolved = resolvePath(folder, path);
-    std::string out(folder.empty() ? resolved : relativeToFolder(normalizePath(folder), resolved));
+    const std::string folder = folderOf(main.path), resolved = deploy::resolvePath(folder, path);
+    std::string out(folder.empty() ? resolved : deploy::relativeToFolder(deploy::normalizePath(folder), resolved));
     if (out.empty() || out.starts_with('/') || out.starts_with("../"))
         out = fileNameOf(resolved);
     const auto isInvalidInKey = [](char c) {
@@ -172,31 +175,32 @@ std::string exportedRelativePath(const PlatformTraits& platform, const ServerFil
     return out;
 }
 
-std::vector<const ServerFile*> filesMatching(const DeployedServer& server, const std::string& pattern)
+std::vector<const deploy::ServerFile*> filesMatching(const deploy::DeployedServer& server, const std::string& pattern)
 {
-    const ServerFile* main = mainConfigFile(server);
-    const std::string resolved = resolvePath(main != nullptr ? folderOf(main->path) : "", pattern);
-    std::vector<const ServerFile*> out;
-    for (const ServerFile& file : server.files)
-        if (file.document.known && ::fnmatch(resolved.c_str(), normalizePath(file.path).c_str(), FNM_PATHNAME) == 0)
+    const deploy::ServerFile* main = mainConfigFile(server);
+    const std::string resolved = deploy::resolvePath(main != nullptr ? folderOf(main->path) : "", pattern);
+    std::vector<const deploy::ServerFile*> out;
+    for (const deploy::ServerFile& file : server.files)
+        if (file.document.known &&
+            ::fnmatch(resolved.c_str(), deploy::normalizePath(file.path).c_str(), FNM_PATHNAME) == 0)
             out.push_back(&file);
     return out;
 }
 
-const ServerFile* fileNamedByFlag(const DeployedServer& server, std::string_view flag)
+const deploy::ServerFile* fileNamedByFlag(const deploy::DeployedServer& server, std::string_view flag)
 {
-    const SourceValue* path = server.flag(flag);
-    const ServerFile* file = path != nullptr ? server.file(normalizePath(path->value)) : nullptr;
+    const deploy::SourceValue* path = server.flag(flag);
+    const deploy::ServerFile* file = path != nullptr ? server.file(deploy::normalizePath(path->value)) : nullptr;
     return file != nullptr && file->document.known && file->document.root ? file : nullptr;
 }
 
-std::map<std::string, std::string> auxiliaryFileTexts(const DeployedServer& server)
+std::map<std::string, std::string> auxiliaryFileTexts(const deploy::DeployedServer& server)
 {
     std::map<std::string, std::string> out;
-    for (const ServerFile* file : filesReferencedBy(server, *mainConfigFile(server)))
+    for (const deploy::ServerFile* file : filesReferencedBy(server, *mainConfigFile(server)))
         out[file->path] = file->document.text;
     for (const SecurityFileKind& kind : securityFileKinds)
-        if (const ServerFile* file = fileNamedByFlag(server, kind.flag))
+        if (const deploy::ServerFile* file = fileNamedByFlag(server, kind.flag))
             out[std::string(kind.flag)] = file->document.text;
     return out;
 }
@@ -220,7 +224,8 @@ Status verifyConfigsAreKnown(const ServerGroup& group)
     for (const PlannedServer& member : group.members) {
         if (member.server == nullptr || mainConfigFile(*member.server) != nullptr)
             continue;
-        const SourceValue* path = member.server->isOperatorManaged ? nullptr : member.server->flag("config.file");
+        const deploy::SourceValue* path =
+            member.server->isOperatorManaged ? nullptr : member.server->flag("config.file");
         return fail(ErrorKind::NotFound,
             "the configuration file of " + member.server->name + " is missing" +
                 (path != nullptr ? ": none of your files is mounted at " + path->value : "") +
@@ -246,11 +251,11 @@ Status verifyDistinctPaths(const ServerGroup& group)
 /// well-known name.
 std::optional<std::string> findHeartbeat(const ServerGroup& group)
 {
-    const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
+    const deploy::DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
     std::optional<std::string> name;
     if (server == nullptr || !server->prometheus)
         return name;
-    for (const AlertRule& alert : server->prometheus->alerts)
+    for (const deploy::AlertRule& alert : server->prometheus->alerts)
         if (!(name && prometheus::mentionsHeartbeat(*name)) &&
             prometheus::isHeartbeatRule(alert.name.value, promql::parseOfAnyRelease(alert.expression.value).get()))
             name = alert.name.value;
@@ -259,9 +264,9 @@ std::optional<std::string> findHeartbeat(const ServerGroup& group)
 
 /// Returns whether `port` is the server's web port or a published port that forwards to it. Other ports on the same
 /// host belong to other programs.
-bool isWebPort(const DeployedServer& server, const std::string& port)
+bool isWebPort(const deploy::DeployedServer& server, const std::string& port)
 {
-    const auto forwardsToWebPort = [&](const PublishedPort& mapping) {
+    const auto forwardsToWebPort = [&](const deploy::PublishedPort& mapping) {
         return mapping.port == lint::webPortOf(server) && port == std::to_string(mapping.hostPort);
     };
     return port == std::to_string(lint::webPortOf(server)) ||
@@ -275,7 +280,7 @@ std::string exportedAddress(const ExportPlan& plan, std::string_view address)
     const auto parts = splitHostPort(address);
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members) {
-            const auto matchesHost = [&](const DeployedServer& server) {
+            const auto matchesHost = [&](const deploy::DeployedServer& server) {
                 return server.name == parts->first ||
                     std::ranges::find(server.names, parts->first) != server.names.end();
             };
@@ -295,7 +300,7 @@ std::string exportedAddress(const ExportPlan& plan, std::string_view address)
     return {};
 }
 
-Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTraits& platform,
+Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor)
 {
     ExportPlan plan;
@@ -305,7 +310,7 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
     plan.isLab = deployment.isLab;
     plan.clusterName = deployment.clusterName.empty() ? "high-availability" : deployment.clusterName;
     plan.originalAddresses.emplace(deployment);
-    for (const DeployedServer* other : deployment.serversOfKind(ServerKind::Other))
+    for (const deploy::DeployedServer* other : deployment.serversOfKind(deploy::ServerKind::Other))
         plan.otherServiceNames.insert(plan.otherServiceNames.end(), other->names.begin(), other->names.end());
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         addGroupMembers(deployment, platform, *group, plan.omissionNotes);
@@ -335,4 +340,4 @@ Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTr
     return plan;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -20,7 +20,9 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
+
+using edit::operator/;
 
 /// The naming rules, folders and capabilities that differ between export targets.
 struct PlatformTraits {
@@ -50,22 +52,22 @@ struct PlatformTraits {
 
     bool isForChart() const { return !chartFullName.empty(); }
     /// Returns the value of app.kubernetes.io/instance on the pods. With the operator, it is the resource's name.
-    std::string instanceOf(ServerKind kind) const;
-    std::string statefulSetOf(ServerKind kind) const;
+    std::string instanceOf(deploy::ServerKind kind) const;
+    std::string statefulSetOf(deploy::ServerKind kind) const;
     /// Returns the labels that select only this export's pods of one program, as a YAML flow map.
-    std::string selectorOf(ServerKind kind) const;
-    std::string secretsFolderOf(ServerKind kind) const;
+    std::string selectorOf(deploy::ServerKind kind) const;
+    std::string secretsFolderOf(deploy::ServerKind kind) const;
     /// Returns a server's name in the export. `preferred` is used except in Kubernetes. `index` starts at 0.
-    std::string serverNameOf(ServerKind kind, const std::string& preferred, std::size_t index) const;
+    std::string serverNameOf(deploy::ServerKind kind, const std::string& preferred, std::size_t index) const;
     /// Returns the host name by which the other servers reach the server with this name.
-    std::string hostNameOf(ServerKind kind, const std::string& server) const;
+    std::string hostNameOf(deploy::ServerKind kind, const std::string& server) const;
     /// Returns the exported file that holds a server's `file`. The operator's targets embed all of them.
-    std::string containerOfFile(ServerKind kind, const std::string& file) const;
+    std::string containerOfFile(deploy::ServerKind kind, const std::string& file) const;
 };
 
 /// One Prometheus or Alertmanager in the export.
 struct PlannedServer {
-    const DeployedServer* server = nullptr; ///< The original server, or nullptr if the export adds this one.
+    const deploy::DeployedServer* server = nullptr; ///< The original server, or nullptr if the export adds this one.
     std::string name; ///< The server's name in the export, such as "prometheus-1".
     std::string host; ///< The host name by which the other exported servers reach this server.
     /// The machine on which this server runs, as an index into ExportPlan::machineAddresses. A machine has at most one
@@ -95,7 +97,7 @@ struct WebSecurity {
 
 /// All exported servers of one kind: the Prometheus servers or the Alertmanagers.
 struct ServerGroup {
-    ServerKind kind = ServerKind::Other;
+    deploy::ServerKind kind = deploy::ServerKind::Other;
     std::vector<PlannedServer> members = {};
     /// The user's own flags, such as "--log.level=debug". They are added to the flags that the export sets for the
     /// chosen platform.
@@ -143,7 +145,8 @@ struct ExportPlan {
     PlatformTraits platform;
     /// Removes secrets from the exported files. It knows the secrets of the entire deployment.
     redact::Redactor redactor;
-    ServerGroup prometheus{.kind = ServerKind::Prometheus}, alertmanager{.kind = ServerKind::Alertmanager};
+    ServerGroup prometheus{.kind = deploy::ServerKind::Prometheus},
+        alertmanager{.kind = deploy::ServerKind::Alertmanager};
     bool isLab = false; ///< The source is a lab, whose intervals are shortened for teaching.
     std::string clusterName; ///< The value of the external label `cluster`, if the export adds that.
     std::string labReceiverHost; ///< Host name of the lab's notification receiver.
@@ -154,7 +157,7 @@ struct ExportPlan {
     std::vector<std::string> machineAddresses;
     /// Name and zone of each machine in the lab's design, in the order of `machineAddresses`. The name is empty for a
     /// machine that the design does not have.
-    std::vector<ServerPlacement> machinePlacements;
+    std::vector<deploy::ServerPlacement> machinePlacements;
     std::vector<std::string> machineNames; ///< The machines' names as folder and file names, in the same order.
     std::vector<std::string> omissionNotes, changeNotes; ///< What was left out, and what was changed.
     std::vector<MissingValue> missingValues; ///< Without their places, which depend on the target's files.
@@ -174,7 +177,10 @@ struct ExportPlan {
     std::string prometheusDownAlert;
 
     std::size_t machineCount() const { return machinePlacements.size(); }
-    ServerGroup& groupOf(ServerKind kind) { return kind == ServerKind::Prometheus ? prometheus : alertmanager; }
+    ServerGroup& groupOf(deploy::ServerKind kind)
+    {
+        return kind == deploy::ServerKind::Prometheus ? prometheus : alertmanager;
+    }
     /// Returns a machine's address for use before a port: an IPv6 address is in brackets.
     std::string machineHost(std::size_t machine) const;
 };
@@ -182,8 +188,8 @@ struct ExportPlan {
 PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions& options = {});
 /// Returns a copy of `deployment` in which servers managed by the Prometheus Operator have ordinary configuration files
 /// and flags, and in which each retention is a flag. See operated.cpp.
-Result<Deployment> withoutOperator(Deployment deployment);
-Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTraits& platform,
+Result<deploy::Deployment> withoutOperator(deploy::Deployment deployment);
+Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor);
 
 // The steps of makeExportPlan().
@@ -208,49 +214,50 @@ Status planWebSecurity(ExportPlan& plan, ServerGroup& group);
 /// Exports the server's security files: into `files` with their flags, or into ServerGroup::securitySettings.
 /// `ownFolder` is as for moveSecretsToFiles().
 Status addSecurityFiles(
-    ExportPlan& plan, const DeployedServer& server, const std::string& ownFolder, ConfigFiles& files);
+    ExportPlan& plan, const deploy::DeployedServer& server, const std::string& ownFolder, ConfigFiles& files);
 /// Sets ServerGroup::operatorFields. See operator_spec.cpp.
 void planOperatorFields(ExportPlan& plan, ServerGroup& group);
 /// Replaces a lab's scrape and evaluation intervals if they are too short for real servers. See scrape_timings.cpp.
-Status applyProductionScrapeTimings(YamlEditor& file, const DeployedServer& server, ExportPlan& plan);
+Status applyProductionScrapeTimings(deploy::YamlEditor& file, const deploy::DeployedServer& server, ExportPlan& plan);
 /// Adapts the Prometheus configuration and rule files for the export, and stores them in `plan`.
-Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan);
+Status planPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& plan);
 /// Adapts the Alertmanager configuration and templates for the export, and stores them in `plan`.
-Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan);
+Status planAlertmanagerFiles(const deploy::Deployment& deployment, ExportPlan& plan);
 /// Returns whether the longest peer wait in a cluster of this size is shorter than every group_interval of
 /// `alertmanager`.
-bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t clusterSize);
+bool peerWaitFitsGroupIntervals(const deploy::DeployedServer& alertmanager, std::size_t clusterSize);
 /// Adds a missing value for each address that the export breaks: a service that is not exported, `localhost` if it now
 /// means another container or machine, and a Kubernetes name outside its cluster.
-void findDeadAddresses(const Deployment& deployment, ExportPlan& plan);
+void findDeadAddresses(const deploy::Deployment& deployment, ExportPlan& plan);
 /// Points the lab's webhooks at the URLs of the options, and adds a route and a receiver for the heartbeat if it has
 /// none. `ownFolder` is as for moveSecretsToFiles(). See webhooks.cpp.
-Status connectWebhooks(YamlEditor& file, ExportPlan& plan, const std::string& ownFolder);
+Status connectWebhooks(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder);
 /// Returns whether the matchers of this route name a heartbeat.
-bool isHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan, const YamlPath& route);
+bool isHeartbeatRoute(const deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route);
 /// Returns the name of the lab node that receives notifications, or "webhook" by default.
-std::string findLabReceiver(const Deployment& deployment, const ExportPlan& plan);
+std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan);
 /// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a
 /// prometheus.yml, and returns the edited text.
-std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text);
+std::string replaceDnsDiscovery(const deploy::Deployment& deployment, const ExportPlan& plan, const std::string& text);
 /// Replaces inline secrets in `file` by the corresponding `*_file` settings. Also points existing `*_file` settings at
 /// the export's secrets folder. `ownFolder` is this server's configuration folder, or empty if the servers share their
 /// files.
-Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder);
+Status moveSecretsToFiles(
+    deploy::YamlEditor& file, ExportPlan& plan, deploy::ServerKind kind, const std::string& ownFolder);
 /// Asks the user for a secret file with this `content`. Returns the path at which the server reads it. A number is
 /// added to `name` if it is taken.
-std::string requestSecretFile(
-    ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content);
+std::string requestSecretFile(ExportPlan& plan, deploy::ServerKind kind, const std::string& ownFolder, std::string name,
+    const std::string& content);
 /// Returns the GivenSecret::reference for `url`, or an empty string if the URL is no secret. `name` is for its file.
 std::string storeIfSecret(
     ExportPlan& plan, const std::string& ownFolder, const std::string& name, const std::string& url);
 /// Replaces the secrets in all flags by `secretPlaceholder`.
-void redactFlags(Deployment& deployment, redact::Redactor& redactor);
+void redactFlags(deploy::Deployment& deployment, redact::Redactor& redactor);
 /// Replaces all remaining secrets in one of the user's files by `secretPlaceholder`.
-void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& path);
+void redactRemainingSecrets(deploy::AnnotatedLines& lines, ExportPlan& plan, const std::string& path);
 /// Comments out settings that Debian's older releases do not support. `displayName` names the file in messages.
 void commentOutKeysUnknownToDebian(
-    AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& displayName);
+    deploy::AnnotatedLines& lines, ExportPlan& plan, deploy::ServerKind kind, const std::string& displayName);
 /// Names of the external labels whose values differ between the Prometheus servers.
 struct DistinguishingLabels {
     /// Names of the external labels that tell apart servers with the same scrape targets. These labels must be dropped
@@ -259,10 +266,10 @@ struct DistinguishingLabels {
     std::set<std::string> sites; ///< Names of the external labels that tell sites apart. Alerts keep these labels.
 };
 DistinguishingLabels findDistinguishingLabels(
-    const Deployment& deployment, const std::vector<const DeployedServer*>& servers);
+    const deploy::Deployment& deployment, const std::vector<const deploy::DeployedServer*>& servers);
 /// Returns the `servers` that are at the same site as the first server. Sites are told apart by external labels.
-std::vector<const DeployedServer*> serversOfFirstSite(
-    const Deployment& deployment, const std::vector<const DeployedServer*>& servers);
+std::vector<const deploy::DeployedServer*> serversOfFirstSite(
+    const deploy::Deployment& deployment, const std::vector<const deploy::DeployedServer*>& servers);
 /// Returns the name of an alert in `files` that notifies somebody when a Prometheus stops. Simulates the outage of each
 /// server in turn. Returns an empty string if any of these outages goes unnoticed.
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files);
@@ -281,30 +288,32 @@ struct HaRuleOptions {
 std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options);
 /// Guesses the severity that pages someone, for example "critical". Picks the most urgent value that the deployment
 /// uses, or "page" if it uses none.
-std::string findPagingSeverity(const Deployment& deployment);
+std::string findPagingSeverity(const deploy::Deployment& deployment);
 
 // Helpers shared by the steps.
 
 /// Returns "prometheus" or "alertmanager".
-std::string programName(ServerKind kind);
+std::string programName(deploy::ServerKind kind);
 /// Returns the parsed file that `flag` names, or nullptr if the flag is not set or the file is unavailable.
-const ServerFile* fileNamedByFlag(const DeployedServer& server, std::string_view flag);
+const deploy::ServerFile* fileNamedByFlag(const deploy::DeployedServer& server, std::string_view flag);
 /// Returns the texts of a server's files other than its main configuration, for comparison with another replica.
-std::map<std::string, std::string> auxiliaryFileTexts(const DeployedServer& server);
+std::map<std::string, std::string> auxiliaryFileTexts(const deploy::DeployedServer& server);
 /// Returns the available files that a path or glob in the server's configuration matches.
-std::vector<const ServerFile*> filesMatching(const DeployedServer& server, const std::string& pattern);
+std::vector<const deploy::ServerFile*> filesMatching(const deploy::DeployedServer& server, const std::string& pattern);
 void addNoteOnce(std::vector<std::string>& notes, const std::string& note);
 /// Returns the server's configuration file, or nullptr if its content is unavailable.
-const ServerFile* mainConfigFile(const DeployedServer& server);
+const deploy::ServerFile* mainConfigFile(const deploy::DeployedServer& server);
 /// Returns the files that the configuration `main` refers to, except secret files.
-std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, const ServerFile& main);
+std::vector<const deploy::ServerFile*> filesReferencedBy(
+    const deploy::DeployedServer& server, const deploy::ServerFile& main);
 /// Returns the exported path of a file or glob ("rules/*.yml"), relative to the folder of `main`. On Kubernetes, all
 /// files are flattened into one folder.
-std::string exportedRelativePath(const PlatformTraits& platform, const ServerFile& main, const std::string& path);
+std::string exportedRelativePath(
+    const PlatformTraits& platform, const deploy::ServerFile& main, const std::string& path);
 /// Translates a server's original address into its exported one, such as "prometheus-1:9090". Returns an empty string
 /// if `address` is not the web address of an exported server.
 std::string exportedAddress(const ExportPlan& plan, std::string_view address);
-std::uint16_t defaultWebPort(ServerKind kind);
+std::uint16_t defaultWebPort(deploy::ServerKind kind);
 
 bool isLabReceiverUrl(const ExportPlan& plan, std::string_view url);
 
@@ -325,4 +334,4 @@ struct PlaceholderValue {
 /// the value is empty or ends with a newline. An empty value thus removes the line.
 std::string fillPlaceholders(std::string_view text, const std::vector<PlaceholderValue>& values);
 
-} // namespace halab::deploy
+} // namespace halab::exports

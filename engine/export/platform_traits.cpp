@@ -2,7 +2,7 @@
 
 #include "export/plan.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -16,45 +16,48 @@ std::string chartFullNameOf(const std::string& release)
 
 } // namespace
 
-std::string programName(ServerKind kind) { return kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"; }
+std::string programName(deploy::ServerKind kind)
+{
+    return kind == deploy::ServerKind::Prometheus ? "prometheus" : "alertmanager";
+}
 
-std::string PlatformTraits::instanceOf(ServerKind kind) const
+std::string PlatformTraits::instanceOf(deploy::ServerKind kind) const
 {
     if (isForChart())
         return chartFullName + "-" + programName(kind);
     return hasOperator ? name : "halab-" + name; // an operator resource may have the same name
 }
 
-std::string PlatformTraits::statefulSetOf(ServerKind kind) const
+std::string PlatformTraits::statefulSetOf(deploy::ServerKind kind) const
 {
     return hasOperator ? programName(kind) + "-" + instanceOf(kind) : namePrefix + programName(kind);
 }
 
-std::string PlatformTraits::selectorOf(ServerKind kind) const
+std::string PlatformTraits::selectorOf(deploy::ServerKind kind) const
 {
     return "{app.kubernetes.io/name: " + programName(kind) + ", app.kubernetes.io/instance: " + instanceOf(kind) + "}";
 }
 
-std::string PlatformTraits::secretsFolderOf(ServerKind kind) const
+std::string PlatformTraits::secretsFolderOf(deploy::ServerKind kind) const
 {
     return fillPlaceholders(secretsFolder, {{"PROGRAM", programName(kind)}});
 }
 
-std::string PlatformTraits::serverNameOf(ServerKind kind, const std::string& preferred, std::size_t index) const
+std::string PlatformTraits::serverNameOf(deploy::ServerKind kind, const std::string& preferred, std::size_t index) const
 {
     if (isKubernetes)
         return statefulSetOf(kind) + "-" + std::to_string(hasOperator ? index : index + 1);
     return preferred.empty() ? programName(kind) + "-" + std::to_string(index + 1) : preferred;
 }
 
-std::string PlatformTraits::hostNameOf(ServerKind kind, const std::string& server) const
+std::string PlatformTraits::hostNameOf(deploy::ServerKind kind, const std::string& server) const
 {
     if (!isKubernetes)
         return server;
     return server + "." + (hasOperator ? programName(kind) + "-operated" : statefulSetOf(kind));
 }
 
-std::string PlatformTraits::containerOfFile(ServerKind kind, const std::string& file) const
+std::string PlatformTraits::containerOfFile(deploy::ServerKind kind, const std::string& file) const
 {
     if (!hasOperator)
         return file;
@@ -87,4 +90,4 @@ PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions&
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -6,7 +6,7 @@
 
 #include <array>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 std::string describePromise(ExportPromise promise)
 {
@@ -32,4 +32,4 @@ std::string describeOutcome(const PromiseOutcome& outcome)
         : formatText(I18n::tr("Holds after %1: %2"), {formatHumanDuration(outcome.elapsed), text});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

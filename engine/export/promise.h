@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// An expected behaviour of an exported deployment, which a simulated test run verifies. Listed in the order of
 /// testing.
@@ -55,4 +55,4 @@ std::string describePromise(ExportPromise promise);
 /// test alert gives one notification. It goes to the receiver pager."
 std::string describeOutcome(const PromiseOutcome& outcome);
 
-} // namespace halab::deploy
+} // namespace halab::exports

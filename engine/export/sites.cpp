@@ -10,7 +10,7 @@
 #include <array>
 #include <map>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -19,35 +19,37 @@ enum class SameTargets { Yes, No, Unknown };
 
 /// The external labels and scrape targets of one Prometheus.
 struct ScrapeProfile {
-    const DeployedServer* server = nullptr;
+    const deploy::DeployedServer* server = nullptr;
     std::map<std::string, std::string> labels;
     std::set<std::string> targets; ///< The server's scrape targets, other than Prometheus servers and Alertmanagers.
 };
 
-ScrapeProfile scrapeProfileOf(const Deployment& deployment, const DeployedServer& server)
+ScrapeProfile scrapeProfileOf(const deploy::Deployment& deployment, const deploy::DeployedServer& server)
 {
     ScrapeProfile out{.server = &server, .labels = {}, .targets = {}};
-    const ServerFile* main = mainConfigFile(server);
+    const deploy::ServerFile* main = mainConfigFile(server);
     if (main == nullptr)
         return out;
-    out.labels = stringMapOf(memberOf(memberOf(main->document.root.get(), "global"), "external_labels"));
+    out.labels =
+        deploy::stringMapOf(deploy::memberOf(deploy::memberOf(main->document.root.get(), "global"), "external_labels"));
     const auto add = [&](const std::string& address) {
         const std::string host = lint::parseHostAndPort(address).host;
-        const bool isMonitoringServer = std::ranges::any_of(deployment.servers, [&](const DeployedServer& candidate) {
-            return candidate.kind != ServerKind::Other &&
-                (candidate.name == host || std::ranges::find(candidate.names, host) != candidate.names.end());
-        });
+        const bool isMonitoringServer =
+            std::ranges::any_of(deployment.servers, [&](const deploy::DeployedServer& candidate) {
+                return candidate.kind != deploy::ServerKind::Other &&
+                    (candidate.name == host || std::ranges::find(candidate.names, host) != candidate.names.end());
+            });
         const bool isSiteLocal = host.find('.') == std::string::npos; // a short name resolves only within its site
         if (!lint::isLoopback(host) && !isMonitoringServer)
             out.targets.insert((isSiteLocal ? server.site + " " : std::string()).append(address));
     };
     if (server.prometheus)
-        for (const ScrapeJob& job : server.prometheus->jobs)
-            for (const SourceValue& target : job.targets.staticTargets)
+        for (const deploy::ScrapeJob& job : server.prometheus->jobs)
+            for (const deploy::SourceValue& target : job.targets.staticTargets)
                 add(target.value);
-    for (const ServerFile* file : filesReferencedBy(server, *main)) // lists of targets
-        for (const yaml::Node& group : itemsOf(file->document.root.get()))
-            for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
+    for (const deploy::ServerFile* file : filesReferencedBy(server, *main)) // lists of targets
+        for (const yaml::Node& group : deploy::itemsOf(file->document.root.get()))
+            for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
                 add(target.scalar);
     return out;
 }
@@ -90,10 +92,10 @@ bool isTypicalSiteLabel(const std::string& label)
 /// Finds the external labels that differ between servers, and decides which of them identify replicas.
 class LabelClassifier {
 public:
-    LabelClassifier(const Deployment& deployment, const std::vector<const DeployedServer*>& servers)
+    LabelClassifier(const deploy::Deployment& deployment, const std::vector<const deploy::DeployedServer*>& servers)
     {
         std::set<std::string> names;
-        for (const DeployedServer* server : servers) {
+        for (const deploy::DeployedServer* server : servers) {
             m_servers.push_back(scrapeProfileOf(deployment, *server));
             for (const auto& [name, value] : m_servers.back().labels)
                 names.insert(name);
@@ -151,7 +153,7 @@ private:
 } // namespace
 
 DistinguishingLabels findDistinguishingLabels(
-    const Deployment& deployment, const std::vector<const DeployedServer*>& servers)
+    const deploy::Deployment& deployment, const std::vector<const deploy::DeployedServer*>& servers)
 {
     DistinguishingLabels out;
     const LabelClassifier classifier(deployment, servers);
@@ -160,13 +162,13 @@ DistinguishingLabels findDistinguishingLabels(
     return out;
 }
 
-std::vector<const DeployedServer*> serversOfFirstSite(
-    const Deployment& deployment, const std::vector<const DeployedServer*>& servers)
+std::vector<const deploy::DeployedServer*> serversOfFirstSite(
+    const deploy::Deployment& deployment, const std::vector<const deploy::DeployedServer*>& servers)
 {
     const auto sites =
         servers.size() > 1 ? findDistinguishingLabels(deployment, servers).sites : std::set<std::string>{};
-    std::vector<const DeployedServer*> out;
-    for (const DeployedServer* server : servers) {
+    std::vector<const deploy::DeployedServer*> out;
+    for (const deploy::DeployedServer* server : servers) {
         const auto profile = scrapeProfileOf(deployment, *server),
                    first = scrapeProfileOf(deployment, *servers.front());
         if (std::ranges::all_of(sites, [&](const std::string& label) {
@@ -177,4 +179,4 @@ std::vector<const DeployedServer*> serversOfFirstSite(
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -11,7 +11,7 @@
 #include <array>
 #include <cmath>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -21,7 +21,7 @@ constexpr auto portableVariables = std::to_array<std::string_view>({"AWS_REGION"
 
 void keepLargerQuantity(std::string& quantity, const std::string& candidate)
 {
-    if (parseQuantity(candidate) > parseQuantity(quantity))
+    if (deploy::parseQuantity(candidate) > deploy::parseQuantity(quantity))
         quantity = candidate;
 }
 
@@ -31,11 +31,11 @@ void addDefaultRequests(ServerGroup& group)
     const auto add = [&](const std::string& resource, const std::string& request) {
         const auto limit = group.resources.find("limits." + resource);
         const bool exceedsLimit =
-            limit != group.resources.end() && parseQuantity(request) > parseQuantity(limit->second);
+            limit != group.resources.end() && deploy::parseQuantity(request) > deploy::parseQuantity(limit->second);
         group.resources.try_emplace("requests." + resource, exceedsLimit ? limit->second : request);
     };
-    add("cpu", group.kind == ServerKind::Prometheus ? "100m" : "10m");
-    add("memory", group.kind == ServerKind::Prometheus ? "512Mi" : "64Mi");
+    add("cpu", group.kind == deploy::ServerKind::Prometheus ? "100m" : "10m");
+    add("memory", group.kind == deploy::ServerKind::Prometheus ? "512Mi" : "64Mi");
 }
 
 /// Makes the volume and the retention size fit each other. Compaction needs a fifth of the volume.
@@ -46,7 +46,7 @@ void sizePrometheusVolume(ServerGroup& group)
     const auto inGibibytes = [](double count) { return std::to_string(std::llround(std::ceil(count))) + "Gi"; };
     const std::string size = group.flagValue("storage.tsdb.retention.size", "");
     if (const auto bytes = static_cast<double>(prometheus::parseByteSize(size).value_or(0)); bytes > 0) {
-        if (parseQuantity(group.volumeSize) <= bytes)
+        if (deploy::parseQuantity(group.volumeSize) <= bytes)
             group.volumeSize = inGibibytes(bytes / gibibyte / usableShare);
         return;
     }
@@ -74,7 +74,7 @@ void planSizing(ExportPlan& plan, ServerGroup& group)
         for (const auto& [key, quantity] : member.server->platform.resources)
             keepLargerQuantity(group.resources[key], quantity);
         keepLargerQuantity(group.volumeSize, member.server->storage.claimSize);
-        if (group.storageClass.empty() && !isTemplate(member.server->storage.storageClass))
+        if (group.storageClass.empty() && !deploy::isTemplate(member.server->storage.storageClass))
             group.storageClass = member.server->storage.storageClass;
         for (const auto& [name, variable] : member.server->environment)
             if (const std::string& value = variable.value; containsValue(portableVariables, name) && variable.known &&
@@ -84,7 +84,7 @@ void planSizing(ExportPlan& plan, ServerGroup& group)
     if (!plan.platform.isKubernetes)
         return;
     addDefaultRequests(group);
-    if (group.kind == ServerKind::Prometheus)
+    if (group.kind == deploy::ServerKind::Prometheus)
         sizePrometheusVolume(group);
     else if (group.volumeSize.empty())
         group.volumeSize = "1Gi";
@@ -123,7 +123,7 @@ std::string formatResourceLines(const ServerGroup& group, const ResourceLineTemp
     addMemory("limits.memory", templates.memoryLimit);
     addMemory("requests.memory", templates.memoryRequest);
     if (const auto cpu = group.resources.find("limits.cpu"); cpu != group.resources.end()) {
-        const auto percent = std::max(std::llround(parseQuantity(cpu->second).value_or(1) * 100), 1LL);
+        const auto percent = std::max(std::llround(deploy::parseQuantity(cpu->second).value_or(1) * 100), 1LL);
         out += fillPlaceholders(templates.cpuLimit,
             {{"PERCENT", std::to_string(percent)},
                 {"CORES", std::to_string(percent / 100) + "." + std::to_string(100 + percent % 100).substr(1)}});
@@ -139,4 +139,4 @@ std::string formatEnvironment(const ServerGroup& group, std::string_view lineTem
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -19,7 +19,7 @@
 #include <map>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 const ExportedFile* ExportResult::file(std::string_view path) const
 {
@@ -31,10 +31,11 @@ std::string summarizeChanges(const ExportedFile& file)
 {
     if (file.isGenerated)
         return I18n::tr("new");
-    const auto count = [&](AnnotatedLine::Origin origin) {
-        return std::ranges::count(file.lines, origin, &AnnotatedLine::origin);
+    const auto count = [&](deploy::AnnotatedLine::Origin origin) {
+        return std::ranges::count(file.lines, origin, &deploy::AnnotatedLine::origin);
     };
-    const auto added = count(AnnotatedLine::Origin::Added), changed = count(AnnotatedLine::Origin::Changed);
+    const auto added = count(deploy::AnnotatedLine::Origin::Added),
+               changed = count(deploy::AnnotatedLine::Origin::Changed);
     if (added == 0 && changed == 0)
         return I18n::tr("unchanged");
     std::string out = added == 0 ? "" : halab::formatText(I18n::tr("%1 added"), {std::to_string(added)});
@@ -46,13 +47,13 @@ std::string summarizeChanges(const ExportedFile& file)
 namespace {
 
 /// Returns whether the finding misses an Alertmanager that is outside of the input, too, and that DNS may still find.
-bool namesExternalAlertmanager(const lint::CheckFinding& finding, const Deployment& input)
+bool namesExternalAlertmanager(const lint::CheckFinding& finding, const deploy::Deployment& input)
 {
-    for (const DeployedServer& server : input.servers) {
+    for (const deploy::DeployedServer& server : input.servers) {
         if (finding.rule != lint::alertmanagerUnknown.id || finding.servers.size() > 1 || !server.prometheus)
             continue;
-        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
-            for (const SourceValue& target : entry.targets.staticTargets)
+        for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+            for (const deploy::SourceValue& target : entry.targets.staticTargets)
                 if (const auto host = lint::parseHostAndPort(target.value).host; containsValue(host, '.') &&
                     !lint::isLoopback(host) && host.find(".svc") == std::string::npos &&
                     containsValue(finding.subjects, target.value))
@@ -62,8 +63,8 @@ bool namesExternalAlertmanager(const lint::CheckFinding& finding, const Deployme
 }
 
 /// Returns the errors in the export of a kind that `halab check` does not find in the input.
-std::vector<std::string> findNewErrors(
-    const Deployment& input, const DeploymentInput& readBack, const std::vector<lint::CheckFinding>& findings)
+std::vector<std::string> findNewErrors(const deploy::Deployment& input, const deploy::DeploymentInput& readBack,
+    const std::vector<lint::CheckFinding>& findings)
 {
     std::vector<std::string> out;
     out.reserve(readBack.errors.size());
@@ -74,7 +75,7 @@ std::vector<std::string> findNewErrors(
         if (finding.severity != lint::Severity::Error || namesExternalAlertmanager(finding, input))
             continue;
         if (!before) {
-            DeploymentInput source;
+            deploy::DeploymentInput source;
             source.deployment = input;
             before = lint::checkDeployment(source);
         }
@@ -123,7 +124,7 @@ Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
     const auto secrets = plan.redactor.secrets();
     for (const ExportedFile& file : exported.files)
         if (!file.isSecret())
-            HALAB_TRY(secrets.verifyAbsent(textOf(file.lines), file.path));
+            HALAB_TRY(secrets.verifyAbsent(deploy::textOf(file.lines), file.path));
     return {};
 }
 
@@ -134,11 +135,11 @@ std::vector<std::string> plannedTexts(const ExportPlan& plan)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const ConfigFiles& files : group->files)
             for (const ExportedFile& file : files)
-                out.push_back(textOf(file.lines));
+                out.push_back(deploy::textOf(file.lines));
     return out;
 }
 
-std::vector<UnusedOption> findUnusedOptions(const Deployment& source, const ExportPlan& plan)
+std::vector<UnusedOption> findUnusedOptions(const deploy::Deployment& source, const ExportPlan& plan)
 {
     using Option = UnusedOption::Option;
     ExportOptions options = *plan.options;
@@ -184,23 +185,23 @@ const ExportTarget* findExportTarget(std::string_view name)
     return found == exportTargets().end() ? nullptr : &*found;
 }
 
-DeploymentInput readExportBack(const ExportResult& exported)
+deploy::DeploymentInput readExportBack(const ExportResult& exported)
 {
     std::map<std::string, std::string> texts;
     for (const ExportedFile& file : exported.files)
         if (!file.isSecret())
-            texts[file.path] = textOf(file.lines);
-    return readDeployment(std::move(texts));
+            texts[file.path] = deploy::textOf(file.lines);
+    return deploy::readDeployment(std::move(texts));
 }
 
 Result<ExportResult> exportDeployment(
-    const Deployment& deployment, const ExportTarget& target, const ExportOptions& options)
+    const deploy::Deployment& deployment, const ExportTarget& target, const ExportOptions& options)
 {
     HALAB_TRY(verifyOptionsFitTarget(target, options));
     auto resolved = withoutOperator(deployment);
     HALAB_TRY(resolved);
-    Deployment& source = *resolved;
-    auto redactor = makeRedactor(source,
+    deploy::Deployment& source = *resolved;
+    auto redactor = deploy::makeRedactor(source,
         {.scope = redact::RedactionScope::Recognized,
             .comments = redact::CommentHandling::Redact,
             .placeholder = std::string(secretPlaceholder)});
@@ -224,9 +225,9 @@ Result<ExportResult> exportDeployment(
     out.trialPlan.unreachableReceivers = findUnreachableReceivers(*plan, out.missingValues);
     out.unusedOptions = findUnusedOptions(source, *plan);
     for (const GivenSecret& secret : plan->givenSecrets)
-        out.files.push_back({.path = secret.path, .lines = linesOf(secret.url)});
+        out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});
     addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
-    const DeploymentInput readBack = readExportBack(out);
+    const deploy::DeploymentInput readBack = readExportBack(out);
     out.findings = lint::checkDeployment(readBack);
     // The README already lists the lab's webhook as a value to fill in, so this finding would repeat it.
     std::erase_if(
@@ -241,4 +242,4 @@ Result<ExportResult> exportDeployment(
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -17,6 +17,10 @@
 #include <vector>
 
 namespace halab::deploy {
+struct DeploymentInput;
+}
+
+namespace halab::exports {
 
 inline constexpr std::string_view defaultExportNamespace = "monitoring";
 inline constexpr std::string_view exportSecretsFolder = "secrets/"; ///< Ignored by git.
@@ -46,7 +50,7 @@ Status validateNamespace(const std::string& name);
 
 struct ExportedFile {
     std::string path; ///< The file's path, relative to the export folder.
-    AnnotatedLines lines = {};
+    deploy::AnnotatedLines lines = {};
     bool isGenerated = true; ///< If false, this is one of the user's files, with any edited lines marked.
     bool isScript = false;
 
@@ -106,15 +110,14 @@ std::span<const ExportTarget> exportTargets();
 const ExportTarget* findExportTarget(std::string_view name);
 
 /// Returns the machines for which ExportOptions::machineAddresses needs an address, in that order.
-std::vector<std::string> exportedMachineNames(const Deployment& deployment);
+std::vector<std::string> exportedMachineNames(const deploy::Deployment& deployment);
 
-struct DeploymentInput;
 /// Reads the exported files like those of any user, without the secrets.
-DeploymentInput readExportBack(const ExportResult& exported);
+deploy::DeploymentInput readExportBack(const ExportResult& exported);
 
 /// Builds the exported files in memory, without testing them in a simulation. The same inputs produce identical files.
 Result<ExportResult> exportDeployment(
-    const Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
+    const deploy::Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 
 /// Adds README.md and REPORT.md, or replaces them. Call it again after changing the outcomes or the runbook.
 void writeExportDocuments(ExportResult& exported);
@@ -122,4 +125,4 @@ void writeExportDocuments(ExportResult& exported);
 /// The start of every exported README.md. A folder with a different README.md is not an earlier export.
 inline constexpr std::string_view exportReadmeMarker = "Written by HA Lab";
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -5,11 +5,11 @@
 
 #include <string_view>
 
-namespace halab::deploy::versions {
+namespace halab::exports::versions {
 
 inline constexpr std::string_view prometheus = "v3.13.5";
 inline constexpr std::string_view alertmanager = "v0.34.2";
 inline constexpr std::string_view busybox = "1.37";
 inline constexpr std::string_view kubePrometheusStack = "88.5.3";
 
-} // namespace halab::deploy::versions
+} // namespace halab::exports::versions

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 namespace {
 
@@ -19,38 +19,39 @@ Duration longestRangeIn(const std::string& expression)
     return out;
 }
 
-Duration timeUntilFiring(const DeployedServer& server, const AlertRule& rule)
+Duration timeUntilFiring(const deploy::DeployedServer& server, const deploy::AlertRule& rule)
 {
     Duration scrape = server.prometheus->scrapeInterval, evaluation = server.prometheus->evaluationInterval;
-    for (const ScrapeJob& job : server.prometheus->jobs)
-        if (std::ranges::any_of(
-                job.targets.staticTargets, [](const SourceValue& target) { return target.value.ends_with(":9090"); }))
+    for (const deploy::ScrapeJob& job : server.prometheus->jobs)
+        if (std::ranges::any_of(job.targets.staticTargets,
+                [](const deploy::SourceValue& target) { return target.value.ends_with(":9090"); }))
             scrape = std::max(scrape, job.interval.value_or(scrape));
-    for (const ServerFile& file : server.isOperatorManaged ? server.operatorGeneratedFiles : server.files)
-        for (const yaml::Node& group : itemsOf(memberOf(file.document.root.get(), "groups")))
-            if (memberText(&group, "name") == rule.group)
-                evaluation = std::max(evaluation, durationOf(memberOf(&group, "interval")).value_or(evaluation));
+    for (const deploy::ServerFile& file : server.isOperatorManaged ? server.operatorGeneratedFiles : server.files)
+        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file.document.root.get(), "groups")))
+            if (exports::memberText(&group, "name") == rule.group)
+                evaluation =
+                    std::max(evaluation, deploy::durationOf(deploy::memberOf(&group, "interval")).value_or(evaluation));
     return scrape + longestRangeIn(rule.expression.value) + 2 * evaluation + rule.forDuration.value_or(Duration{});
 }
 
 } // namespace
 
-AlertDelay longestAlertDelay(const Deployment& deployment, const std::string& alert)
+AlertDelay longestAlertDelay(const deploy::Deployment& deployment, const std::string& alert)
 {
-    const auto servers = deployment.serversOfKind(ServerKind::Prometheus),
-               alertmanagers = deployment.serversOfKind(ServerKind::Alertmanager);
+    const auto servers = deployment.serversOfKind(deploy::ServerKind::Prometheus),
+               alertmanagers = deployment.serversOfKind(deploy::ServerKind::Alertmanager);
     AlertDelay out;
     if (servers.empty() || alertmanagers.empty() || !servers.front()->prometheus ||
         !alertmanagers.front()->alertmanager)
         return out;
-    for (const AlertRule& rule : servers.front()->prometheus->alerts) {
+    for (const deploy::AlertRule& rule : servers.front()->prometheus->alerts) {
         if (rule.name.value != alert)
             continue;
         auto labels = rule.labels;
         labels["alertname"] = alert;
         const Duration firing =
             timeUntilFiring(*servers.front(), rule) + std::ssize(alertmanagers) * alertmanager::defaultPeerTimeout;
-        for (const DeployedRoute* route : alertmanagers.front()->alertmanager->matchingRoutes(labels)) {
+        for (const deploy::DeployedRoute* route : alertmanagers.front()->alertmanager->matchingRoutes(labels)) {
             out.inNewGroup = std::max(out.inNewGroup, firing + route->groupWait);
             out.inExistingGroup = std::max({out.inExistingGroup, out.inNewGroup, firing + route->groupInterval});
         }
@@ -58,4 +59,4 @@ AlertDelay longestAlertDelay(const Deployment& deployment, const std::string& al
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

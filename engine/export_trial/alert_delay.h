@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 /// Upper bounds for the time from the cause of an alert to its notification.
 struct AlertDelay {
@@ -17,6 +17,6 @@ struct AlertDelay {
 
 /// Adds up the scrape and evaluation intervals, the ranges and `for` of the rules named `alert`, and the waits of their
 /// routes.
-AlertDelay longestAlertDelay(const Deployment& deployment, const std::string& alert);
+AlertDelay longestAlertDelay(const deploy::Deployment& deployment, const std::string& alert);
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

@@ -7,22 +7,22 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 namespace {
 
-TrialSteps readBackAndBeginTrial(const ExportResult& exported, const TrialProgress& progress)
+TrialSteps readBackAndBeginTrial(const exports::ExportResult& exported, const TrialProgress& progress)
 {
-    Deployment deployment = readExportBack(exported).deployment;
-    const Deployment resolved = withoutOperator(deployment).value_or(deployment);
+    deploy::Deployment deployment = exports::readExportBack(exported).deployment;
+    const deploy::Deployment resolved = exports::withoutOperator(deployment).value_or(deployment);
     for (std::size_t i = 0; i < deployment.servers.size(); ++i) // Many fields of the operator become flags.
         deployment.servers[i].flags = resolved.servers[i].flags;
     std::size_t count = 0;
-    for (DeployedServer& server : deployment.servers) {
+    for (deploy::DeployedServer& server : deployment.servers) {
         count += server.prometheus || server.alertmanager ? 1 : 0;
         if (!server.version && server.image.empty()) // Assume the packages of Debian 13.
-            server.version =
-                server.kind == ServerKind::Prometheus ? Version{.major = 2, .minor = 53} : Version{.minor = 28};
+            server.version = server.kind == deploy::ServerKind::Prometheus ? deploy::Version{.major = 2, .minor = 53}
+                                                                           : deploy::Version{.minor = 28};
     }
     if (count == exported.serverCount)
         return beginTrial(deployment, exported.trialPlan, progress);
@@ -33,26 +33,27 @@ TrialSteps readBackAndBeginTrial(const ExportResult& exported, const TrialProgre
 
 } // namespace
 
-std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult exported, TrialProgress progress)
+std::function<std::optional<exports::ExportResult>()> beginExportTrial(
+    exports::ExportResult exported, TrialProgress progress)
 {
     return [what = std::move(exported), progress = std::move(progress),
-               steps = TrialSteps()]() mutable -> std::optional<ExportResult> {
+               steps = TrialSteps()]() mutable -> std::optional<exports::ExportResult> {
         if (!steps)
             steps = readBackAndBeginTrial(what, progress);
         auto outcomes = steps();
         if (!outcomes)
             return std::nullopt;
         what.outcomes = std::move(*outcomes);
-        writeExportDocuments(what);
+        exports::writeExportDocuments(what);
         return std::move(what);
     };
 }
 
-ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress)
+exports::ExportResult runExportTrial(exports::ExportResult exported, const TrialProgress& progress)
 {
     for (const auto step = beginExportTrial(std::move(exported), progress);;)
         if (auto out = step())
             return std::move(*out);
 }
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

@@ -5,13 +5,14 @@
 #include "export/target.h"
 #include "export_trial/trial.h"
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 /// Tests the exported configuration in a simulation. Returns the export with the outcomes recorded in its results and
 /// described in its documents.
-ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress = {});
+exports::ExportResult runExportTrial(exports::ExportResult exported, const TrialProgress& progress = {});
 /// Returns a step function for runExportTrial(), for callers that must repaint between steps. Call the function
 /// repeatedly. It returns std::nullopt until the trial is finished, and then the export.
-std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult exported, TrialProgress progress);
+std::function<std::optional<exports::ExportResult>()> beginExportTrial(
+    exports::ExportResult exported, TrialProgress progress);
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

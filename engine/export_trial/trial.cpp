@@ -20,13 +20,12 @@
 #include <memory>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 namespace {
 
-namespace drill = lab::drill;
 using std::chrono::minutes;
-using Verdict = PromiseOutcome::Verdict;
+using Verdict = exports::PromiseOutcome::Verdict;
 
 /// The time resolution of the trial run. Reported waiting times are rounded up to a multiple of it.
 constexpr Duration trialTimeStep = std::chrono::seconds{5};
@@ -38,8 +37,11 @@ constexpr Duration alertDelayMax = std::chrono::hours{3}; ///< A promise whose a
 constexpr Duration resolvedNotificationTimeout = minutes{40};
 constexpr char trialAlertName[] = "TryIt";
 
-PromiseOutcome failedOutcome(std::string reason) { return {.verdict = Verdict::Failed, .detail = std::move(reason)}; }
-PromiseOutcome notTriedOutcome(std::string reason)
+exports::PromiseOutcome failedOutcome(std::string reason)
+{
+    return {.verdict = Verdict::Failed, .detail = std::move(reason)};
+}
+exports::PromiseOutcome notTriedOutcome(std::string reason)
 {
     return {.verdict = Verdict::NotTried, .detail = std::move(reason)};
 }
@@ -56,7 +58,7 @@ bool notifiesAbout(const drill::DrillNotification& notification, const std::stri
 
 /// Builds the scenario in which an export is tested. The test alerts are modelled on the test command in the export's
 /// README, not on the user's rules. The user's rules also run, unchanged.
-Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const TrialPlan& plan)
+Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const exports::TrialPlan& plan)
 {
     const std::string rule =
         "groups:\n- name: trial\n  interval: 5s\n  rules:\n  - {alert: " + std::string(trialAlertName) +
@@ -82,53 +84,55 @@ Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const Tri
 /// Tests an export in a simulation. Verifies the expected behaviours (promises) of a TrialPlan one at a time.
 class Trial {
 public:
-    Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress);
+    Trial(const deploy::Deployment& deployment, convert::ClusterNodes cluster, exports::TrialPlan plan,
+        TrialProgress progress);
     /// Tests the next expected behaviour (promise) of the exported deployment and returns std::nullopt. Once nothing is
     /// left to test, returns the outcomes of all tests instead.
-    std::optional<std::vector<PromiseOutcome>> testNextPromise();
+    std::optional<std::vector<exports::PromiseOutcome>> testNextPromise();
 
 private:
-    PromiseOutcome testPromise(ExportPromise promise);
-    PromiseOutcome testClusterFormation();
-    PromiseOutcome testScraping();
-    PromiseOutcome testNotification();
-    PromiseOutcome testPrometheusStop();
-    PromiseOutcome testPrometheusRestart();
-    PromiseOutcome testAlertmanagerStop();
-    PromiseOutcome testHeartbeat();
+    exports::PromiseOutcome testPromise(exports::ExportPromise promise);
+    exports::PromiseOutcome testClusterFormation();
+    exports::PromiseOutcome testScraping();
+    exports::PromiseOutcome testNotification();
+    exports::PromiseOutcome testPrometheusStop();
+    exports::PromiseOutcome testPrometheusRestart();
+    exports::PromiseOutcome testAlertmanagerStop();
+    exports::PromiseOutcome testHeartbeat();
 
     /// Starts a run and simulates it for as long as its failure lasts.
     void simulate(drill::DrillRun run);
     /// Checks the guarantees in `promises` against the latest simulated run. Returns the outcome for the first
     /// violation that a better configuration could have prevented, or std::nullopt if there is none.
-    std::optional<PromiseOutcome> findViolation(std::initializer_list<drill::DrillPromise> promises);
+    std::optional<exports::PromiseOutcome> findViolation(std::initializer_list<drill::DrillPromise> promises);
     /// Returns the outcome of findViolation(), or else that of testAlertDelivery().
-    PromiseOutcome evaluateRun(std::initializer_list<drill::DrillPromise> promises);
+    exports::PromiseOutcome evaluateRun(std::initializer_list<drill::DrillPromise> promises);
     /// Returns the outcome for `finding`, with its root cause if that can be found.
-    PromiseOutcome explainFinding(const drill::DrillFinding& finding) const;
+    exports::PromiseOutcome explainFinding(const drill::DrillFinding& finding) const;
     /// Builds the success outcome for the latest run, without checking anything. It reports the delay and the receivers
     /// of the last test alert.
-    PromiseOutcome testAlertDelivery();
+    exports::PromiseOutcome testAlertDelivery();
     /// Returns the outcome of a promise whose notifications went to `receivers`. It holds unless one of them has an
     /// address at which only a stand-in would answer.
-    PromiseOutcome deliveredOutcome(const std::set<std::string>& receivers, Duration elapsed, std::string detail) const;
+    exports::PromiseOutcome deliveredOutcome(
+        const std::set<std::string>& receivers, Duration elapsed, std::string detail) const;
     /// Calls the progress callback. Returns false if this simulated test of the exported files has been cancelled.
     bool shouldContinue();
 
-    TrialPlan m_plan;
+    exports::TrialPlan m_plan;
     TrialProgress m_progress;
-    ClusterNodes m_cluster;
-    DrillInput m_drillInput;
-    std::map<ExportPromise, std::string> m_untriedReasons;
+    convert::ClusterNodes m_cluster;
+    rootcause::DrillInput m_drillInput;
+    std::map<exports::ExportPromise, std::string> m_untriedReasons;
     Duration m_downAlertDelay{}, m_heartbeatDelay{};
     std::vector<std::string> m_prometheus, m_alertmanagers; ///< The names of the servers' nodes.
-    ExportPromise m_currentPromise = ExportPromise::ServersStart;
-    std::vector<PromiseOutcome> m_outcomes;
+    exports::ExportPromise m_currentPromise = exports::ExportPromise::ServersStart;
+    std::vector<exports::PromiseOutcome> m_outcomes;
     Status m_startStatus;
     bool m_isCancelled = false;
 
     /// Outcome of the run without a failure, once it has been simulated.
-    std::optional<PromiseOutcome> m_baselineOutcome;
+    std::optional<exports::PromiseOutcome> m_baselineOutcome;
     std::optional<drill::Scenario> m_scenario;
     std::optional<drill::PromiseEvaluator> m_judges;
     std::optional<drill::RunSimulator> m_player; ///< The simulator of the most recently started test run.
@@ -147,7 +151,8 @@ private:
     Time m_startTime;
 };
 
-Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress)
+Trial::Trial(const deploy::Deployment& deployment, convert::ClusterNodes cluster, exports::TrialPlan plan,
+    TrialProgress progress)
     : m_plan(std::move(plan))
     , m_progress(std::move(progress))
     , m_cluster(std::move(cluster))
@@ -157,8 +162,8 @@ Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan,
     , m_stage(m_cluster.nodes)
     , m_startTime(m_stage.now())
 {
-    for (const auto& [promise, delay] : {std::pair(ExportPromise::PrometheusStops, m_downAlertDelay),
-             std::pair(ExportPromise::HeartbeatArrives, m_heartbeatDelay)})
+    for (const auto& [promise, delay] : {std::pair(exports::ExportPromise::PrometheusStops, m_downAlertDelay),
+             std::pair(exports::ExportPromise::HeartbeatArrives, m_heartbeatDelay)})
         if (delay > alertDelayMax)
             m_untriedReasons.try_emplace(promise,
                 formatText(I18n::tr("The alert can take %1, and the trial waits at most %2."),
@@ -166,9 +171,9 @@ Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan,
     m_drillInput.source.deployment = deployment;
     m_drillInput.cluster = {.nodes = m_cluster.nodes, .site = m_cluster.site};
     m_drillInput.serverNameByNode = m_cluster.serverNameByNode;
-    for (const DeployedServer& server : deployment.servers)
-        if (server.kind != ServerKind::Other)
-            (server.kind == ServerKind::Prometheus ? m_prometheus : m_alertmanagers)
+    for (const deploy::DeployedServer& server : deployment.servers)
+        if (server.kind != deploy::ServerKind::Other)
+            (server.kind == deploy::ServerKind::Prometheus ? m_prometheus : m_alertmanagers)
                 .push_back(m_cluster.nodeNameByServer[server.name]);
     for (const char* change : {kind::targetUp, kind::targetDown})
         m_stage.subscribe(change, [this](const Event& event) {
@@ -187,7 +192,7 @@ bool Trial::shouldContinue()
     return !m_isCancelled;
 }
 
-PromiseOutcome Trial::deliveredOutcome(
+exports::PromiseOutcome Trial::deliveredOutcome(
     const std::set<std::string>& receivers, Duration elapsed, std::string detail) const
 {
     for (const std::string& receiver : receivers)
@@ -196,7 +201,7 @@ PromiseOutcome Trial::deliveredOutcome(
     return {.verdict = Verdict::Held, .elapsed = elapsed, .detail = std::move(detail)};
 }
 
-PromiseOutcome Trial::testClusterFormation()
+exports::PromiseOutcome Trial::testClusterFormation()
 {
     const auto isUnsettled = [&](const std::string& node) {
         const auto status = json::parse(m_stage.fetch(node, "/api/v2/status").value_or("{}")).value_or(json::Value());
@@ -212,7 +217,7 @@ PromiseOutcome Trial::testClusterFormation()
     }
 }
 
-PromiseOutcome Trial::testScraping()
+exports::PromiseOutcome Trial::testScraping()
 {
     while (m_stage.now() < m_startTime + m_cluster.settlingTime && shouldContinue())
         m_stage.advanceTime(trialTimeStep);
@@ -226,10 +231,10 @@ PromiseOutcome Trial::testScraping()
             down.insert(target.second);
     }
     if (!down.empty())
-        return failedOutcome(formatText(I18n::tr("These targets are down: %1."), {joinAbbreviated(down)}));
+        return failedOutcome(formatText(I18n::tr("These targets are down: %1."), {convert::joinAbbreviated(down)}));
     if (!unscraped.empty())
-        return failedOutcome(
-            formatText(I18n::tr("%1 does not scrape %2."), {m_prometheus.front(), joinAbbreviated(unscraped)}));
+        return failedOutcome(formatText(
+            I18n::tr("%1 does not scrape %2."), {m_prometheus.front(), convert::joinAbbreviated(unscraped)}));
     return {.verdict = Verdict::Held, .elapsed = m_lastTargetChange - m_startTime};
 }
 
@@ -242,26 +247,27 @@ void Trial::simulate(drill::DrillRun run)
     const auto isUndecided = [this](const drill::DrillRun& currentRun, const drill::RunResult& result) {
         return m_judges &&
             (m_judges->isUndecided(drill::DrillPromise::Notified, currentRun, result) ||
-                (m_currentPromise == ExportPromise::PrometheusStops &&
+                (m_currentPromise == exports::ExportPromise::PrometheusStops &&
                     m_judges->isUndecided(drill::DrillPromise::Noticed, currentRun, result)));
     };
     while (!m_player->advance(m_run, isUndecided) && shouldContinue()) { }
 }
 
-PromiseOutcome Trial::explainFinding(const drill::DrillFinding& finding) const
+exports::PromiseOutcome Trial::explainFinding(const drill::DrillFinding& finding) const
 {
-    const auto trace = m_isCancelled ? fail(ErrorKind::NotFound, {}) : TraceQuery::replay(*m_scenario, finding);
+    const auto trace =
+        m_isCancelled ? fail(ErrorKind::NotFound, {}) : rootcause::TraceQuery::replay(*m_scenario, finding);
     if (!trace)
         return failedOutcome(finding.headline);
-    const RootCause cause =
-        findRootCause({m_drillInput, lint::checkDeployment(m_drillInput.source), *m_scenario, finding, *trace});
+    const rootcause::RootCause cause = rootcause::findRootCause(
+        {m_drillInput, lint::checkDeployment(m_drillInput.source), *m_scenario, finding, *trace});
     if (cause.keyword == "receiver-not-reached") // A stand-in cannot emulate every service.
         return notTriedOutcome(cause.explanation.text);
     return failedOutcome(
         finding.headline + " " + cause.explanation.text + (cause.advice.empty() ? "" : " " + cause.advice));
 }
 
-std::optional<PromiseOutcome> Trial::findViolation(std::initializer_list<drill::DrillPromise> promises)
+std::optional<exports::PromiseOutcome> Trial::findViolation(std::initializer_list<drill::DrillPromise> promises)
 {
     const auto judgements = m_judges->evaluate(m_run, m_player->result());
     for (const drill::DrillPromise promise : promises) {
@@ -274,13 +280,13 @@ std::optional<PromiseOutcome> Trial::findViolation(std::initializer_list<drill::
     return std::nullopt;
 }
 
-PromiseOutcome Trial::evaluateRun(std::initializer_list<drill::DrillPromise> promises)
+exports::PromiseOutcome Trial::evaluateRun(std::initializer_list<drill::DrillPromise> promises)
 {
     const auto violation = findViolation(promises);
     return violation ? *violation : testAlertDelivery();
 }
 
-PromiseOutcome Trial::testAlertDelivery()
+exports::PromiseOutcome Trial::testAlertDelivery()
 {
     const auto& alerts = m_scenario->alerts;
     const auto last = std::ranges::max_element(alerts, {}, [](const drill::DrillTestAlert& alert) {
@@ -300,7 +306,7 @@ PromiseOutcome Trial::testAlertDelivery()
 
 /// Tests that a test alert is notified exactly once when nothing fails. This simulation is the baseline for the runs
 /// with failures. The outcome is cached.
-PromiseOutcome Trial::testNotification()
+exports::PromiseOutcome Trial::testNotification()
 {
     if (m_baselineOutcome)
         return *m_baselineOutcome;
@@ -316,12 +322,12 @@ PromiseOutcome Trial::testNotification()
         ? explainFinding(drill::makeNobodyNotifiedFinding(*m_scenario, m_run))
         : evaluateRun({drill::DrillPromise::Once});
     if (m_baselineOutcome->verdict == Verdict::Held && m_alertmanagers.size() > 1)
-        if (const PromiseOutcome cluster = testClusterFormation(); cluster.verdict != Verdict::Held)
+        if (const exports::PromiseOutcome cluster = testClusterFormation(); cluster.verdict != Verdict::Held)
             m_baselineOutcome = notTriedOutcome(cluster.detail); // Only one Alertmanager received the alert.
     return *m_baselineOutcome;
 }
 
-PromiseOutcome Trial::testPrometheusStop()
+exports::PromiseOutcome Trial::testPrometheusStop()
 {
     const Duration at = m_scenario->failuresAt, end = at + std::max(stopDurationMin, m_downAlertDelay);
     simulate({.failures = {{.kind = drill::DrillFailure::Kind::Stop, .names = {m_prometheus.back()}}},
@@ -347,7 +353,7 @@ PromiseOutcome Trial::testPrometheusStop()
 
 /// Tests that a "resolved" notification arrives after the stopped Prometheus starts again. Continues the simulation
 /// that testPrometheusStop() began.
-PromiseOutcome Trial::testPrometheusRestart()
+exports::PromiseOutcome Trial::testPrometheusRestart()
 {
     if (!m_stopNotification)
         return notTriedOutcome(I18n::tr("No notification came before."));
@@ -374,7 +380,7 @@ PromiseOutcome Trial::testPrometheusRestart()
 }
 
 /// Tests the cluster with one Alertmanager stopped: the one that would normally send the notification first.
-PromiseOutcome Trial::testAlertmanagerStop()
+exports::PromiseOutcome Trial::testAlertmanagerStop()
 {
     const Duration at = m_scenario->failuresAt + trialTimeStep, end = m_judges->baseline().end;
     simulate({.failures = {{.kind = drill::DrillFailure::Kind::Stop,
@@ -387,7 +393,7 @@ PromiseOutcome Trial::testAlertmanagerStop()
 
 /// Checks that at least one heartbeat was notified, and reports the longest gap between heartbeats. Covers all runs,
 /// including those with a stopped server. A long gap does not fail the test.
-PromiseOutcome Trial::testHeartbeat()
+exports::PromiseOutcome Trial::testHeartbeat()
 {
     m_previousResults.push_back(m_player->result());
     std::optional<drill::DrillNotification> first;
@@ -419,13 +425,13 @@ PromiseOutcome Trial::testHeartbeat()
                   {first->receiver, text(observedFor)}));
 }
 
-PromiseOutcome Trial::testPromise(ExportPromise promise)
+exports::PromiseOutcome Trial::testPromise(exports::ExportPromise promise)
 {
     /// The test for one expected behaviour of an export. The array `tests` has one entry per ExportPromise, in enum
     /// order.
     struct PromiseTest {
         std::size_t prometheus, alertmanagers; ///< The minimum numbers of servers that the test needs.
-        PromiseOutcome (Trial::*run)();
+        exports::PromiseOutcome (Trial::*run)();
     };
     static constexpr auto tests = std::to_array<PromiseTest>({{0, 0, nullptr}, {0, 1, &Trial::testClusterFormation},
         {1, 0, &Trial::testScraping}, {0, 1, &Trial::testNotification}, {2, 1, &Trial::testPrometheusStop},
@@ -435,24 +441,26 @@ PromiseOutcome Trial::testPromise(ExportPromise promise)
         return notTriedOutcome(I18n::tr("These files do not contain all the servers that it needs."));
     if (const auto reason = m_untriedReasons.find(promise); reason != m_untriedReasons.end())
         return notTriedOutcome(reason->second);
-    if (promise > ExportPromise::TestAlert) {
-        PromiseOutcome baseline = testNotification();
-        if (!m_judges || (promise == ExportPromise::AlertmanagerStops && m_judges->expectedNotifications().empty()))
+    if (promise > exports::ExportPromise::TestAlert) {
+        exports::PromiseOutcome baseline = testNotification();
+        if (!m_judges ||
+            (promise == exports::ExportPromise::AlertmanagerStops && m_judges->expectedNotifications().empty()))
             return baseline;
     }
-    return test.run == nullptr ? PromiseOutcome{.verdict = Verdict::Held} : (this->*test.run)();
+    return test.run == nullptr ? exports::PromiseOutcome{.verdict = Verdict::Held} : (this->*test.run)();
 }
 
-std::optional<std::vector<PromiseOutcome>> Trial::testNextPromise()
+std::optional<std::vector<exports::PromiseOutcome>> Trial::testNextPromise()
 {
     const auto next = [this] { return *std::next(m_plan.promises.begin(), std::ssize(m_outcomes)); };
     if (m_outcomes.size() == m_plan.promises.size())
         return m_outcomes;
     m_currentPromise = next();
-    PromiseOutcome outcome = m_isCancelled                ? PromiseOutcome{}
-        : m_startStatus                                   ? testPromise(m_currentPromise)
-        : m_currentPromise == ExportPromise::ServersStart ? failedOutcome(m_startStatus.error().message)
-                                                          : notTriedOutcome(I18n::tr("A server does not start."));
+    exports::PromiseOutcome outcome = m_isCancelled ? exports::PromiseOutcome{}
+        : m_startStatus                             ? testPromise(m_currentPromise)
+        : m_currentPromise == exports::ExportPromise::ServersStart
+        ? failedOutcome(m_startStatus.error().message)
+        : notTriedOutcome(I18n::tr("A server does not start."));
     if (m_isCancelled)
         outcome = notTriedOutcome(I18n::tr("The trial was ended."));
     outcome.promise = m_currentPromise;
@@ -466,18 +474,19 @@ std::optional<std::vector<PromiseOutcome>> Trial::testNextPromise()
 
 } // namespace
 
-std::vector<PromiseOutcome> skippedTrialOutcomes(const TrialPlan& plan, const std::string& reason)
+std::vector<exports::PromiseOutcome> skippedTrialOutcomes(const exports::TrialPlan& plan, const std::string& reason)
 {
-    std::vector<PromiseOutcome> out;
+    std::vector<exports::PromiseOutcome> out;
     out.reserve(plan.promises.size());
-    for (const ExportPromise promise : plan.promises)
+    for (const exports::ExportPromise promise : plan.promises)
         out.push_back({.promise = promise, .detail = out.empty() ? reason : std::string()});
     return out;
 }
 
-TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress)
+TrialSteps beginTrial(
+    const deploy::Deployment& deployment, const exports::TrialPlan& plan, const TrialProgress& progress)
 {
-    auto cluster = makeClusterNodes(deployment);
+    auto cluster = convert::makeClusterNodes(deployment);
     if (!cluster) {
         const auto reason =
             formatText(I18n::tr("The servers of HA Lab refuse a file: %1"), {cluster.error().toString()});
@@ -487,4 +496,4 @@ TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const
     return [trial] { return trial->testNextPromise(); };
 }
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

@@ -8,13 +8,13 @@
 #include <algorithm>
 #include <initializer_list>
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 namespace {
 
 /// Compares each server with the node that would run in its place.
 struct NodeDifferences {
-    using Promise = ExportPromise;
+    using Promise = exports::ExportPromise;
 
     std::map<Promise, std::string> reasons;
 
@@ -31,15 +31,16 @@ struct NodeDifferences {
             reason);
     }
 
-    void compareFlags(const DeployedServer& server, const lab::NodeSpec& node)
+    void compareFlags(const deploy::DeployedServer& server, const lab::NodeSpec& node)
     {
-        for (const ServerFlag& flag : server.flags) {
+        for (const deploy::ServerFlag& flag : server.flags) {
             const std::string& name = flag.name;
-            const bool isSecurity =
-                std::ranges::find(securityFileKinds, name, &SecurityFileKind::flag) != securityFileKinds.end();
+            const bool isSecurity = std::ranges::find(exports::securityFileKinds, name,
+                                        &exports::SecurityFileKind::flag) != exports::securityFileKinds.end();
             const auto setsFlag = [&](const std::string& argument) { return argument.starts_with("--" + name); };
             if (!isSecurity &&
-                (isLabManagedFlag(name) || name == "cluster.peer" || std::ranges::any_of(node.arguments, setsFlag)))
+                (convert::isLabManagedFlag(name) || name == "cluster.peer" ||
+                    std::ranges::any_of(node.arguments, setsFlag)))
                 continue;
             const std::string reason =
                 formatText(I18n::tr("The trial would have to run %1 without --%2."), {server.name, name});
@@ -48,34 +49,36 @@ struct NodeDifferences {
                 exclude({Promise::ClusterForms}, reason);
             if (name == "web.config.file" || name.starts_with("scrape."))
                 exclude({Promise::AllServersScraped, Promise::PrometheusStops, Promise::PrometheusReturns}, reason);
-            if (server.kind == ServerKind::Alertmanager || name.starts_with("rules.") ||
+            if (server.kind == deploy::ServerKind::Alertmanager || name.starts_with("rules.") ||
                 name.starts_with("alertmanager."))
                 excludeNotifications(reason);
         }
     }
 
-    void compareFiles(const DeployedServer& server, const lab::NodeSpec& node)
+    void compareFiles(const deploy::DeployedServer& server, const lab::NodeSpec& node)
     {
         const auto reason = formatText(I18n::tr("The trial would have to change the files of %1."), {server.name});
-        for (const ServerFile* file : filesReferencedBy(server, *mainConfigFile(server)))
-            if (memberOf(file->document.root.get(), "groups") != nullptr && !node.files.contains(file->path))
+        for (const deploy::ServerFile* file : exports::filesReferencedBy(server, *exports::mainConfigFile(server)))
+            if (deploy::memberOf(file->document.root.get(), "groups") != nullptr && !node.files.contains(file->path))
                 exclude({Promise::ServersStart, Promise::PrometheusStops, Promise::PrometheusReturns,
                             Promise::HeartbeatArrives},
                     reason);
-        const auto path = flagValues(node, "config.file");
-        yaml::Node written = parseResolvedYaml(mainConfigFile(server)->document.text);
-        yaml::Node run =
-            parseResolvedYaml(!path.empty() && node.files.contains(path.back()) ? node.files.at(path.back()) : "");
-        if (server.kind == ServerKind::Alertmanager && canonicalYaml(written) != canonicalYaml(run)) {
+        const auto path = convert::flagValues(node, "config.file");
+        yaml::Node written = exports::parseResolvedYaml(exports::mainConfigFile(server)->document.text);
+        yaml::Node run = exports::parseResolvedYaml(
+            !path.empty() && node.files.contains(path.back()) ? node.files.at(path.back()) : "");
+        if (server.kind == deploy::ServerKind::Alertmanager &&
+            deploy::canonicalYaml(written) != deploy::canonicalYaml(run)) {
             exclude({Promise::ServersStart}, reason);
             excludeNotifications(reason);
         }
         if (!server.prometheus)
             return;
         if (!server.isOperatorManaged &&
-            canonicalYaml(takeMember(written, "alerting")) != canonicalYaml(takeMember(run, "alerting")))
+            deploy::canonicalYaml(exports::takeMember(written, "alerting")) !=
+                deploy::canonicalYaml(exports::takeMember(run, "alerting")))
             excludeNotifications(reason);
-        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+        for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             if (entry.scheme == "https")
                 excludeNotifications(formatText(
                     I18n::tr("%1 sends alerts with TLS, and the trial has no certificates."), {server.name}));
@@ -84,13 +87,15 @@ struct NodeDifferences {
     }
 
     /// Looks for jobs that scrape one of the servers with TLS, which a node would do in plain text.
-    void compareScrapes(const DeployedServer& server, const Deployment& deployment)
+    void compareScrapes(const deploy::DeployedServer& server, const deploy::Deployment& deployment)
     {
-        for (const yaml::Node& job : itemsOf(memberOf(mainConfigFile(server)->document.root.get(), "scrape_configs"))) {
-            const std::string text = memberText(&job, "scheme") == "https" ? canonicalYaml(job) : "";
-            for (const DeployedServer& target : deployment.servers)
+        for (const yaml::Node& job :
+            deploy::itemsOf(deploy::memberOf(exports::mainConfigFile(server)->document.root.get(), "scrape_configs"))) {
+            const std::string text = exports::memberText(&job, "scheme") == "https" ? deploy::canonicalYaml(job) : "";
+            for (const deploy::DeployedServer& target : deployment.servers)
                 for (const std::string& name : target.names)
-                    if (text.find('"' + name + ":" + std::to_string(defaultWebPort(target.kind))) != std::string::npos)
+                    if (text.find('"' + name + ":" + std::to_string(exports::defaultWebPort(target.kind))) !=
+                        std::string::npos)
                         exclude({Promise::AllServersScraped, Promise::PrometheusStops, Promise::PrometheusReturns},
                             formatText(
                                 I18n::tr("%1 is scraped with TLS, and the trial has no certificates."), {target.name}));
@@ -100,14 +105,17 @@ struct NodeDifferences {
 
 } // namespace
 
-std::map<ExportPromise, std::string> findUntriedPromises(const Deployment& deployment, const ClusterNodes& cluster)
+std::map<exports::ExportPromise, std::string> findUntriedPromises(
+    const deploy::Deployment& deployment, const convert::ClusterNodes& cluster)
 {
     NodeDifferences differences;
-    const Deployment written = withoutOperator(deployment).value_or(deployment);
+    const deploy::Deployment written = exports::withoutOperator(deployment).value_or(deployment);
     for (const lab::NodeSpec& node : cluster.nodes) {
         const auto name = cluster.serverNameByNode.find(node.name);
-        const DeployedServer* server = name != cluster.serverNameByNode.end() ? written.server(name->second) : nullptr;
-        if (server == nullptr || server->kind == ServerKind::Other || mainConfigFile(*server) == nullptr)
+        const deploy::DeployedServer* server =
+            name != cluster.serverNameByNode.end() ? written.server(name->second) : nullptr;
+        if (server == nullptr || server->kind == deploy::ServerKind::Other ||
+            exports::mainConfigFile(*server) == nullptr)
             continue;
         differences.compareFlags(*server, node);
         differences.compareFiles(*server, node);
@@ -116,4 +124,4 @@ std::map<ExportPromise, std::string> findUntriedPromises(const Deployment& deplo
     return differences.reasons;
 }
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

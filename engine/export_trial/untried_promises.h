@@ -8,9 +8,10 @@
 #include <map>
 #include <string>
 
-namespace halab::deploy {
+namespace halab::export_trial {
 
 /// Returns the reason for each promise that must not be tried with `cluster`, the nodes made from `deployment`.
-std::map<ExportPromise, std::string> findUntriedPromises(const Deployment& deployment, const ClusterNodes& cluster);
+std::map<exports::ExportPromise, std::string> findUntriedPromises(
+    const deploy::Deployment& deployment, const convert::ClusterNodes& cluster);
 
-} // namespace halab::deploy
+} // namespace halab::export_trial

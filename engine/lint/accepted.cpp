@@ -10,7 +10,7 @@
 #include <optional>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -31,11 +31,12 @@ bool matchesPathPattern(std::string_view pattern, std::string_view path)
     return false;
 }
 
-bool isFindingAboutServer(const CheckFinding& finding, const std::string& node, const Deployment& deployment)
+bool isFindingAboutServer(const CheckFinding& finding, const std::string& node, const deploy::Deployment& deployment)
 {
     return isAmongSubjects(node, finding.subjects) ||
-        std::ranges::any_of(deployment.servers,
-            [&](const DeployedServer& server) { return server.name == node && server.location == finding.location; });
+        std::ranges::any_of(deployment.servers, [&](const deploy::DeployedServer& server) {
+            return server.name == node && server.location == finding.location;
+        });
 }
 
 Error acceptFileError(const SourceLocation& location, std::string message)
@@ -79,7 +80,7 @@ Result<AcceptEntry> parseAcceptEntry(const yaml::Node& node, const std::string& 
     map.string("node", out.node);
     map.string("reason", out.reason);
     map.finish();
-    out.location = locationOf(node, file);
+    out.location = deploy::locationOf(node, file);
     if (!errors.empty())
         return tl::unexpected(errors.all().front());
     if (out.rule.empty() && out.drill.empty())
@@ -92,7 +93,7 @@ Result<AcceptEntry> parseAcceptEntry(const yaml::Node& node, const std::string& 
         return tl::unexpected(
             acceptFileError(out.location, "reason is missing: say why you accept " + out.rule + out.drill));
     if (!out.path.empty())
-        out.path = normalizePath(out.path);
+        out.path = deploy::normalizePath(out.path);
     return out;
 }
 
@@ -108,7 +109,8 @@ Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const
     std::optional<Error> error;
     map.read("accept", [&](const yaml::Node& list) {
         if (list.kind != yaml::Node::Kind::Sequence && !list.isNull())
-            error = acceptFileError(locationOf(list, file), "accept must be a list of entries with rule and reason");
+            error = acceptFileError(
+                deploy::locationOf(list, file), "accept must be a list of entries with rule and reason");
         for (const yaml::Node& item : list.items) {
             auto entry = parseAcceptEntry(item, file);
             if (entry)
@@ -154,4 +156,4 @@ AcceptResult applyAcceptEntries(
     return out;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -19,7 +19,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 inline constexpr char acceptFileName[] = ".halab.yaml";
 
@@ -53,7 +53,7 @@ struct AcceptResult {
 /// Describes which files were linted, for matching findings against the user's file of accepted findings. Paths are
 /// relative to that file's folder.
 struct AcceptScope {
-    const DeploymentInput& input;
+    const deploy::DeploymentInput& input;
     /// Returns the path of `file` relative to the folder of .halab.yaml, which lists the accepted findings.
     std::function<std::string(const std::string& file)> relativePathOf;
     /// True if the check covered the whole folder that contains the file of accepted findings. If false, an entry that
@@ -70,4 +70,4 @@ bool matchesAcceptPattern(std::string_view pattern, std::string_view path);
 AcceptResult applyAcceptEntries(
     const std::vector<AcceptEntry>& entries, std::vector<CheckFinding> findings, const AcceptScope& scope);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -11,14 +11,14 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 class AddressBook {
 public:
-    explicit AddressBook(const Deployment& deployment);
+    explicit AddressBook(const deploy::Deployment& deployment);
 
     struct Listener {
-        const DeployedServer* server;
+        const deploy::DeployedServer* server;
         std::uint16_t port; ///< The server's own port, to which the requested port is forwarded.
     };
     /// Returns the servers that listen at this address. The result is empty if the address could mean several machines.
@@ -27,11 +27,11 @@ public:
     /// Returns an identifier for the group of connected sites that `server` belongs to. A site is a scope of host
     /// names, such as a Compose project. Two sites are connected if an address in one site leads to a server in the
     /// other.
-    std::string_view siteGroupOf(const DeployedServer& server) const;
+    std::string_view siteGroupOf(const deploy::DeployedServer& server) const;
 
 private:
     struct ServerOnMachine {
-        const DeployedServer* server;
+        const deploy::DeployedServer* server;
         /// A key for the server's machine. It is unique across all sites (scopes of host names, such as Compose
         /// projects).
         std::string machine;
@@ -40,7 +40,7 @@ private:
     /// Groups connected sites and stores the result in m_siteGroups. A site is a scope of host names, such as a Compose
     /// project. Two sites are connected if a peer, Alertmanager or scrape address in one leads to a server in the
     /// other.
-    void groupConnectedSites(const Deployment& deployment);
+    void groupConnectedSites(const deploy::Deployment& deployment);
 
     /// The servers, keyed by each address or name of their machine.
     std::multimap<std::string, ServerOnMachine, std::less<>> m_servers;
@@ -50,4 +50,4 @@ private:
     std::map<std::string_view, std::string_view> m_siteGroups;
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -6,26 +6,27 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// Returns the values for the chart of `server` as one line of YAML, or an empty string.
-std::string chartValuesFor(const ChartAdvice& advice, const Deployment& deployment, const DeployedServer& server)
+std::string chartValuesFor(
+    const ChartAdvice& advice, const deploy::Deployment& deployment, const deploy::DeployedServer& server)
 {
     const auto below = [](const std::string& key, std::string_view values) {
         return values.empty() ? std::string() : key + ": {" + std::string(values) + "}";
     };
-    const auto isParentChart = [&](const DeployedServer& other) {
-        return other.site == server.site && other.syntax == ServerSyntax::PrometheusChart;
+    const auto isParentChart = [&](const deploy::DeployedServer& other) {
+        return other.site == server.site && other.syntax == deploy::ServerSyntax::PrometheusChart;
     };
     switch (server.syntax) {
-    case ServerSyntax::StackChart:
-        return server.kind == ServerKind::Prometheus ? below("prometheus", advice.stackPrometheus)
-                                                     : below("alertmanager", advice.stackAlertmanager);
-    case ServerSyntax::PrometheusChart:
-        return server.kind == ServerKind::Prometheus ? below("server", advice.prometheus) : std::string();
-    case ServerSyntax::AlertmanagerChart:
+    case deploy::ServerSyntax::StackChart:
+        return server.kind == deploy::ServerKind::Prometheus ? below("prometheus", advice.stackPrometheus)
+                                                             : below("alertmanager", advice.stackAlertmanager);
+    case deploy::ServerSyntax::PrometheusChart:
+        return server.kind == deploy::ServerKind::Prometheus ? below("server", advice.prometheus) : std::string();
+    case deploy::ServerSyntax::AlertmanagerChart:
         return std::ranges::any_of(deployment.servers, isParentChart) ? below("alertmanager", advice.alertmanager)
                                                                       : std::string(advice.alertmanager);
     default:
@@ -35,17 +36,17 @@ std::string chartValuesFor(const ChartAdvice& advice, const Deployment& deployme
 
 } // namespace
 
-std::string adviceFor(const LintRule& rule, const Deployment& deployment, const DeployedServer& server)
+std::string adviceFor(const LintRule& rule, const deploy::Deployment& deployment, const deploy::DeployedServer& server)
 {
     if (const auto values = chartValuesFor(rule.chartAdvice, deployment, server); !values.empty())
         return formatText(I18n::tr("In the chart's values, set `%1`."), {values});
     for (const SyntaxAdvice& advice : rule.syntaxAdvice)
-        if (advice.syntax == server.syntax && (advice.kind == ServerKind::Other || advice.kind == server.kind))
+        if (advice.syntax == server.syntax && (advice.kind == deploy::ServerKind::Other || advice.kind == server.kind))
             return formatText(I18n::tr(advice.text), {kindName(server.kind, 1), server.storage.path});
     return {};
 }
 
-void tailorAdvice(const Deployment& deployment, std::vector<CheckFinding>& findings)
+void tailorAdvice(const deploy::Deployment& deployment, std::vector<CheckFinding>& findings)
 {
     for (CheckFinding& finding : findings)
         if (const auto* server = finding.servers.empty() ? nullptr : deployment.server(finding.servers.front()))
@@ -53,4 +54,4 @@ void tailorAdvice(const Deployment& deployment, std::vector<CheckFinding>& findi
                 finding.fix = std::move(advice);
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -10,13 +10,13 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Returns how to fix a finding of `rule` in the file that defines `server`. Returns an empty string if the rule's
 /// general advice applies.
-std::string adviceFor(const LintRule& rule, const Deployment& deployment, const DeployedServer& server);
+std::string adviceFor(const LintRule& rule, const deploy::Deployment& deployment, const deploy::DeployedServer& server);
 
 /// Replaces the general advice of each finding for which adviceFor() has a specific one.
-void tailorAdvice(const Deployment& deployment, std::vector<CheckFinding>& findings);
+void tailorAdvice(const deploy::Deployment& deployment, std::vector<CheckFinding>& findings);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -10,7 +10,7 @@
 #include <map>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -18,14 +18,14 @@ namespace {
 /// rule that lacks a fact reports no finding about it.
 class ServerGapCollector {
 public:
-    ServerGapCollector(const DeploymentView& view, const DeployedServer& server)
+    ServerGapCollector(const DeploymentView& view, const deploy::DeployedServer& server)
         : m_view(view)
         , m_server(server)
-        , m_gaps(gapsOf(view.deployment(), server))
+        , m_gaps(deploy::gapsOf(view.deployment(), server))
     {
     }
 
-    std::vector<Gap> collect() &&
+    std::vector<deploy::Gap> collect() &&
     {
         collectReleaseGaps();
         collectInfrastructureGaps();
@@ -44,15 +44,15 @@ private:
     /// same `aspect` counts as the same fact in two cases:
     /// - It has the same key, and `aspect` is not ServerAspect::Other.
     /// - It has an empty key and the same location, and `key` is not "pair".
-    void addGap(ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
+    void addGap(deploy::ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
     {
-        const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
+        const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const deploy::Gap& gap) {
             return gap.aspect == aspect &&
-                ((gap.key == key && aspect != ServerAspect::Other) ||
+                ((gap.key == key && aspect != deploy::ServerAspect::Other) ||
                     (gap.key.empty() && gap.location == location && key != "pair"));
         });
         if (!isDuplicate)
-            m_gaps.push_back({.reason = Gap::Reason::Unknown,
+            m_gaps.push_back({.reason = deploy::Gap::Reason::Unknown,
                 .aspect = aspect,
                 .location = location,
                 .text = std::move(text),
@@ -68,14 +68,14 @@ private:
         const auto& version = m_server.version;
         const bool isReleaseKnown = version && (m_server.image.empty() || releaseOf(m_server));
         if (!isReleaseKnown)
-            addGap(ServerAspect::Release, {}, m_server.location,
+            addGap(deploy::ServerAspect::Release, {}, m_server.location,
                 releaseOf(m_server) ? I18n::tr("The image has no fixed release. HA Lab takes it for the newest one.")
                                     : I18n::tr("The release is not known."));
         else if (isLegacyRelease(m_server) || loader.mayBeNewer())
-            addGap(ServerAspect::Release, {}, m_server.location,
+            addGap(deploy::ServerAspect::Release, {}, m_server.location,
                 formatText(I18n::tr("HA Lab does not know %1."), {releaseName(m_server)}));
         else if (!releaseName(m_server).ends_with(" " + loader.primaryReleaseText()))
-            addGap(ServerAspect::Release, "loader", m_server.location,
+            addGap(deploy::ServerAspect::Release, "loader", m_server.location,
                 formatText(I18n::tr("HA Lab reads the files of %1 as release %2 does."),
                     {releaseName(m_server), loader.primaryReleaseText()}));
     }
@@ -83,19 +83,20 @@ private:
     void collectInfrastructureGaps()
     {
         // A running deployment reports this once for all servers.
-        if (m_server.storage.outlivesServer == Tristate::Unknown && !m_view.deployment().isRunning)
-            addGap(ServerAspect::Storage, {}, m_server.location, I18n::tr("It is not known where the data is kept."));
-        const SourceValue* web = m_server.flag("web.config.file");
-        if (web != nullptr && web->originIfKnown == ValueOrigin::Read && !web->value.empty() &&
+        if (m_server.storage.outlivesServer == deploy::Tristate::Unknown && !m_view.deployment().isRunning)
+            addGap(deploy::ServerAspect::Storage, {}, m_server.location,
+                I18n::tr("It is not known where the data is kept."));
+        const deploy::SourceValue* web = m_server.flag("web.config.file");
+        if (web != nullptr && web->originIfKnown == deploy::ValueOrigin::Read && !web->value.empty() &&
             !m_view.deployment().isRunning)
-            addGap(ServerAspect::Other, {}, web->location,
+            addGap(deploy::ServerAspect::Other, {}, web->location,
                 I18n::tr(
                     "HA Lab does not check whether all others have the passwords and certificates for this server."));
-        const WorkloadResource* resource = m_view.resourceOf(m_server);
+        const deploy::WorkloadResource* resource = m_view.resourceOf(m_server);
         if (resource != nullptr && resource->isKubernetes && resource->replicas.value_or(1) > 1 &&
-            (resource->antiAffinity == WorkloadResource::AntiAffinity::Unknown ||
-                resource->mayBeDrainedTogether == Tristate::Unknown))
-            addGap(ServerAspect::Placement, {}, resource->location,
+            (resource->antiAffinity == deploy::WorkloadResource::AntiAffinity::Unknown ||
+                resource->mayBeDrainedTogether == deploy::Tristate::Unknown))
+            addGap(deploy::ServerAspect::Placement, {}, resource->location,
                 I18n::tr("It is not known whether the pods are kept apart and protected from eviction."));
     }
 
@@ -104,103 +105,103 @@ private:
         const auto& groups = m_view.groups();
         if (m_view.groupOf(m_server).servers.size() == 1 &&
             std::ranges::count(groups, m_server.kind, &ReplicaGroup::kind) > 1)
-            addGap(ServerAspect::Replicas, "pair", m_server.location,
+            addGap(deploy::ServerAspect::Replicas, "pair", m_server.location,
                 I18n::tr("No other server was taken for its replica, so it was compared with none."));
-        for (const SourceValue* peer : m_server.flagsNamed("cluster.peer"))
-            if (peer->known && !m_view.resolveAddress(m_server, *peer, ServerKind::Alertmanager).isKnown)
-                addGap(ServerAspect::Flags, "cluster.peer", peer->location, unknownAddressText(*peer));
+        for (const deploy::SourceValue* peer : m_server.flagsNamed("cluster.peer"))
+            if (peer->known && !m_view.resolveAddress(m_server, *peer, deploy::ServerKind::Alertmanager).isKnown)
+                addGap(deploy::ServerAspect::Flags, "cluster.peer", peer->location, unknownAddressText(*peer));
     }
 
-    static std::string unknownAddressText(const SourceValue& address)
+    static std::string unknownAddressText(const deploy::SourceValue& address)
     {
         return formatText(
             I18n::tr("It is not known which server answers at %1."), {parseHostAndPort(address.value).host});
     }
 
-    void collectAlertingGaps(const PrometheusSetup& setup)
+    void collectAlertingGaps(const deploy::PrometheusSetup& setup)
     {
         const std::string relabelling = I18n::tr("A rule in alert_relabel_configs is not understood.");
         if (!setup.isAlertRelabellingKnown)
-            addGap(ServerAspect::Configuration, "alert_relabel_configs", setup.location, relabelling);
+            addGap(deploy::ServerAspect::Configuration, "alert_relabel_configs", setup.location, relabelling);
         if (!externalLabelsOf(m_server))
-            addGap(ServerAspect::Environment, "external_labels", setup.location,
+            addGap(deploy::ServerAspect::Environment, "external_labels", setup.location,
                 I18n::tr("The value of an external label is not known."));
-        for (const AlertmanagerTargets& entry : setup.alertmanagers) {
+        for (const deploy::AlertmanagerTargets& entry : setup.alertmanagers) {
             if (!entry.isAlertRelabellingKnown)
-                addGap(ServerAspect::Configuration, "alert_relabel_configs", entry.location, relabelling);
+                addGap(deploy::ServerAspect::Configuration, "alert_relabel_configs", entry.location, relabelling);
             const auto& targets = entry.targets;
             if (entry.relabelsTargets || targets.discoveryKeys.size() > (targets.dnsTargets.empty() ? 0U : 1U))
-                addGap(ServerAspect::Configuration, "alertmanagers", entry.location,
+                addGap(deploy::ServerAspect::Configuration, "alertmanagers", entry.location,
                     I18n::tr("Service discovery or relabelling decides which Alertmanagers get the alerts."));
             for (const auto* list : {&targets.staticTargets, &targets.dnsTargets})
-                for (const SourceValue& target : *list)
-                    if (!m_view.resolveAddress(m_server, target, ServerKind::Alertmanager).isKnown)
-                        addGap(
-                            ServerAspect::Configuration, "alertmanagers", target.location, unknownAddressText(target));
+                for (const deploy::SourceValue& target : *list)
+                    if (!m_view.resolveAddress(m_server, target, deploy::ServerKind::Alertmanager).isKnown)
+                        addGap(deploy::ServerAspect::Configuration, "alertmanagers", target.location,
+                            unknownAddressText(target));
         }
     }
 
-    void collectJobAndRuleGaps(const PrometheusSetup& setup)
+    void collectJobAndRuleGaps(const deploy::PrometheusSetup& setup)
     {
-        for (const ScrapeJob& job : setup.jobs)
+        for (const deploy::ScrapeJob& job : setup.jobs)
             if (!job.targets.discoveryKeys.empty())
-                addGap(ServerAspect::Jobs, "targets", job.location,
+                addGap(deploy::ServerAspect::Jobs, "targets", job.location,
                     I18n::tr("Service discovery decides which targets are scraped."));
-        for (const AlertRule& alert : setup.alerts)
+        for (const deploy::AlertRule& alert : setup.alerts)
             if (m_view.expressionOf(alert) == nullptr)
-                addGap(ServerAspect::Rules, "expr", alert.expression.location,
+                addGap(deploy::ServerAspect::Rules, "expr", alert.expression.location,
                     formatText(I18n::tr("The expression of %1 is not understood."), {alert.name.value}));
     }
 
-    void collectRouteGaps(const DeployedRoute& route)
+    void collectRouteGaps(const deploy::DeployedRoute& route)
     {
         if (!route.areMatchersKnown)
-            addGap(ServerAspect::Configuration, "matchers", route.location,
+            addGap(deploy::ServerAspect::Configuration, "matchers", route.location,
                 I18n::tr("The matchers of a route are not understood."));
-        for (const DeployedRoute& child : route.routes)
+        for (const deploy::DeployedRoute& child : route.routes)
             collectRouteGaps(child);
     }
 
     const DeploymentView& m_view;
-    const DeployedServer& m_server;
-    std::vector<Gap> m_gaps;
+    const deploy::DeployedServer& m_server;
+    std::vector<deploy::Gap> m_gaps;
 };
 
 /// The servers that share one Gap (an unknown or assumed fact), and their kinds.
 struct ServersWithGap {
     std::vector<std::string> servers;
-    std::set<ServerKind> kinds;
+    std::set<deploy::ServerKind> kinds;
 };
 
 } // namespace
 
-CheckCoverage coverageOf(const DeploymentInput& input)
+CheckCoverage coverageOf(const deploy::DeploymentInput& input)
 {
     const DeploymentView view(input);
     CheckCoverage out;
-    std::map<Gap, ServersWithGap> serversByGap;
-    for (const Gap& gap : input.deployment.gaps)
-        serversByGap[gap].kinds.insert(ServerKind::Other);
+    std::map<deploy::Gap, ServersWithGap> serversByGap;
+    for (const deploy::Gap& gap : input.deployment.gaps)
+        serversByGap[gap].kinds.insert(deploy::ServerKind::Other);
     for (const ReplicaGroup& group : view.groups()) {
         out.groups.push_back({.kind = group.kind, .servers = {}});
-        for (const DeployedServer* server : group.servers) {
+        for (const deploy::DeployedServer* server : group.servers) {
             out.groups.back().servers.push_back(server->name);
-            for (const Gap& gap : ServerGapCollector(view, *server).collect()) {
+            for (const deploy::Gap& gap : ServerGapCollector(view, *server).collect()) {
                 serversByGap[gap].servers.push_back(server->name);
                 serversByGap[gap].kinds.insert(server->kind);
             }
         }
     }
     for (const auto& entry : serversByGap) {
-        const Gap& gap = entry.first;
+        const deploy::Gap& gap = entry.first;
         CheckCoverage::UncheckedGap unchecked{.listed = {.gap = gap, .servers = entry.second.servers}, .rules = {}};
         for (const LintRule& rule : rules())
             if ((rule.check != nullptr || input.deployment.isRunning) &&
                 std::ranges::any_of(
-                    entry.second.kinds, [&](ServerKind kind) { return isRuleAffectedByGap(rule, kind, gap); }))
+                    entry.second.kinds, [&](deploy::ServerKind kind) { return isRuleAffectedByGap(rule, kind, gap); }))
                 unchecked.rules.emplace_back(rule.id);
         // The value of a flag that no rule uses cannot change the result.
-        if (gap.key.empty() || gap.aspect == ServerAspect::Other || !unchecked.rules.empty())
+        if (gap.key.empty() || gap.aspect == deploy::ServerAspect::Other || !unchecked.rules.empty())
             out.gaps.push_back(std::move(unchecked));
     }
     std::ranges::stable_sort(
@@ -213,10 +214,10 @@ std::vector<std::string> describeCheckedGroups(const CheckCoverage& coverage)
     std::vector<std::string> out;
     for (const auto& group : coverage.groups)
         if (group.servers.size() > 1)
-            out.push_back(
-                formatText(group.kind == ServerKind::Prometheus ? I18n::tr("%1 were checked as replicas of each other.")
-                                                                : I18n::tr("%1 were checked as one cluster."),
-                    {joinWithAnd(group.servers)}));
+            out.push_back(formatText(group.kind == deploy::ServerKind::Prometheus
+                    ? I18n::tr("%1 were checked as replicas of each other.")
+                    : I18n::tr("%1 were checked as one cluster."),
+                {joinWithAnd(group.servers)}));
     return out;
 }
 
@@ -228,4 +229,4 @@ std::string describeIncompleteRules(const std::vector<std::string>& rules)
     return names.empty() ? names : formatText(I18n::tr("Rules that could not be applied in full: %1."), {names});
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -9,16 +9,16 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 struct CheckCoverage {
     /// Servers that were checked as replicas of each other, or a single server that was checked on its own.
     struct ReplicaGroup {
-        ServerKind kind = ServerKind::Other;
+        deploy::ServerKind kind = deploy::ServerKind::Other;
         std::vector<std::string> servers;
     };
     struct UncheckedGap {
-        GapWithServers listed;
+        deploy::GapWithServers listed;
         /// IDs of the lint rules that could not be fully applied because this information is missing.
         std::vector<std::string> rules;
     };
@@ -28,7 +28,7 @@ struct CheckCoverage {
     std::vector<UncheckedGap> gaps;
 };
 
-CheckCoverage coverageOf(const DeploymentInput& input);
+CheckCoverage coverageOf(const deploy::DeploymentInput& input);
 
 /// Returns a sentence for each group of several servers, such as "prometheus-1 and prometheus-2 were checked as
 /// replicas of each other."
@@ -37,4 +37,4 @@ std::vector<std::string> describeCheckedGroups(const CheckCoverage& coverage);
 /// `rules` is empty.
 std::string describeIncompleteRules(const std::vector<std::string>& rules);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -5,70 +5,71 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
-bool listensOnPort(const DeployedServer& server, std::uint16_t port)
+bool listensOnPort(const deploy::DeployedServer& server, std::uint16_t port)
 {
     return port == 0 || port == webPortOf(server) ||
-        (server.kind == ServerKind::Alertmanager && port == gossipPortOf(server));
+        (server.kind == deploy::ServerKind::Alertmanager && port == gossipPortOf(server));
 }
 
 /// Returns the server's own port that is published as `hostPort`, or 0. An empty `address` matches any bind address.
-std::uint16_t containerPortOf(const DeployedServer& server, std::uint16_t hostPort, std::string_view address)
+std::uint16_t containerPortOf(const deploy::DeployedServer& server, std::uint16_t hostPort, std::string_view address)
 {
-    const auto found = std::ranges::find_if(server.publishedPorts, [&](const PublishedPort& mapping) {
+    const auto found = std::ranges::find_if(server.publishedPorts, [&](const deploy::PublishedPort& mapping) {
         return mapping.hostPort == hostPort && (address.empty() || mapping.address == address);
     });
     return found == server.publishedPorts.end() ? std::uint16_t{0} : found->port;
 }
 
 /// Returns true if another container may share the server's localhost, as in a pod.
-bool mayShareItsNetwork(const DeployedServer& server, const WorkloadResource* resource)
+bool mayShareItsNetwork(const deploy::DeployedServer& server, const deploy::WorkloadResource* resource)
 {
     return (resource != nullptr && resource->isKubernetes) || server.machine.empty() ||
-        server.detectsOwnAddress == Tristate::Unknown;
+        server.detectsOwnAddress == deploy::Tristate::Unknown;
 }
 
 } // namespace
 
-bool ResolvedAddress::includes(const DeployedServer& server) const
+bool ResolvedAddress::includes(const deploy::DeployedServer& server) const
 {
     return std::ranges::find(servers, &server) != servers.end();
 }
 
-bool ResolvedAddress::isOutsideSiteOf(const DeployedServer& server) const
+bool ResolvedAddress::isOutsideSiteOf(const deploy::DeployedServer& server) const
 {
-    return frontend == nullptr &&
-        std::ranges::all_of(servers, [&](const DeployedServer* candidate) { return candidate->site != server.site; });
+    return frontend == nullptr && std::ranges::all_of(servers, [&](const deploy::DeployedServer* candidate) {
+        return candidate->site != server.site;
+    });
 }
 
-DeploymentView::DeploymentView(const DeploymentInput& input)
+DeploymentView::DeploymentView(const deploy::DeploymentInput& input)
     : m_input(input)
     , m_addresses(input.deployment)
 {
-    for (const DeployedServer& server : deployment().servers) {
+    for (const deploy::DeployedServer& server : deployment().servers) {
         m_serversByName.emplace(server.name, &server);
         m_serversBySite.emplace(server.site, &server);
         const std::set<std::string_view> names(server.names.begin(), server.names.end());
         for (const auto name : names)
             m_serversByHostName.emplace(SiteAndName{server.site, name}, &server);
     }
-    for (const ServiceFrontend& frontend : deployment().frontends)
+    for (const deploy::ServiceFrontend& frontend : deployment().frontends)
         for (const std::string& name : frontend.names)
             m_frontendsByHostName.emplace(SiteAndName{frontend.site, name}, &frontend);
-    for (const WorkloadResource& resource : deployment().resources)
+    for (const deploy::WorkloadResource& resource : deployment().resources)
         m_resources.emplace(SiteAndName{resource.site, resource.name}, &resource);
     findGroups();
 }
 
-const ReplicaGroup& DeploymentView::groupOf(const DeployedServer& server) const
+const ReplicaGroup& DeploymentView::groupOf(const deploy::DeployedServer& server) const
 {
     return m_groups[m_groupIndexByServer.at(&server)];
 }
 
-const WorkloadResource* DeploymentView::resourceOf(const DeployedServer& server) const
+const deploy::WorkloadResource* DeploymentView::resourceOf(const deploy::DeployedServer& server) const
 {
     if (server.resource.empty())
         return nullptr;
@@ -76,7 +77,7 @@ const WorkloadResource* DeploymentView::resourceOf(const DeployedServer& server)
     return found == m_resources.end() ? nullptr : found->second;
 }
 
-const promql::Expr* DeploymentView::expressionOf(const AlertRule& alert) const
+const promql::Expr* DeploymentView::expressionOf(const deploy::AlertRule& alert) const
 {
     const std::string& text = alert.expression.value;
     const auto cached = m_expressions.find(text);
@@ -93,13 +94,13 @@ const std::vector<FileRejection>& DeploymentView::fileRejections() const
 }
 
 ResolvedAddress DeploymentView::resolveAddress(
-    const DeployedServer& from, const SourceValue& address, ServerKind wantedKind) const
+    const deploy::DeployedServer& from, const deploy::SourceValue& address, deploy::ServerKind wantedKind) const
 {
     const auto [host, port] = parseHostAndPort(address.value);
     if (!address.known || host.empty())
         return {.servers = {}, .port = port, .isKnown = false};
     if (isLoopback(host) && (!isContainer(from) || isOnHostNetwork(from)))
-        for (const DeployedServer& server : deployment().servers)
+        for (const deploy::DeployedServer& server : deployment().servers)
             if (server.kind == wantedKind && dedicatedLoopbackOf(server) == host && listensOnPort(server, port))
                 return {.servers = {&server}, .port = port};
     if (isLoopback(host))
@@ -108,17 +109,17 @@ ResolvedAddress DeploymentView::resolveAddress(
         return out;
 
     // A machine's name leads to published ports. Servers that share a name are distinguished by port.
-    std::vector<const DeployedServer*> named;
+    std::vector<const deploy::DeployedServer*> named;
     const auto [first, last] = m_serversByHostName.equal_range(SiteAndName{from.site, host});
     for (auto it = first; it != last; ++it)
         named.push_back(it->second);
-    const auto isOnSameMachine = [&](const DeployedServer* server) { return server->machine == from.machine; };
+    const auto isOnSameMachine = [&](const deploy::DeployedServer* server) { return server->machine == from.machine; };
     if (std::ranges::any_of(named, isOnSameMachine) && !std::ranges::all_of(named, isOnSameMachine) &&
         !isIpLiteral(host))
-        std::erase_if(named, [&](const DeployedServer* server) { return !isOnSameMachine(server); });
+        std::erase_if(named, [&](const deploy::DeployedServer* server) { return !isOnSameMachine(server); });
     ResolvedAddress out{.servers = {}, .port = port};
     const auto collect = [&](auto portOf) {
-        for (const DeployedServer* server : named) {
+        for (const deploy::DeployedServer* server : named) {
             const std::uint16_t serverPort = portOf(*server);
             if (serverPort == 0 && port != 0)
                 continue;
@@ -127,14 +128,14 @@ ResolvedAddress DeploymentView::resolveAddress(
         }
         return !out.servers.empty();
     };
-    if (collect([&](const DeployedServer& candidate) { return containerPortOf(candidate, port, host); }) ||
-        collect([&](const DeployedServer& candidate) {
+    if (collect([&](const deploy::DeployedServer& candidate) { return containerPortOf(candidate, port, host); }) ||
+        collect([&](const deploy::DeployedServer& candidate) {
             return listensOnPort(candidate, port) ? port : std::uint16_t{0};
         }) ||
-        collect([&](const DeployedServer& candidate) { return containerPortOf(candidate, port, {}); }))
+        collect([&](const deploy::DeployedServer& candidate) { return containerPortOf(candidate, port, {}); }))
         return out;
-    if (named.size() == 1 || std::ranges::any_of(named, [&](const DeployedServer* candidate) {
-            return candidate->kind == ServerKind::Other;
+    if (named.size() == 1 || std::ranges::any_of(named, [&](const deploy::DeployedServer* candidate) {
+            return candidate->kind == deploy::ServerKind::Other;
         })) {
         out.servers = named;
         out.port = port;
@@ -155,9 +156,9 @@ ResolvedAddress DeploymentView::resolveAddress(
 bool DeploymentView::isBarePodName(const std::string& site, const std::string& host) const
 {
     const auto pod = m_serversByName.find(host);
-    const WorkloadResource* resource = pod == m_serversByName.end() ? nullptr : resourceOf(*pod->second);
+    const deploy::WorkloadResource* resource = pod == m_serversByName.end() ? nullptr : resourceOf(*pod->second);
     return resource != nullptr && resource->isKubernetes && pod->second->site == site &&
-        std::ranges::any_of(deployment().frontends, [&](const ServiceFrontend& frontend) {
+        std::ranges::any_of(deployment().frontends, [&](const deploy::ServiceFrontend& frontend) {
             return frontend.site == site && std::ranges::find(frontend.servers, host) != frontend.servers.end();
         });
 }
@@ -176,7 +177,7 @@ bool DeploymentView::mayBeExternalHost(const std::string& site, const std::strin
         return false;
     const auto [first, last] = m_serversBySite.equal_range(site);
     cached->second = deployment().mayResolveExternally(site, host) || std::any_of(first, last, [&](const auto& entry) {
-        const DeployedServer& candidate = *entry.second;
+        const deploy::DeployedServer& candidate = *entry.second;
         return !candidate.areNamesKnown ||
             (isContainer(candidate) && std::ranges::any_of(candidate.names, isDockerAliasOf));
     });
@@ -184,7 +185,7 @@ bool DeploymentView::mayBeExternalHost(const std::string& site, const std::strin
 }
 
 ResolvedAddress DeploymentView::resolveLoopback(
-    const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const
+    const deploy::DeployedServer& from, std::string_view host, std::uint16_t port, deploy::ServerKind wantedKind) const
 {
     ResolvedAddress out{.servers = {}, .port = port};
     const bool hasOwnNetwork = isContainer(from) && !isOnHostNetwork(from);
@@ -195,7 +196,7 @@ ResolvedAddress DeploymentView::resolveLoopback(
             out.isKnown = hasOwnNetwork && !mayShareItsNetwork(from, resourceOf(from));
         return out;
     }
-    for (const DeployedServer& server : deployment().servers) {
+    for (const deploy::DeployedServer& server : deployment().servers) {
         if (server.machine != from.machine || server.kind != wantedKind)
             continue;
         const bool isBehindPorts = isContainer(server) && !isOnHostNetwork(server);
@@ -214,13 +215,13 @@ ResolvedAddress DeploymentView::resolveLoopback(
 }
 
 ResolvedAddress DeploymentView::resolveViaFrontend(
-    const DeployedServer& from, std::string_view host, std::uint16_t port, ServerKind wantedKind) const
+    const deploy::DeployedServer& from, std::string_view host, std::uint16_t port, deploy::ServerKind wantedKind) const
 {
     ResolvedAddress out{.servers = {}, .port = port};
     const auto [first, last] = m_frontendsByHostName.equal_range(SiteAndName{from.site, host});
     for (auto it = first; it != last; ++it) {
-        const ServiceFrontend& frontend = *it->second;
-        std::vector<const DeployedServer*> backends;
+        const deploy::ServiceFrontend& frontend = *it->second;
+        std::vector<const deploy::DeployedServer*> backends;
         for (const std::string& name : frontend.servers)
             if (const auto server = m_serversByName.find(name);
                 server != m_serversByName.end() && server->second->kind == wantedKind)
@@ -235,14 +236,15 @@ ResolvedAddress DeploymentView::resolveViaFrontend(
     return out;
 }
 
-bool DeploymentView::isKnownNotToListen(const DeployedServer& server, const std::string& host, std::uint16_t port) const
+bool DeploymentView::isKnownNotToListen(
+    const deploy::DeployedServer& server, const std::string& host, std::uint16_t port) const
 {
-    const SourceValue* listenAddress = server.flag("web.listen-address");
+    const deploy::SourceValue* listenAddress = server.flag("web.listen-address");
     if (port == 0 || (listenAddress != nullptr && !listenAddress->known) ||
         server.flagsNamed("web.listen-address").size() > 1)
         return false;
     const std::string listenHost = listenAddress != nullptr ? parseHostAndPort(listenAddress->value).host : "";
-    const WorkloadResource* resource = resourceOf(server);
+    const deploy::WorkloadResource* resource = resourceOf(server);
     const bool hasOwnNetwork = isContainer(server) && !isOnHostNetwork(server) && host == server.name &&
         (resource == nullptr || !resource->isKubernetes);
     if (port != webPortOf(server))
@@ -255,13 +257,13 @@ bool DeploymentView::isKnownNotToListen(const DeployedServer& server, const std:
                             : hasOwnNetwork && isLoopback(listenHost);
 }
 
-bool DeploymentView::mayReferTo(const ResolvedAddress& resolved, const DeployedServer& server)
+bool DeploymentView::mayReferTo(const ResolvedAddress& resolved, const deploy::DeployedServer& server)
 {
-    const SourceValue* listenAddress = server.flag("web.listen-address");
+    const deploy::SourceValue* listenAddress = server.flag("web.listen-address");
     const bool mayHaveAnyPort = listenAddress != nullptr && !listenAddress->known;
     return !resolved.isKnown &&
         (resolved.port == 0 || mayHaveAnyPort || listensOnPort(server, resolved.port) ||
             containerPortOf(server, resolved.port, {}) != 0);
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

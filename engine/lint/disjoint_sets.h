@@ -7,7 +7,7 @@
 #include <numeric>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// A union-find structure over the indices 0 to count - 1.
 class DisjointSets {
@@ -35,4 +35,4 @@ private:
     std::vector<std::size_t> m_parents;
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

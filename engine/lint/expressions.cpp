@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -68,7 +68,7 @@ void collectAbsenceSelectors(const Expr& expr, std::vector<const VectorSelector*
 }
 
 /// Returns true if a selector in `expr` matches the job or has no job matcher.
-bool maySelectJob(const Expr& expr, const ScrapeJob& job)
+bool maySelectJob(const Expr& expr, const deploy::ScrapeJob& job)
 {
     if (const auto* selector = expr.as<VectorSelector>())
         return mayMatchJob(*selector, job);
@@ -77,7 +77,7 @@ bool maySelectJob(const Expr& expr, const ScrapeJob& job)
 }
 
 /// Returns true if `expr` reads the newest `up` sample of the job, without an offset.
-bool selectsCurrentUp(const Expr& expr, const ScrapeJob& job)
+bool selectsCurrentUp(const Expr& expr, const deploy::ScrapeJob& job)
 {
     const auto selectors = instantSelectors(expr);
     return std::ranges::any_of(selectors, [&](const VectorSelector* selector) {
@@ -92,7 +92,7 @@ struct TargetLossEffect {
 
 /// Returns whether the value of `expr` falls or rises when scrape targets of `job` disappear. The values of count(up …)
 /// and sum(up …) fall. An expression rises if it subtracts such a value or divides by it.
-TargetLossEffect effectOfTargetLoss(const Expr& expr, const ScrapeJob& job)
+TargetLossEffect effectOfTargetLoss(const Expr& expr, const deploy::ScrapeJob& job)
 {
     const auto* aggregate = expr.as<promql::Aggregate>();
     if (aggregate != nullptr && (aggregate->op == Token::Count || aggregate->op == Token::Sum))
@@ -115,14 +115,14 @@ TargetLossEffect effectOfTargetLoss(const Expr& expr, const ScrapeJob& job)
 
 /// Returns true if `binary` has the form "X unless up" for this job. Such an expression finds instances that are no
 /// longer targets. X supplies the expected instances, from another metric or an earlier sample.
-bool isUnlessUp(const promql::Binary& binary, const ScrapeJob& job)
+bool isUnlessUp(const promql::Binary& binary, const deploy::ScrapeJob& job)
 {
     return binary.op == Token::Unless && selectsCurrentUp(*binary.right, job) && !selectsCurrentUp(*binary.left, job);
 }
 
 /// Returns true if the comparison can start to match when targets disappear, for example count(up) < 2, 2 > count(up)
 /// or count(nodes) - count(up) > 0.
-bool comparisonDetectsTargetLoss(const promql::Binary& binary, const ScrapeJob& job)
+bool comparisonDetectsTargetLoss(const promql::Binary& binary, const deploy::ScrapeJob& job)
 {
     if (!promql::isComparison(binary.op))
         return false;
@@ -175,7 +175,7 @@ std::vector<const promql::VectorSelector*> findAbsenceSelectors(const promql::Ex
     return out;
 }
 
-bool detectsMissingJob(const promql::Expr& expr, const ScrapeJob& job)
+bool detectsMissingJob(const promql::Expr& expr, const deploy::ScrapeJob& job)
 {
     if (isCallOf(expr, "absent") && maySelectJob(expr, job))
         return true;
@@ -186,11 +186,11 @@ bool detectsMissingJob(const promql::Expr& expr, const ScrapeJob& job)
         promql::childrenOf(expr), [&](const promql::ExprPtr* child) { return detectsMissingJob(**child, job); });
 }
 
-bool mayMatchJob(const promql::VectorSelector& selector, const ScrapeJob& job)
+bool mayMatchJob(const promql::VectorSelector& selector, const deploy::ScrapeJob& job)
 {
     return std::ranges::all_of(selector.matchers, [&](const model::Matcher& matcher) {
         return matcher.name() != "job" || !job.name.known || matcher.matches(job.name.value);
     });
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

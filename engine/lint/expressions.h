@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Returns the selector if `expr` tests for `up == 0`, `up != 1` or `up < 1`, otherwise nullptr.
 const promql::VectorSelector* findTargetDownSelector(const promql::Expr& expr);
@@ -23,10 +23,10 @@ std::vector<const promql::VectorSelector*> allSelectors(const promql::Expr& expr
 std::vector<const promql::VectorSelector*> findAbsenceSelectors(const promql::Expr& expr);
 
 /// Returns true if `expr` would detect that the job's targets are gone, by counting them or testing for their absence.
-bool detectsMissingJob(const promql::Expr& expr, const ScrapeJob& job);
+bool detectsMissingJob(const promql::Expr& expr, const deploy::ScrapeJob& job);
 
 /// Returns true if the `job` matchers of `selector` accept the job's name, or if that name is unknown. Matchers on
 /// other labels are ignored.
-bool mayMatchJob(const promql::VectorSelector& selector, const ScrapeJob& job);
+bool mayMatchJob(const promql::VectorSelector& selector, const deploy::ScrapeJob& job);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 enum class ExternalGossipAccess {
     /// The Alertmanager's gossip port need not be published. As far as the deployment files show, no peer depends on
@@ -18,12 +18,12 @@ enum class ExternalGossipAccess {
 };
 
 /// Returns whether peers on other machines can reach the gossip port of this Alertmanager.
-ExternalGossipAccess externalGossipAccessOf(const DeploymentView& view, const DeployedServer& server);
+ExternalGossipAccess externalGossipAccessOf(const DeploymentView& view, const deploy::DeployedServer& server);
 
 /// Returns the port mappings that expose the gossip port beyond the machine.
-std::vector<PublishedPort> publishedGossipPorts(const DeployedServer& server);
+std::vector<deploy::PublishedPort> publishedGossipPorts(const deploy::DeployedServer& server);
 
 /// Returns the port of --cluster.advertise-address, or the gossip listen port if there is none.
-std::string advertisedGossipPort(const DeployedServer& server);
+std::string advertisedGossipPort(const deploy::DeployedServer& server);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -7,10 +7,10 @@
 
 #include <span>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Registers additional lint rules, skipping any that are already registered. The `extraRules` have no `check`
 /// function. Must be called before the first call to rules().
 void registerRules(std::span<const LintRule> extraRules);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -69,7 +69,7 @@ const LocatedValue* findOffendingValue(const std::vector<LocatedValue>& locatedV
             return 3;
         const bool isQuoted = located.isScalar() && !located.value->scalar.empty() &&
             error.message.find(located.value->scalar.substr(0, quotedLengthMax)) != std::string::npos;
-        return isQuoted || isUnquotedPlaceholder(*located.value) ? 2 : 1;
+        return isQuoted || deploy::isUnquotedPlaceholder(*located.value) ? 2 : 1;
     };
     const auto best = std::ranges::max_element(locatedValues, {}, rankOf);
     return best == locatedValues.end() || rankOf(*best) == 0 ? nullptr : &*best;
@@ -82,24 +82,25 @@ bool isCausedByPlaceholder(
 {
     static const Regex aboutTemplate = *Regex::compile(R"(: (label|annotation) "[^"]*": )");
     if (error.message.starts_with("undefined ")) // a receiver or a time interval
-        return hasPlaceholder(error.message) || std::ranges::any_of(locatedValues, [](const LocatedValue& candidate) {
-            return candidate.name() == "name" && hasPlaceholder(candidate.value->scalar);
-        });
+        return deploy::hasPlaceholder(error.message) ||
+            std::ranges::any_of(locatedValues, [](const LocatedValue& candidate) {
+                return candidate.name() == "name" && deploy::hasPlaceholder(candidate.value->scalar);
+            });
     if (!error.unknownKey.empty())
-        return hasPlaceholder(error.unknownKey);
+        return deploy::hasPlaceholder(error.unknownKey);
     if (error.message.find(" already ") != std::string::npos) // a duplicate key
         return false;
     if (located == nullptr)
-        return hasPlaceholder(error.message);
-    if (isUnquotedPlaceholder(*located->value))
+        return deploy::hasPlaceholder(error.message);
+    if (deploy::isUnquotedPlaceholder(*located->value))
         return true;
     if (located->isScalar())
-        return located->name() == "expr" ? hasPlaceholder(located->value->scalar)
-                                         : mayBePlaceholder(located->value->scalar);
+        return located->name() == "expr" ? deploy::hasPlaceholder(located->value->scalar)
+                                         : deploy::mayBePlaceholder(located->value->scalar);
     const auto isBlamed = [&](const yaml::Node& value) {
         const bool isQuoted = error.message.find(value.scalar) != std::string::npos;
-        return isQuoted ? mayBePlaceholder(value.scalar) && !messageMatches(error, aboutTemplate)
-                        : hasPlaceholder(value.scalar);
+        return isQuoted ? deploy::mayBePlaceholder(value.scalar) && !messageMatches(error, aboutTemplate)
+                        : deploy::hasPlaceholder(value.scalar);
     };
     return std::ranges::any_of(located->value->items, isBlamed) ||
         std::ranges::any_of(located->value->members, [&](const yaml::Member& member) {
@@ -119,7 +120,8 @@ bool replacePlaceholders(
     for (const LocatedValue& located : locatedValues)
         if (const auto text = dummyValueFor(located.name()); text && located.isScalar() &&
             (&located == offending ||
-                (located.name() == "expr" ? hasPlaceholder : mayBePlaceholder)(located.value->scalar))) {
+                (located.name() == "expr" ? deploy::hasPlaceholder : deploy::mayBePlaceholder)(
+                    located.value->scalar))) {
             located.value->scalar = *text;
             located.value->quoted = false;
         }
@@ -143,8 +145,8 @@ void removeMarkedKeys(yaml::Node& node)
 /// placeholder. The finder works around those errors and validates again, to find further errors.
 class FileRejectionFinder {
 public:
-    FileRejectionFinder(const DeployedServer& server, const ServerFileValidator& validator,
-        const SourceDocument& document, ValidatedFileKind fileKind)
+    FileRejectionFinder(const deploy::DeployedServer& server, const ServerFileValidator& validator,
+        const deploy::SourceDocument& document, ValidatedFileKind fileKind)
         : m_server(server)
         , m_validator(validator)
         , m_document(document)
@@ -184,7 +186,7 @@ private:
 
     void reportSyntaxError()
     {
-        if (const auto fault = isTemplateFile(m_document) ? std::nullopt : findYamlError(m_document))
+        if (const auto fault = deploy::isTemplateFile(m_document) ? std::nullopt : deploy::findYamlError(m_document))
             addRejection({.file = m_document.location.file, .line = fault->line, .column = fault->column},
                 fault->message, Uncertainty::None);
     }
@@ -213,11 +215,11 @@ private:
     void validateYaml()
     {
         const bool hasText = !m_document.text.empty() || m_document.root->isNull();
-        std::string text = hasText ? m_document.text : toBlockYaml(*m_document.root);
+        std::string text = hasText ? m_document.text : deploy::toBlockYaml(*m_document.root);
         std::optional<yaml::Node> tree;
         for (int pass = 0; pass < validationPassesMax; ++pass) {
             const auto errors = m_validator.validate(text, m_fileKind);
-            const auto parsed = errors.empty() ? nullptr : makeDocument(text, {.file = {}, .line = 1}).root;
+            const auto parsed = errors.empty() ? nullptr : deploy::makeDocument(text, {.file = {}, .line = 1}).root;
             if (!parsed)
                 return;
             if (!tree)
@@ -227,7 +229,7 @@ private:
             if (!handleErrors(errors, locatedValues))
                 return;
             removeMarkedKeys(*tree);
-            text = toBlockYaml(*tree);
+            text = deploy::toBlockYaml(*tree);
         }
     }
 
@@ -247,7 +249,8 @@ private:
                 isBuiltIn ? Uncertainty::LaterRelease : uncertaintyOf(error, located, locatedValues);
             const yaml::Node* node = located == nullptr ? nullptr : isKey ? located->key : located->value;
             if (!isBuiltIn)
-                addRejection(node == nullptr ? m_document.location : locationOf(*node, m_document.location.file),
+                addRejection(
+                    node == nullptr ? m_document.location : deploy::locationOf(*node, m_document.location.file),
                     error.message, uncertainty, isKey || messageMatches(error, aboutKeys));
             // Without an image or version, an unknown top-level key suggests that the file is for another program.
             const bool mayBelongToOtherProgram =
@@ -276,7 +279,7 @@ private:
         static const Regex missing = *Regex::compile(
             "^no (global|Slack|discord) |^missing .*(URL|url|key|token|chat_id|authorization)|^(either|one of) ");
         if (!m_isTemplate)
-            m_isTemplate = isTemplateFile(m_document);
+            m_isTemplate = deploy::isTemplateFile(m_document);
         if (*m_isTemplate || isCausedByPlaceholder(error, located, locatedValues))
             return Uncertainty::Placeholder;
         const std::string& key = error.unknownKey;
@@ -287,13 +290,13 @@ private:
             return Uncertainty::LaterRelease;
         // Secrets are often separate values that are passed when the chart is installed.
         const bool isFromChart = messageMatches(error, missing) &&
-            (!m_document.originalText.empty() || m_document.text == toBlockYaml(*m_document.root));
+            (!m_document.originalText.empty() || m_document.text == deploy::toBlockYaml(*m_document.root));
         return isFromChart ? Uncertainty::CompletedAtDeployment : Uncertainty::None;
     }
 
-    const DeployedServer& m_server;
+    const deploy::DeployedServer& m_server;
     const ServerFileValidator& m_validator;
-    const SourceDocument& m_document;
+    const deploy::SourceDocument& m_document;
     ValidatedFileKind m_fileKind;
     std::vector<FileRejection> m_rejections;
     /// Cached result: whether a templating tool processes the file before deployment.
@@ -301,17 +304,17 @@ private:
     bool m_hasRemovedKeys = false;
 };
 
-std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> filesLoadedBy(
-    const DeployedServer& server, const ServerFile* main)
+std::vector<std::pair<const deploy::SourceDocument*, ValidatedFileKind>> filesLoadedBy(
+    const deploy::DeployedServer& server, const deploy::ServerFile* main)
 {
-    std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> out;
+    std::vector<std::pair<const deploy::SourceDocument*, ValidatedFileKind>> out;
     const auto addNamed = [&](std::string_view key, ValidatedFileKind fileKind) {
-        for (const SourceDocument* document : referencedDocuments(server, *main, key))
+        for (const deploy::SourceDocument* document : deploy::referencedDocuments(server, *main, key))
             out.emplace_back(document, fileKind);
     };
     if (main != nullptr) {
         out.emplace_back(&main->document, ValidatedFileKind::Configuration);
-        if (server.kind == ServerKind::Prometheus) {
+        if (server.kind == deploy::ServerKind::Prometheus) {
             addNamed("scrape_config_files", ValidatedFileKind::ScrapeConfigs);
             addNamed("rule_files", ValidatedFileKind::Rules);
         } else {
@@ -319,24 +322,24 @@ std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> filesLoadedBy(
         }
     }
     if (server.prometheus)
-        for (const SourceDocument& document : server.prometheus->ruleResources)
+        for (const deploy::SourceDocument& document : server.prometheus->ruleResources)
             out.emplace_back(&document, ValidatedFileKind::RuleResource);
     return out;
 }
 
 } // namespace
 
-std::vector<FileRejection> findFileRejections(const Deployment& deployment)
+std::vector<FileRejection> findFileRejections(const deploy::Deployment& deployment)
 {
     std::vector<FileRejection> out;
     if (deployment.isRunning)
         return out; // running servers have accepted their files, and serve them reformatted
     const std::string emptyText;
     std::set<std::tuple<SourceLocation, std::size_t, std::string>> seen;
-    for (const DeployedServer& server : deployment.servers) {
-        if (server.kind == ServerKind::Other || isLegacyRelease(server))
+    for (const deploy::DeployedServer& server : deployment.servers) {
+        if (server.kind == deploy::ServerKind::Other || isLegacyRelease(server))
             continue;
-        const ServerFile* main = configurationFile(server);
+        const deploy::ServerFile* main = deploy::configurationFile(server);
         const ServerFileValidator validator(server, main == nullptr ? emptyText : main->document.text);
         for (const auto& [document, fileKind] : filesLoadedBy(server, main))
             if (document->known &&
@@ -358,4 +361,4 @@ std::optional<std::string> dummyValueFor(std::string_view key)
     return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// An error that a server would report when it loads one of its files.
 struct FileRejection {
@@ -27,7 +27,7 @@ struct FileRejection {
         CompletedAtDeployment,
     };
 
-    const DeployedServer* server = nullptr;
+    const deploy::DeployedServer* server = nullptr;
     SourceLocation location;
     std::string message; ///< the upstream error message
     /// The Prometheus or Alertmanager release that rejects the file with `message`, such as "0.28".
@@ -41,10 +41,10 @@ struct FileRejection {
 
 /// Validates every file that the servers load. If several servers of the same release share a file, its errors are
 /// reported once.
-std::vector<FileRejection> findFileRejections(const Deployment& deployment);
+std::vector<FileRejection> findFileRejections(const deploy::Deployment& deployment);
 
 /// Returns a valid dummy value for the configuration key `key`, or std::nullopt if none is known. The dummy replaces an
 /// unexpanded placeholder, so that validation can continue.
 std::optional<std::string> dummyValueFor(std::string_view key);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

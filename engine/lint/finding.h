@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 enum class Severity {
     Error, ///< the deployment is not highly available, or notifies wrongly
@@ -36,7 +36,7 @@ struct CheckFinding {
     std::vector<std::string> subjects = {};
     /// The category of server facts that the finding concerns, such as the alerting rules. Set only by lint rules that
     /// compare several categories.
-    std::optional<ServerAspect> aspect = {};
+    std::optional<deploy::ServerAspect> aspect = {};
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -34,4 +34,4 @@ bool isAmongSubjects(std::string_view name, const std::vector<std::string>& subj
     return std::ranges::any_of(subjects, [&](const std::string& subject) { return containsWholeName(subject, name); });
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

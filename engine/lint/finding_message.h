@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// The message of a finding, or a part of one.
 struct FindingMessage {
@@ -44,4 +44,4 @@ template <class... Parts> FindingMessage formatMessage(std::string_view pattern,
 /// "alertmanager-1:9093" and of "alertmanager-1 on mon1", but not of "alertmanager-10".
 bool isAmongSubjects(std::string_view name, const std::vector<std::string>& subjects);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

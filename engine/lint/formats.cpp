@@ -11,7 +11,7 @@
 #include <map>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -103,7 +103,7 @@ std::vector<CheckCoverage::UncheckedGap> mergeDuplicateGaps(const CheckCoverage&
     std::vector<CheckCoverage::UncheckedGap> out;
     for (const auto& unchecked : coverage.gaps) {
         const auto duplicate = std::ranges::find_if(out, [&](const CheckCoverage::UncheckedGap& other) {
-            return unchecked.listed.gap.reason == Gap::Reason::Unknown &&
+            return unchecked.listed.gap.reason == deploy::Gap::Reason::Unknown &&
                 other.listed.gap.text == unchecked.listed.gap.text && !unchecked.listed.servers.empty();
         });
         if (duplicate == out.end()) {
@@ -132,7 +132,7 @@ std::string coverageText(const CheckCoverage& coverage, bool isVerbose)
     if (shown < gaps.size())
         std::ranges::stable_sort(gaps, [](const auto& a, const auto& b) { return a.rules.size() > b.rules.size(); });
     for (std::size_t i = 0; i < shown; ++i)
-        out += "  - " + escapeLineForDisplay(formatGapLine(gaps[i].listed)) + "\n" +
+        out += "  - " + escapeLineForDisplay(deploy::formatGapLine(gaps[i].listed)) + "\n" +
             (isVerbose ? wrapWithPrefix("    ", describeIncompleteRules(gaps[i].rules)) : "");
     if (shown < gaps.size())
         out += "  - and " + std::to_string(gaps.size() - shown) +
@@ -154,9 +154,10 @@ std::string formatTextReport(const std::vector<CheckFinding>& findings, const st
 
 std::string describeGapWithoutLocation(const CheckCoverage::UncheckedGap& unchecked)
 {
-    GapWithServers listed = unchecked.listed;
+    deploy::GapWithServers listed = unchecked.listed;
     listed.gap.location = {};
-    return formatGapLine(listed) + (unchecked.rules.empty() ? "" : " " + describeIncompleteRules(unchecked.rules));
+    return deploy::formatGapLine(listed) +
+        (unchecked.rules.empty() ? "" : " " + describeIncompleteRules(unchecked.rules));
 }
 
 void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
@@ -171,14 +172,14 @@ void writeCoverage(json::Writer& out, const CheckCoverage& coverage)
 {
     out.field("complete", coverage.gaps.empty()).key("groups").beginArray();
     for (const auto& group : coverage.groups) {
-        out.beginObject().field("kind", group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager");
+        out.beginObject().field("kind", group.kind == deploy::ServerKind::Prometheus ? "prometheus" : "alertmanager");
         writeStringArray(out, "servers", group.servers);
         out.endObject();
     }
     out.endArray().key("gaps").beginArray();
     for (const auto& unchecked : coverage.gaps) {
-        const Gap& gap = unchecked.listed.gap;
-        out.beginObject().field("why", keywordOf(gap.reason)).field("aspect", keywordOf(gap.aspect));
+        const deploy::Gap& gap = unchecked.listed.gap;
+        out.beginObject().field("why", deploy::keywordOf(gap.reason)).field("aspect", deploy::keywordOf(gap.aspect));
         out.field("file", gap.location.file).field("line", gap.location.line).field("message", gap.text);
         writeStringArray(out, "servers", unchecked.listed.servers);
         writeStringArray(out, "rules", unchecked.rules);
@@ -228,7 +229,7 @@ CiReport makeCiReport(const std::vector<CheckFinding>& findings, const CheckCove
         .placeholderTestName = coverage.gaps.empty() ? "all rules" : "all rules that could be applied"};
     for (const auto& unchecked : coverage.gaps)
         out.skippedItems.push_back({.location = unchecked.listed.gap.location,
-            .name = formatGapLine(unchecked.listed),
+            .name = deploy::formatGapLine(unchecked.listed),
             .text = describeGapWithoutLocation(unchecked)});
     return out;
 }
@@ -377,4 +378,4 @@ std::string renderJunit(const CiReport& report)
     return out + "  </testsuite>\n</testsuites>\n";
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

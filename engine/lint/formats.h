@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// An output format that `halab check --format` can select.
 struct CheckOutputFormat {
@@ -67,4 +67,4 @@ std::string renderJunit(const CiReport& report);
 /// Formats a location as "conf/rules.yml:9:3".
 std::string formatCompilerLocation(const SourceLocation& location);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -12,7 +12,7 @@
 #include <set>
 #include <tuple>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -28,10 +28,10 @@ std::string_view replicaNamePrefix(std::string_view name)
 }
 
 /// Returns the contents of the server's --config.file, or nullptr if the file is missing or empty.
-const std::string* configTextOf(const DeployedServer& server)
+const std::string* configTextOf(const deploy::DeployedServer& server)
 {
-    const SourceValue* path = server.flag("config.file");
-    const ServerFile* file = path == nullptr ? nullptr : server.file(path->value);
+    const deploy::SourceValue* path = server.flag("config.file");
+    const deploy::ServerFile* file = path == nullptr ? nullptr : server.file(path->value);
     return file == nullptr || file->document.text.empty() ? nullptr : &file->document.text;
 }
 
@@ -47,23 +47,23 @@ struct ScrapedTargets {
     bool isKnown = true;
 };
 
-ScrapedTargets scrapedTargetsOf(const DeploymentView& view, const DeployedServer& server)
+ScrapedTargets scrapedTargetsOf(const DeploymentView& view, const deploy::DeployedServer& server)
 {
     ScrapedTargets out;
     if (!server.prometheus)
         return out;
-    const auto resolvesToKind = [&](const SourceValue& target, ServerKind kind) {
+    const auto resolvesToKind = [&](const deploy::SourceValue& target, deploy::ServerKind kind) {
         return std::ranges::any_of(view.resolveAddress(server, target, kind).servers,
-            [&](const DeployedServer* resolved) { return resolved->kind == kind; });
+            [&](const deploy::DeployedServer* resolved) { return resolved->kind == kind; });
     };
-    const auto add = [&](const SourceValue& target) {
-        if (isLoopback(parseHostAndPort(target.value).host) || resolvesToKind(target, ServerKind::Prometheus))
+    const auto add = [&](const deploy::SourceValue& target) {
+        if (isLoopback(parseHostAndPort(target.value).host) || resolvesToKind(target, deploy::ServerKind::Prometheus))
             return;
         out.allTargets.insert(target.value);
-        if (!resolvesToKind(target, ServerKind::Alertmanager))
+        if (!resolvesToKind(target, deploy::ServerKind::Alertmanager))
             out.explicitTargets.insert(target.value);
     };
-    for (const ScrapeJob& job : server.prometheus->jobs) {
+    for (const deploy::ScrapeJob& job : server.prometheus->jobs) {
         std::ranges::for_each(job.targets.staticTargets, add);
         for (const std::string& target : job.targets.fileSdTargets)
             add({.value = target, .location = {}});
@@ -75,9 +75,9 @@ ScrapedTargets scrapedTargetsOf(const DeploymentView& view, const DeployedServer
     return out;
 }
 
-bool isShard(const DeployedServer& server)
+bool isShard(const deploy::DeployedServer& server)
 {
-    return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &ScrapeJob::isSharded);
+    return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &deploy::ScrapeJob::isSharded);
 }
 
 /// Returns true if more than half of the scrape targets in the larger set are also in the other set. If `areReplicas`
@@ -91,7 +91,7 @@ bool targetsMostlyOverlap(const std::set<std::string>& a, const std::set<std::st
 
 /// Returns true if the external labels mark the two servers as replicas. The servers must have different values for a
 /// label whose name contains "replica". All other external labels must be equal.
-bool areLabelledAsReplicas(const DeployedServer& a, const DeployedServer& b)
+bool areLabelledAsReplicas(const deploy::DeployedServer& a, const deploy::DeployedServer& b)
 {
     if (!a.prometheus || !b.prometheus)
         return false;
@@ -118,7 +118,7 @@ bool isReplicaLabelName(std::string_view label)
 
 /// Returns the external labels of a Prometheus without the replica labels. The remaining labels identify its site. If a
 /// label's value refers to a known environment variable, "|" and the variable's value are appended.
-std::map<std::string, std::string> siteLabelsOf(const DeployedServer& server)
+std::map<std::string, std::string> siteLabelsOf(const deploy::DeployedServer& server)
 {
     std::map<std::string, std::string> out;
     if (!server.prometheus)
@@ -138,7 +138,7 @@ std::map<std::string, std::string> siteLabelsOf(const DeployedServer& server)
 struct ReplicaCandidate {
     /// Index into Deployment::servers.
     std::size_t index;
-    const DeployedServer* server;
+    const deploy::DeployedServer* server;
     std::string_view namePrefix;
     const std::string* configText;
     std::size_t configHash;
@@ -159,7 +159,7 @@ bool areEqualIgnoringDigits(std::string a, std::string b)
 bool scrapeSameHosts(const ReplicaCandidate& a, const ReplicaCandidate& b)
 {
     const auto isQualifiedName = [](const std::string& target) { return target.find('.') != std::string::npos; };
-    const auto valuesOf = [](const DeployedServer& server) {
+    const auto valuesOf = [](const deploy::DeployedServer& server) {
         std::vector<std::string> out;
         for (const auto& label : server.prometheus->externalLabels)
             out.push_back(label.second.value);
@@ -195,7 +195,7 @@ bool areLikelyReplicas(const ReplicaCandidate& a, const ReplicaCandidate& b, boo
         return false;
     const std::set<std::string>&targetsA = a.scraped.allTargets, &targetsB = b.scraped.allTargets;
     // Two sites may have the same configuration, and even use the same discovery service.
-    if (a.server->kind == ServerKind::Prometheus && a.siteLabels != b.siteLabels)
+    if (a.server->kind == deploy::ServerKind::Prometheus && a.siteLabels != b.siteLabels)
         return targetsMostlyOverlap(a.scraped.explicitTargets, b.scraped.explicitTargets, false);
     const bool isSameText = a.configText != nullptr && b.configText != nullptr && a.configHash == b.configHash &&
         *a.configText == *b.configText;
@@ -214,18 +214,19 @@ void DeploymentView::findGroups()
 {
     const auto& servers = deployment().servers;
     DisjointSets replicaSets(servers.size());
-    const auto indexOf = [&](const DeployedServer* server) {
+    const auto indexOf = [&](const deploy::DeployedServer* server) {
         return static_cast<std::size_t>(server - servers.data());
     };
     std::vector<std::size_t> monitoringIndices;
     for (std::size_t i = 0; i < servers.size(); ++i)
-        if (servers[i].kind != ServerKind::Other)
+        if (servers[i].kind != deploy::ServerKind::Other)
             monitoringIndices.push_back(i);
 
     // Only servers of the same kind, site group and shard are compared.
-    std::map<std::tuple<ServerKind, std::string_view, std::string_view>, std::vector<ReplicaCandidate>> candidates;
+    std::map<std::tuple<deploy::ServerKind, std::string_view, std::string_view>, std::vector<ReplicaCandidate>>
+        candidates;
     for (const auto i : monitoringIndices) {
-        const DeployedServer& server = servers[i];
+        const deploy::DeployedServer& server = servers[i];
         if (isShard(server))
             continue;
         const auto* text = configTextOf(server);
@@ -244,23 +245,25 @@ void DeploymentView::findGroups()
                     areLikelyReplicas(*a, *b, deployment().isRunning))
                     replicaSets.join(a->index, b->index);
 
-    const auto joinAll = [&](const std::vector<const DeployedServer*>& members) {
-        for (const DeployedServer* member : members)
+    const auto joinAll = [&](const std::vector<const deploy::DeployedServer*>& members) {
+        for (const deploy::DeployedServer* member : members)
             replicaSets.join(indexOf(members.front()), indexOf(member));
     };
     for (const auto i : monitoringIndices) {
-        const DeployedServer& server = servers[i];
-        for (const SourceValue* peer : server.flagsNamed("cluster.peer"))
-            for (const DeployedServer* other : resolveAddress(server, *peer, ServerKind::Alertmanager).servers)
+        const deploy::DeployedServer& server = servers[i];
+        for (const deploy::SourceValue* peer : server.flagsNamed("cluster.peer"))
+            for (const deploy::DeployedServer* other :
+                resolveAddress(server, *peer, deploy::ServerKind::Alertmanager).servers)
                 if (other->kind == server.kind)
                     replicaSets.join(i, indexOf(other));
         if (!server.prometheus)
             continue;
-        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
-            std::vector<const DeployedServer*> members;
-            for (const SourceValue& target : entry.targets.staticTargets)
-                for (const DeployedServer* member : resolveAddress(server, target, ServerKind::Alertmanager).servers)
-                    if (member->kind == ServerKind::Alertmanager)
+        for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
+            std::vector<const deploy::DeployedServer*> members;
+            for (const deploy::SourceValue& target : entry.targets.staticTargets)
+                for (const deploy::DeployedServer* member :
+                    resolveAddress(server, target, deploy::ServerKind::Alertmanager).servers)
+                    if (member->kind == deploy::ServerKind::Alertmanager)
                         members.push_back(member);
             joinAll(members);
         }
@@ -274,9 +277,9 @@ void DeploymentView::findGroups()
         ReplicaGroup& group = m_groups[known->second];
         group.servers.push_back(&servers[i]);
         m_groupIndexByServer[&servers[i]] = known->second;
-        const WorkloadResource* resource = resourceOf(servers[i]);
+        const deploy::WorkloadResource* resource = resourceOf(servers[i]);
         group.isSizeKnown = group.isSizeKnown && (resource == nullptr || resource->replicas.has_value());
     }
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -9,7 +9,7 @@
 #include <iterator>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::lint {
 
 namespace {
 
@@ -17,34 +17,34 @@ constexpr char nodeFlagsFile[] = "lab.yaml"; ///< the file in which a lab define
 
 /// Converts lab nodes to linter input. Each node's files go into a directory named after the node. Nodes cannot share a
 /// file here, because their copies may have been edited separately.
-DeploymentInput makeInputFromNodes(const std::vector<lab::NodeSpec>& nodes)
+deploy::DeploymentInput makeInputFromNodes(const std::vector<lab::NodeSpec>& nodes)
 {
-    DeploymentInput input;
+    deploy::DeploymentInput input;
     input.deployment.isLab = true;
     for (auto node : nodes) {
         node.originalFiles = node.files;
         for (const auto& [path, text] : node.files) {
             node.sources[path] = path.substr(path.starts_with('/') ? 1 : 0);
-            input.files[resolvePath(node.name, node.sources[path])] = text;
+            input.files[deploy::resolvePath(node.name, node.sources[path])] = text;
         }
-        auto server = makeLabDeployment({node}, node.name).servers.front();
+        auto server = deploy::makeLabDeployment({node}, node.name).servers.front();
         server.site.clear(); // all nodes share one network
         input.deployment.servers.push_back(std::move(server));
     }
     return input;
 }
 
-lab::LintFinding toLabFinding(const lint::CheckFinding& finding, const std::vector<lab::NodeSpec>& nodes)
+lab::LintFinding toLabFinding(const CheckFinding& finding, const std::vector<lab::NodeSpec>& nodes)
 {
     using Weight = lab::LintFinding::Severity;
-    lab::LintFinding out{.rule = lint::isLoaderFinding(finding) ? lab::LintFinding::unreadableRule : finding.rule,
-        .severity = finding.severity == lint::Severity::Error ? Weight::Error
-            : finding.severity == lint::Severity::Warning     ? Weight::Warning
-                                                              : Weight::Hint,
+    lab::LintFinding out{.rule = isLoaderFinding(finding) ? lab::LintFinding::unreadableRule : finding.rule,
+        .severity = finding.severity == Severity::Error ? Weight::Error
+            : finding.severity == Severity::Warning     ? Weight::Warning
+                                                        : Weight::Hint,
         .message = finding.message,
         .fix = finding.fix};
     for (const auto& node : nodes) {
-        const auto path = relativeToFolder(node.name, finding.location.file);
+        const auto path = deploy::relativeToFolder(node.name, finding.location.file);
         if (path.empty())
             continue;
         out.node = node.name;
@@ -59,26 +59,22 @@ lab::LintFinding toLabFinding(const lint::CheckFinding& finding, const std::vect
 
 } // namespace
 
-} // namespace halab::deploy
-
-namespace halab::lab {
-
-std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes)
+std::vector<lab::LintFinding> lintNodes(const std::vector<lab::NodeSpec>& nodes)
 {
-    std::vector<LintFinding> out;
-    const auto findings = deploy::lint::checkDeployment(deploy::makeInputFromNodes(nodes));
-    std::ranges::transform(findings, std::back_inserter(out),
-        [&](const deploy::lint::CheckFinding& finding) { return deploy::toLabFinding(finding, nodes); });
-    std::ranges::stable_sort(out, {}, &LintFinding::severity);
+    std::vector<lab::LintFinding> out;
+    const auto findings = checkDeployment(makeInputFromNodes(nodes));
+    std::ranges::transform(
+        findings, std::back_inserter(out), [&](const CheckFinding& finding) { return toLabFinding(finding, nodes); });
+    std::ranges::stable_sort(out, {}, &lab::LintFinding::severity);
     return out;
 }
 
-bool isLintRule(std::string_view rule) { return deploy::lint::findRule(rule) != nullptr; }
+bool isLintRule(std::string_view rule) { return findRule(rule) != nullptr; }
 
-const std::vector<LintFinding>* NodeLintCache::findingsFor(const std::vector<NodeSpec>& nodes)
+const std::vector<lab::LintFinding>* NodeLintCache::findingsFor(const std::vector<lab::NodeSpec>& nodes)
 {
     const bool isUpToDate =
-        nodes.size() == m_lintedInputs.size() && std::ranges::all_of(nodes, [&](const NodeSpec& node) {
+        nodes.size() == m_lintedInputs.size() && std::ranges::all_of(nodes, [&](const lab::NodeSpec& node) {
             const auto cached = m_lintedInputs.find(node.name);
             return cached != m_lintedInputs.end() && cached->second.flags == node.arguments &&
                 cached->second.files == node.files;
@@ -92,4 +88,4 @@ const std::vector<LintFinding>* NodeLintCache::findingsFor(const std::vector<Nod
     return &m_findings;
 }
 
-} // namespace halab::lab
+} // namespace halab::lint

@@ -10,11 +10,13 @@
 #include <vector>
 
 namespace halab::lab {
-
 struct NodeSpec;
+}
+
+namespace halab::lint {
 
 /// Returns the findings about all nodes together, errors first.
-std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes);
+std::vector<lab::LintFinding> lintNodes(const std::vector<lab::NodeSpec>& nodes);
 bool isLintRule(std::string_view rule);
 
 /// Caches the result of lintNodes() until a file or a flag changes.
@@ -22,7 +24,7 @@ class NodeLintCache {
 public:
     /// Returns the findings, linting again if the nodes have changed. The cache owns the result, which is never
     /// nullptr.
-    const std::vector<LintFinding>* findingsFor(const std::vector<NodeSpec>& nodes);
+    const std::vector<lab::LintFinding>* findingsFor(const std::vector<lab::NodeSpec>& nodes);
 
 private:
     struct NodeInputs {
@@ -32,7 +34,7 @@ private:
     };
 
     std::map<std::string, NodeInputs> m_lintedInputs; ///< the inputs that produced m_findings, by node name
-    std::vector<LintFinding> m_findings;
+    std::vector<lab::LintFinding> m_findings;
 };
 
-} // namespace halab::lab
+} // namespace halab::lint

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -23,9 +23,9 @@ bool isSuppressedByComment(const DeploymentView& view, const CheckFinding& findi
 
 /// Redacts secrets in the findings, because they end up in CI logs. An automatic repair that contains a secret is
 /// dropped instead, because a redacted repair would no longer match the file.
-void redactFindings(const Deployment& deployment, std::vector<CheckFinding>& findings)
+void redactFindings(const deploy::Deployment& deployment, std::vector<CheckFinding>& findings)
 {
-    const auto secrets = findings.empty() ? redact::SecretSet() : findSecrets(deployment);
+    const auto secrets = findings.empty() ? redact::SecretSet() : deploy::findSecrets(deployment);
     const auto hasSecret = [&](const std::string& text) { return redact::redactMessage(text, secrets) != text; };
     for (CheckFinding& finding : findings) {
         finding.message = redact::redactMessage(finding.message, secrets);
@@ -60,7 +60,7 @@ bool lineSuppressesRule(std::string_view line, std::string_view rule)
     return false;
 }
 
-std::vector<CheckFinding> checkDeployment(const DeploymentInput& input)
+std::vector<CheckFinding> checkDeployment(const deploy::DeploymentInput& input)
 {
     const DeploymentView view(input);
     std::vector<CheckFinding> findings;
@@ -80,4 +80,4 @@ std::vector<CheckFinding> checkDeployment(const DeploymentInput& input)
     return findings;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

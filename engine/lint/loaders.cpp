@@ -14,7 +14,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -82,10 +82,10 @@ template <class T> Status statusOf(const Result<T>& result)
 }
 
 /// Returns the numbers of the emulated releases of this server kind, oldest first.
-std::vector<int> emulatedReleaseNumbers(ServerKind kind)
+std::vector<int> emulatedReleaseNumbers(deploy::ServerKind kind)
 {
     std::vector<int> out;
-    if (kind == ServerKind::Prometheus)
+    if (kind == deploy::ServerKind::Prometheus)
         std::ranges::transform(prometheus::releases(), std::back_inserter(out), &prometheus::Traits::number);
     else
         std::ranges::transform(alertmanager::releases(), std::back_inserter(out), &alertmanager::Traits::minor);
@@ -94,7 +94,7 @@ std::vector<int> emulatedReleaseNumbers(ServerKind kind)
 
 } // namespace
 
-ServerFileValidator::ServerFileValidator(const DeployedServer& server, const std::string& mainConfigText)
+ServerFileValidator::ServerFileValidator(const deploy::DeployedServer& server, const std::string& mainConfigText)
     : m_server(server)
     , m_mainConfigText(mainConfigText)
 {
@@ -120,7 +120,7 @@ std::string ServerFileValidator::cacheKey() const
     std::string out = m_mayBeNewer ? "+" : "";
     for (const int release : m_releases)
         out += std::to_string(release) + " ";
-    for (const SourceValue* features : m_server.flagsNamed("enable-feature"))
+    for (const deploy::SourceValue* features : m_server.flagsNamed("enable-feature"))
         out += features->value + ",";
     return out + (m_server.areFlagsKnown ? "" : "?") + (isAgent(m_server) ? "agent" : "");
 }
@@ -128,12 +128,12 @@ std::string ServerFileValidator::cacheKey() const
 bool ServerFileValidator::hasFeature(std::string_view name) const
 {
     return std::ranges::any_of(m_server.flagsNamed("enable-feature"),
-        [&](const SourceValue* features) { return features->value.find(name) != std::string::npos; });
+        [&](const deploy::SourceValue* features) { return features->value.find(name) != std::string::npos; });
 }
 
 Status ServerFileValidator::load(const std::string& text, ValidatedFileKind fileKind, int release) const
 {
-    if (m_server.kind == ServerKind::Alertmanager) {
+    if (m_server.kind == deploy::ServerKind::Alertmanager) {
         using alertmanager::MatcherMode;
         const auto& traits = alertmanager::closestRelease(release);
         if (fileKind == ValidatedFileKind::Template)
@@ -164,7 +164,7 @@ Status ServerFileValidator::load(const std::string& text, ValidatedFileKind file
     }
     // If the flags are not fully known, assume that optional features are enabled.
     const bool mayHaveAnyFeature = !m_server.areFlagsKnown || m_server.isOperatorManaged ||
-        !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &SourceValue::known);
+        !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &deploy::SourceValue::known);
     auto semantics =
         hasFeature("promql-3") && !traits.isAtLeast(prometheus::v3_0) ? promql::Semantics::v3 : *traits.semantics;
     if (m_mayBeNewer && release == m_releases.front()) // announced features need no flag in a newer release
@@ -191,4 +191,4 @@ std::vector<LoaderError> ServerFileValidator::validate(const std::string& text, 
     return out;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

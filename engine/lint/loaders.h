@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// The kind of file to validate, which determines the parser to use. RuleResource is the spec of a PrometheusRule
 /// resource.
@@ -29,7 +29,7 @@ class ServerFileValidator {
 public:
     /// Creates a validator for the files of `server`. `mainConfigText` is the text of its main configuration file, from
     /// which the server's other files inherit settings. Both arguments must outlive this object.
-    ServerFileValidator(const DeployedServer& server, const std::string& mainConfigText);
+    ServerFileValidator(const deploy::DeployedServer& server, const std::string& mainConfigText);
 
     std::vector<LoaderError> validate(const std::string& text, ValidatedFileKind fileKind) const;
 
@@ -44,11 +44,11 @@ private:
     Status load(const std::string& text, ValidatedFileKind fileKind, int release) const;
     bool hasFeature(std::string_view name) const;
 
-    const DeployedServer& m_server;
+    const deploy::DeployedServer& m_server;
     const std::string& m_mainConfigText;
     /// The releases to validate with, numbered as in base/release_flag.h. The first one supplies the error messages.
     std::vector<int> m_releases;
     bool m_mayBeNewer = false;
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

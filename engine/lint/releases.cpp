@@ -16,12 +16,12 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// stands for the image tag "latest", which is newer than every known release
-constexpr Version latestTagVersion{.major = 999};
+constexpr deploy::Version latestTagVersion{.major = 999};
 
 /// The help, version and shell completion flags. Both Prometheus and Alertmanager have them.
 constexpr std::array<std::string_view, 7> helpFlags{
@@ -29,34 +29,39 @@ constexpr std::array<std::string_view, 7> helpFlags{
 
 /// Looks up which releases of Prometheus or Alertmanager have the flag `name`. Returns std::nullopt if no upstream
 /// build has the flag.
-std::optional<ReleaseFlag> findUpstreamFlag(ServerKind kind, std::string_view name)
+std::optional<ReleaseFlag> findUpstreamFlag(deploy::ServerKind kind, std::string_view name)
 {
     if (std::ranges::find(helpFlags, name) != helpFlags.end())
         return ReleaseFlag{.name = name};
-    const auto flag = kind == ServerKind::Prometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
+    const auto flag =
+        kind == deploy::ServerKind::Prometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
     return flag && !flag->isLabOnly() && flag->note != ReleaseFlag::Note::DebianOnly ? flag : std::nullopt;
 }
 
 /// Converts a release number as used in ReleaseFlag: 305 is 3.5.
-constexpr Version versionFromReleaseNumber(int number) { return {.major = number / 100, .minor = number % 100}; }
+constexpr deploy::Version versionFromReleaseNumber(int number)
+{
+    return {.major = number / 100, .minor = number % 100};
+}
 
-std::string formatMajorMinor(const Version& version)
+std::string formatMajorMinor(const deploy::Version& version)
 {
     return std::to_string(version.major) + "." + std::to_string(version.minor);
 }
 
 /// Returns the newest release whose flags and keys we know completely.
-Version newestKnownVersion(ServerKind kind)
+deploy::Version newestKnownVersion(deploy::ServerKind kind)
 {
-    auto out = versionFromReleaseNumber(
-        kind == ServerKind::Prometheus ? prometheus::newestRelease().number : alertmanager::newestRelease().minor);
+    auto out = versionFromReleaseNumber(kind == deploy::ServerKind::Prometheus ? prometheus::newestRelease().number
+                                                                               : alertmanager::newestRelease().minor);
     out.patch = 999;
     return out;
 }
 
 /// Parses `flag` with HA Lab's flag parser, and returns the error if the value is an invalid duration. Otherwise
 /// returns an empty string. Other errors are ignored, because the real server may accept values that HA Lab rejects.
-std::string durationFlagError(const DeployedServer& server, const Version& version, const ServerFlag& flag)
+std::string durationFlagError(
+    const deploy::DeployedServer& server, const deploy::Version& version, const deploy::ServerFlag& flag)
 {
     if (!flag.value.known || flag.value.value.empty())
         return {};
@@ -64,7 +69,7 @@ std::string durationFlagError(const DeployedServer& server, const Version& versi
     alertmanager::Options alertmanagerOptions(alertmanager::newestRelease());
     prometheus::Options prometheusOptions(prometheus::newestRelease());
     std::vector<std::string> arguments{"--" + flag.name + "=" + flag.value.value};
-    if (server.kind == ServerKind::Prometheus) {
+    if (server.kind == deploy::ServerKind::Prometheus) {
         prometheus::bindFlags(flags, prometheusOptions);
     } else {
         alertmanager::bindFlags(flags, alertmanagerOptions);
@@ -74,7 +79,7 @@ std::string durationFlagError(const DeployedServer& server, const Version& versi
             arguments.emplace_back("--cluster.listen-address=");
     }
     Status status = flags.parse(arguments);
-    if (status && server.kind == ServerKind::Alertmanager)
+    if (status && server.kind == deploy::ServerKind::Alertmanager)
         status = alertmanager::checkRelease(alertmanagerOptions);
     const auto errorContains = [&](std::string_view text) {
         return status.error().message.find(text) != std::string::npos;
@@ -91,17 +96,18 @@ constexpr std::array<std::string_view, 8> misplacedInAlertmanager{
 
 } // namespace
 
-bool isReleaseAssumed(const DeployedServer& server)
+bool isReleaseAssumed(const deploy::DeployedServer& server)
 {
-    return std::ranges::any_of(server.gaps,
-        [](const Gap& gap) { return gap.aspect == ServerAspect::Release && gap.reason == Gap::Reason::Assumed; });
+    return std::ranges::any_of(server.gaps, [](const deploy::Gap& gap) {
+        return gap.aspect == deploy::ServerAspect::Release && gap.reason == deploy::Gap::Reason::Assumed;
+    });
 }
 
-std::optional<Version> releaseOf(const DeployedServer& server)
+std::optional<deploy::Version> releaseOf(const deploy::DeployedServer& server)
 {
     if (server.isOperatorManaged)
         return isReleaseAssumed(server) ? std::nullopt : server.version;
-    if (server.image.empty() || !hasDirectEntrypoint(server.image))
+    if (server.image.empty() || !deploy::hasDirectEntrypoint(server.image))
         return std::nullopt;
     const std::string_view name = std::string_view(server.image).substr(server.image.rfind('/') + 1);
     const bool isLatest = name.find('@') == std::string_view::npos &&
@@ -109,30 +115,32 @@ std::optional<Version> releaseOf(const DeployedServer& server)
     return isLatest ? std::optional(latestTagVersion) : server.version;
 }
 
-std::string releaseName(const DeployedServer& server)
+std::string releaseName(const deploy::DeployedServer& server)
 {
-    return std::string(server.kind == ServerKind::Prometheus ? "Prometheus" : "Alertmanager") +
+    return std::string(server.kind == deploy::ServerKind::Prometheus ? "Prometheus" : "Alertmanager") +
         (server.version && !isReleaseAssumed(server) ? " " + formatMajorMinor(*server.version) : "");
 }
 
-std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& flag)
+std::string flagRejectionReason(const deploy::DeployedServer& server, const deploy::ServerFlag& flag)
 {
     const auto version = releaseOf(server);
     // Each release that we emulate validates the URL, so an unknown release does too.
-    if (server.kind == ServerKind::Alertmanager && flag.name == "web.external-url" && server.receivesFlagsDirectly &&
-        flag.value.known && !hasPlaceholder(flag.value.value) &&
-        (!server.version || *server.version >= Version{.minor = 25}) && !flag.value.value.starts_with("http"))
+    if (server.kind == deploy::ServerKind::Alertmanager && flag.name == "web.external-url" &&
+        server.receivesFlagsDirectly && flag.value.known && !deploy::hasPlaceholder(flag.value.value) &&
+        (!server.version || *server.version >= deploy::Version{.minor = 25}) && !flag.value.value.starts_with("http"))
         if (const auto url = alertmanager::externalUrl(flag.value.value, "localhost", ":9093"); !url)
             return url.error().message + ".";
-    if (!version || !server.receivesFlagsDirectly || server.kind == ServerKind::Other || isLegacyRelease(server))
+    if (!version || !server.receivesFlagsDirectly || server.kind == deploy::ServerKind::Other ||
+        isLegacyRelease(server))
         return {};
-    const bool isPrometheus = server.kind == ServerKind::Prometheus;
+    const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
     if (flag.hasOneDash)
         return I18n::tr("Flags begin with two dashes.");
     const std::string name = flag.name.starts_with("no-") ? flag.name.substr(3) : flag.name;
     const auto known = findUpstreamFlag(server.kind, name);
     if (!known) {
-        const ServerKind other = isPrometheus ? ServerKind::Alertmanager : ServerKind::Prometheus;
+        const deploy::ServerKind other =
+            isPrometheus ? deploy::ServerKind::Alertmanager : deploy::ServerKind::Prometheus;
         if (findUpstreamFlag(other, name))
             return formatText(I18n::tr("This is a flag of %1."), {isPrometheus ? "Alertmanager" : "Prometheus"});
         return *version <= newestKnownVersion(server.kind) ? I18n::tr("There is no such flag.") : std::string();
@@ -148,42 +156,44 @@ std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& 
         : removedMessage + " " + formatText(I18n::tr("Use %1."), {"--" + std::string(known->replacement)});
 }
 
-bool isLegacyRelease(const DeployedServer& server)
+bool isLegacyRelease(const deploy::DeployedServer& server)
 {
     const auto version = releaseOf(server);
-    return version && *version < (server.kind == ServerKind::Prometheus ? Version{.major = 2} : Version{.minor = 15});
+    return version &&
+        *version <
+        (server.kind == deploy::ServerKind::Prometheus ? deploy::Version{.major = 2} : deploy::Version{.minor = 15});
 }
 
-bool mayBeSupportedByBuild(const DeployedServer& server, std::string_view key)
+bool mayBeSupportedByBuild(const deploy::DeployedServer& server, std::string_view key)
 {
-    if (server.kind == ServerKind::Prometheus) // distribution builds omit these
+    if (server.kind == deploy::ServerKind::Prometheus) // distribution builds omit these
         return key == "azuread" || key == "google_iam" || key == "sigv4";
     const auto version = releaseOf(server);
-    return key.starts_with("hipchat_") && (!version || *version < Version{.minor = 21});
+    return key.starts_with("hipchat_") && (!version || *version < deploy::Version{.minor = 21});
 }
 
-bool isInvalidInFutureReleases(ServerKind kind, std::string_view key, bool isTopLevel)
+bool isInvalidInFutureReleases(deploy::ServerKind kind, std::string_view key, bool isTopLevel)
 {
     const auto isAmong = [&](const auto& keys) { return std::ranges::find(keys, key) != keys.end(); };
     const bool isMisplaced =
-        kind == ServerKind::Prometheus ? isAmong(misplacedInPrometheus) : isAmong(misplacedInAlertmanager);
+        kind == deploy::ServerKind::Prometheus ? isAmong(misplacedInPrometheus) : isAmong(misplacedInAlertmanager);
     return (isTopLevel && isMisplaced) || key == "scrape_classic_histograms" || key == "hipchat_configs";
 }
 
 std::vector<UnsupportedKey> findUnsupportedIntegrations(
-    const DeployedServer& server, const SourceDocument& configuration)
+    const deploy::DeployedServer& server, const deploy::SourceDocument& configuration)
 {
     std::vector<UnsupportedKey> out;
     const auto version = releaseOf(server);
-    if (server.kind != ServerKind::Alertmanager || !version || version->major != 0)
+    if (server.kind != deploy::ServerKind::Alertmanager || !version || version->major != 0)
         return out;
-    for (const auto& receiver : itemsOf(memberOf(configuration.root.get(), "receivers")))
+    for (const auto& receiver : deploy::itemsOf(deploy::memberOf(configuration.root.get(), "receivers")))
         for (const auto& member : receiver.members)
             for (const auto& kind : alertmanager::integrationKinds())
                 if (member.key.text() == kind.key && kind.since > version->minor)
-                    out.push_back({.key = scalarOf(&member.key, configuration.location.file),
+                    out.push_back({.key = deploy::scalarOf(&member.key, configuration.location.file),
                         .addedInRelease = releaseText(kind.since)});
     return out;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -9,38 +9,38 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Returns true if the files name no release, so that a likely one was assumed.
-bool isReleaseAssumed(const DeployedServer& server);
+bool isReleaseAssumed(const deploy::DeployedServer& server);
 /// Returns the release that the server runs, or std::nullopt for a custom image or an unknown release. "latest" yields
 /// a version above all known ones.
-std::optional<Version> releaseOf(const DeployedServer& server);
+std::optional<deploy::Version> releaseOf(const deploy::DeployedServer& server);
 /// Returns a name such as "Prometheus 3.5", without the version if it is unknown.
-std::string releaseName(const DeployedServer& server);
+std::string releaseName(const deploy::DeployedServer& server);
 
 /// Returns a sentence that explains why the server's release rejects `flag`. Returns an empty string unless the
 /// rejection is certain.
-std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& flag);
+std::string flagRejectionReason(const deploy::DeployedServer& server, const deploy::ServerFlag& flag);
 
 /// Returns true for Prometheus 1 and for Alertmanager before 0.15, which have different flags and file formats.
-bool isLegacyRelease(const DeployedServer& server);
+bool isLegacyRelease(const deploy::DeployedServer& server);
 
 /// Returns true if the real server's binary may support the configuration key, although HA Lab's parsers reject it. An
 /// example is `sigv4`, which distribution builds of Prometheus omit.
-bool mayBeSupportedByBuild(const DeployedServer& server, std::string_view key);
+bool mayBeSupportedByBuild(const deploy::DeployedServer& server, std::string_view key);
 /// Returns true if the configuration key `key` has been removed, or is wrongly placed at the top level. No future
 /// release will accept such a key.
-bool isInvalidInFutureReleases(ServerKind kind, std::string_view key, bool isTopLevel);
+bool isInvalidInFutureReleases(deploy::ServerKind kind, std::string_view key, bool isTopLevel);
 
 /// A configuration key that is newer than the server's release.
 struct UnsupportedKey {
-    SourceValue key;
+    deploy::SourceValue key;
     std::string addedInRelease; ///< The release that introduced the key, such as "0.26".
 };
 
 /// Returns the integration keys in `configuration` that the server's exact Alertmanager release does not support yet.
 std::vector<UnsupportedKey> findUnsupportedIntegrations(
-    const DeployedServer& server, const SourceDocument& configuration);
+    const deploy::DeployedServer& server, const deploy::SourceDocument& configuration);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 struct LintRule;
 
@@ -30,8 +30,8 @@ public:
     CheckFinding& add(const SourceLocation& location, FindingMessage message);
     /// Adds a finding that depends only on `servers`. Missing information about other servers does not mark this
     /// finding as uncertain (see uncertainty.h).
-    CheckFinding& add(
-        const std::vector<const DeployedServer*>& servers, const SourceLocation& location, FindingMessage message);
+    CheckFinding& add(const std::vector<const deploy::DeployedServer*>& servers, const SourceLocation& location,
+        FindingMessage message);
 
 private:
     const LintRule& m_rule;
@@ -49,9 +49,9 @@ struct ChartAdvice {
 
 /// Advice for a server that is defined in one syntax.
 struct SyntaxAdvice {
-    ServerSyntax syntax;
+    deploy::ServerSyntax syntax;
     const char* text; ///< Untranslated. %1 is the name of the program, and %2 its data folder.
-    ServerKind kind = ServerKind::Other; ///< Other stands for both programs.
+    deploy::ServerKind kind = deploy::ServerKind::Other; ///< Other stands for both programs.
 };
 
 /// The kind of link that is missing between the subjects of a finding.
@@ -92,4 +92,4 @@ const LintRule& ruleOf(const CheckFinding& finding);
 /// Returns the URLs of the issues and pages that a rule is based on.
 std::vector<std::string> evidenceUrls(const LintRule& rule);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

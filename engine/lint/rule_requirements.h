@@ -13,13 +13,13 @@
 #include <span>
 #include <string_view>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// A part of a server's setup, such as its flags, that must be known before a lint rule can be applied.
 struct RuleRequirement {
     /// The kind of server that the requirement applies to. `Other` means both Prometheus and Alertmanager.
-    ServerKind kind = ServerKind::Other;
-    ServerAspect aspect = ServerAspect::Other;
+    deploy::ServerKind kind = deploy::ServerKind::Other;
+    deploy::ServerAspect aspect = deploy::ServerAspect::Other;
     std::string_view keys = {}; ///< Space-separated names of the individual settings that the rule reads. See Gap::key.
     /// True if the rule needs `aspect` to have been read completely.
     bool mustBeComplete = false;
@@ -45,17 +45,17 @@ private:
 
 namespace needs {
 
-constexpr RuleRequirement prometheus(ServerAspect aspect, std::string_view keys = {})
+constexpr RuleRequirement prometheus(deploy::ServerAspect aspect, std::string_view keys = {})
 {
-    return {ServerKind::Prometheus, aspect, keys};
+    return {deploy::ServerKind::Prometheus, aspect, keys};
 }
-constexpr RuleRequirement alertmanager(ServerAspect aspect, std::string_view keys = {})
+constexpr RuleRequirement alertmanager(deploy::ServerAspect aspect, std::string_view keys = {})
 {
-    return {ServerKind::Alertmanager, aspect, keys};
+    return {deploy::ServerKind::Alertmanager, aspect, keys};
 }
-constexpr RuleRequirement both(ServerAspect aspect, std::string_view keys = {})
+constexpr RuleRequirement both(deploy::ServerAspect aspect, std::string_view keys = {})
 {
-    return {ServerKind::Other, aspect, keys};
+    return {deploy::ServerKind::Other, aspect, keys};
 }
 /// Returns a copy of `requirement` with `mustBeComplete` set. Use it for a lint rule that reports something as missing,
 /// which is reliable only if the input was read completely.
@@ -64,25 +64,26 @@ constexpr RuleRequirement complete(RuleRequirement requirement)
     return {requirement.kind, requirement.aspect, requirement.keys, true};
 }
 
-inline constexpr RuleRequirement prometheusPair = prometheus(ServerAspect::Replicas, "pair");
-inline constexpr RuleRequirement prometheusYml = prometheus(ServerAspect::Configuration);
-inline constexpr RuleRequirement alertingSection = prometheus(ServerAspect::Configuration, "alertmanagers");
-inline constexpr RuleRequirement ruleFiles = prometheus(ServerAspect::Rules);
-inline constexpr RuleRequirement expressions = prometheus(ServerAspect::Rules, "expr");
-inline constexpr RuleRequirement jobs = prometheus(ServerAspect::Jobs);
-inline constexpr RuleRequirement targets = prometheus(ServerAspect::Jobs, "targets");
-inline constexpr RuleRequirement labelVariables = prometheus(ServerAspect::Environment, "external_labels");
+inline constexpr RuleRequirement prometheusPair = prometheus(deploy::ServerAspect::Replicas, "pair");
+inline constexpr RuleRequirement prometheusYml = prometheus(deploy::ServerAspect::Configuration);
+inline constexpr RuleRequirement alertingSection = prometheus(deploy::ServerAspect::Configuration, "alertmanagers");
+inline constexpr RuleRequirement ruleFiles = prometheus(deploy::ServerAspect::Rules);
+inline constexpr RuleRequirement expressions = prometheus(deploy::ServerAspect::Rules, "expr");
+inline constexpr RuleRequirement jobs = prometheus(deploy::ServerAspect::Jobs);
+inline constexpr RuleRequirement targets = prometheus(deploy::ServerAspect::Jobs, "targets");
+inline constexpr RuleRequirement labelVariables = prometheus(deploy::ServerAspect::Environment, "external_labels");
 
-inline constexpr RuleRequirement alertmanagerCluster = alertmanager(ServerAspect::Replicas, "pair");
-inline constexpr RuleRequirement alertmanagerYml = alertmanager(ServerAspect::Configuration);
-inline constexpr RuleRequirement alertmanagerNetwork = alertmanager(ServerAspect::Network);
-inline constexpr RuleRequirement peerFlags = alertmanager(ServerAspect::Flags, "cluster.peer cluster.listen-address");
+inline constexpr RuleRequirement alertmanagerCluster = alertmanager(deploy::ServerAspect::Replicas, "pair");
+inline constexpr RuleRequirement alertmanagerYml = alertmanager(deploy::ServerAspect::Configuration);
+inline constexpr RuleRequirement alertmanagerNetwork = alertmanager(deploy::ServerAspect::Network);
+inline constexpr RuleRequirement peerFlags =
+    alertmanager(deploy::ServerAspect::Flags, "cluster.peer cluster.listen-address");
 inline constexpr RuleRequirement advertiseFlags =
-    alertmanager(ServerAspect::Flags, "cluster.advertise-address cluster.listen-address");
+    alertmanager(deploy::ServerAspect::Flags, "cluster.advertise-address cluster.listen-address");
 
 /// The keys of the flags that move a server's web pages to another path.
 inline constexpr std::string_view pathFlags = "web.route-prefix web.external-url";
 
 } // namespace needs
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

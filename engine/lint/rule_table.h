@@ -6,7 +6,7 @@
 
 #include <array>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 // replica_labels.cpp: external labels that distinguish Prometheus replicas and must not reach Alertmanager
 extern const LintRule replicaLabelInAlerts, sameExternalLabels, replicaVariableUnset, replicaVariableNotExpanded;
@@ -128,4 +128,4 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &opsgenieEnds,
 });
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

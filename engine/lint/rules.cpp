@@ -8,7 +8,7 @@
 #include <cassert>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 std::string_view severityName(Severity severity)
 {
@@ -37,10 +37,10 @@ CheckFinding& RuleReporter::add(const SourceLocation& location, FindingMessage m
 }
 
 CheckFinding& RuleReporter::add(
-    const std::vector<const DeployedServer*>& servers, const SourceLocation& location, FindingMessage message)
+    const std::vector<const deploy::DeployedServer*>& servers, const SourceLocation& location, FindingMessage message)
 {
     CheckFinding& finding = add(location, std::move(message));
-    for (const DeployedServer* server : servers)
+    for (const deploy::DeployedServer* server : servers)
         finding.servers.push_back(server->name);
     return finding;
 }
@@ -106,4 +106,4 @@ std::vector<std::string> evidenceUrls(const LintRule& rule)
     return out;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -39,35 +39,35 @@ void applyAlertRelabelling(PredictedAlert& alert, const prometheus::RelabelConfi
 
 bool PredictedAlert::isKnown(const std::string& label) const { return labels.get(label) != unknownLabelValue; }
 
-Tristate PredictedAlert::matches(const std::vector<model::Matcher>& matchers) const
+deploy::Tristate PredictedAlert::matches(const std::vector<model::Matcher>& matchers) const
 {
-    Tristate out = Tristate::Yes;
+    deploy::Tristate out = deploy::Tristate::Yes;
     for (const model::Matcher& matcher : matchers) {
         if (!isKnown(matcher.name()))
-            out = Tristate::Unknown;
+            out = deploy::Tristate::Unknown;
         else if (!matcher.matches(labels))
-            return Tristate::No;
+            return deploy::Tristate::No;
     }
     return out;
 }
 
-std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const DeployedServer& prometheus,
-    const AlertmanagerTargets& entry, std::set<std::string> names)
+std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const deploy::DeployedServer& prometheus,
+    const deploy::AlertmanagerTargets& entry, std::set<std::string> names)
 {
-    const PrometheusSetup& setup = *prometheus.prometheus;
+    const deploy::PrometheusSetup& setup = *prometheus.prometheus;
     auto relabelling = setup.alertRelabelling;
     relabelling.insert(relabelling.end(), entry.alertRelabelling.begin(), entry.alertRelabelling.end());
     for (const auto& rule : relabelling)
         names.insert(rule.sourceLabels.begin(), rule.sourceLabels.end());
     std::vector<PredictedAlert> out;
-    for (const AlertRule& rule : setup.alerts) {
+    for (const deploy::AlertRule& rule : setup.alerts) {
         const promql::Expr* expression = view.expressionOf(rule);
         PredictedAlert alert{.server = &prometheus, .rule = &rule};
         alert.isHeartbeat = expression != nullptr && halab::prometheus::isConstant(*expression) &&
             halab::prometheus::isHeartbeatRule(rule.name.value, expression);
         const auto set = [&](const std::string& name, const std::string& value) {
             alert.labels.set(
-                name, isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);
+                name, deploy::isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);
         };
         for (const auto& [name, label] : setup.externalLabels)
             set(name, label.value);
@@ -87,4 +87,4 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const Depl
     return out;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

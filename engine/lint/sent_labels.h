@@ -10,22 +10,22 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 struct PredictedAlert {
-    const DeployedServer* server = nullptr;
-    const AlertRule* rule = nullptr;
+    const deploy::DeployedServer* server = nullptr;
+    const deploy::AlertRule* rule = nullptr;
     model::Labels labels = {};
     bool isHeartbeat = false;
     bool isDropped = false; ///< Relabelling drops the alert, whatever labels its series has.
 
     bool isKnown(const std::string& label) const;
-    Tristate matches(const std::vector<model::Matcher>& matchers) const;
+    deploy::Tristate matches(const std::vector<model::Matcher>& matchers) const;
 };
 
 /// Returns the alerts of `prometheus` as it sends them to `entry`. Only the labels in `names` may be queried
 /// afterwards. `severity`, even if mistyped, is assumed never to come from a series.
-std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const DeployedServer& prometheus,
-    const AlertmanagerTargets& entry, std::set<std::string> names);
+std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const deploy::DeployedServer& prometheus,
+    const deploy::AlertmanagerTargets& entry, std::set<std::string> names);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

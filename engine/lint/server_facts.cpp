@@ -10,7 +10,7 @@
 #include <array>
 #include <charconv>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -70,9 +70,9 @@ HostAndPort parseHostAndPort(std::string_view address)
 
 bool isLoopback(std::string_view host) { return host == "localhost" || host == "::1" || host.starts_with("127."); }
 
-std::string dedicatedLoopbackOf(const DeployedServer& server)
+std::string dedicatedLoopbackOf(const deploy::DeployedServer& server)
 {
-    const SourceValue* listenAddress = server.flag("web.listen-address");
+    const deploy::SourceValue* listenAddress = server.flag("web.listen-address");
     const std::string host =
         listenAddress != nullptr && listenAddress->known ? parseHostAndPort(listenAddress->value).host : "";
     const bool isOwn =
@@ -82,34 +82,34 @@ std::string dedicatedLoopbackOf(const DeployedServer& server)
 
 bool isIpLiteral(std::string_view host) { return IpAddress::parse(host).has_value(); }
 
-std::uint16_t webPortOf(const DeployedServer& server)
+std::uint16_t webPortOf(const deploy::DeployedServer& server)
 {
-    const SourceValue* flagValue = server.flag("web.listen-address");
+    const deploy::SourceValue* flagValue = server.flag("web.listen-address");
     const std::uint16_t port = flagValue == nullptr ? std::uint16_t{0} : parseHostAndPort(flagValue->value).port;
     if (port != 0)
         return port;
-    return server.kind == ServerKind::Prometheus ? defaultPrometheusPort : defaultAlertmanagerPort;
+    return server.kind == deploy::ServerKind::Prometheus ? defaultPrometheusPort : defaultAlertmanagerPort;
 }
 
-std::uint16_t gossipPortOf(const DeployedServer& server)
+std::uint16_t gossipPortOf(const deploy::DeployedServer& server)
 {
-    const SourceValue* flagValue = server.flag("cluster.listen-address");
+    const deploy::SourceValue* flagValue = server.flag("cluster.listen-address");
     const std::uint16_t port = flagValue == nullptr ? std::uint16_t{0} : parseHostAndPort(flagValue->value).port;
     return port != 0 ? port : defaultGossipPort;
 }
 
-bool isGossipOff(const DeployedServer& server)
+bool isGossipOff(const deploy::DeployedServer& server)
 {
-    const SourceValue* flagValue = server.flag("cluster.listen-address");
+    const deploy::SourceValue* flagValue = server.flag("cluster.listen-address");
     return flagValue != nullptr && flagValue->known && flagValue->value.empty();
 }
 
-std::string webPathOf(const DeployedServer& server)
+std::string webPathOf(const deploy::DeployedServer& server)
 {
     std::string path;
-    if (const SourceValue* prefix = server.flag("web.route-prefix"))
+    if (const deploy::SourceValue* prefix = server.flag("web.route-prefix"))
         path = prefix->value;
-    else if (const SourceValue* externalUrl = server.flag("web.external-url")) {
+    else if (const deploy::SourceValue* externalUrl = server.flag("web.external-url")) {
         const auto scheme = externalUrl->value.find("://");
         const auto slash = externalUrl->value.find('/', scheme == std::string::npos ? 0 : scheme + 3);
         if (const auto url = parseUrl(externalUrl->value))
@@ -122,9 +122,10 @@ std::string webPathOf(const DeployedServer& server)
     return path.empty() || path.starts_with('/') ? path : "/" + path;
 }
 
-std::optional<Duration> durationOfFlag(const DeployedServer& server, std::string_view flag, Duration defaultValue)
+std::optional<Duration> durationOfFlag(
+    const deploy::DeployedServer& server, std::string_view flag, Duration defaultValue)
 {
-    const SourceValue* flagValue = server.flag(flag);
+    const deploy::SourceValue* flagValue = server.flag(flag);
     if (flagValue == nullptr)
         return server.areFlagsKnown ? std::optional(defaultValue) : std::nullopt;
     if (!flagValue->known)
@@ -135,30 +136,32 @@ std::optional<Duration> durationOfFlag(const DeployedServer& server, std::string
     return duration ? std::optional(*duration) : std::nullopt;
 }
 
-bool isAgent(const DeployedServer& server)
+bool isAgent(const deploy::DeployedServer& server)
 {
     return server.flag("agent") != nullptr ||
-        std::ranges::any_of(server.flagsNamed("enable-feature"), [](const SourceValue* features) {
+        std::ranges::any_of(server.flagsNamed("enable-feature"), [](const deploy::SourceValue* features) {
             return ("," + features->value + ",").find(",agent,") != std::string::npos;
         });
 }
 
-bool isContainer(const DeployedServer& server) { return !server.image.empty(); }
+bool isContainer(const deploy::DeployedServer& server) { return !server.image.empty(); }
 
-bool isOnHostNetwork(const DeployedServer& server)
+bool isOnHostNetwork(const deploy::DeployedServer& server)
 {
     return std::ranges::find(server.names, "localhost") != server.names.end();
 }
 
-Tristate expandsExternalLabels(const DeployedServer& server)
+deploy::Tristate expandsExternalLabels(const deploy::DeployedServer& server)
 {
-    for (const SourceValue* features : server.flagsNamed("enable-feature"))
+    for (const deploy::SourceValue* features : server.flagsNamed("enable-feature"))
         if (features->value.find("expand-external-labels") != std::string::npos)
-            return Tristate::Yes;
+            return deploy::Tristate::Yes;
     if (server.version)
-        return server.version->major >= 3 ? Tristate::Yes : server.areFlagsKnown ? Tristate::No : Tristate::Unknown;
+        return server.version->major >= 3 ? deploy::Tristate::Yes
+            : server.areFlagsKnown        ? deploy::Tristate::No
+                                          : deploy::Tristate::Unknown;
     // An image without a version is the latest release. The version of a package is unknown.
-    return isContainer(server) ? Tristate::Yes : Tristate::Unknown;
+    return isContainer(server) ? deploy::Tristate::Yes : deploy::Tristate::Unknown;
 }
 
 std::vector<std::string> variablesIn(std::string_view text)
@@ -169,19 +172,19 @@ std::vector<std::string> variablesIn(std::string_view text)
     return out;
 }
 
-Tristate hasVariable(const DeployedServer& server, const std::string& name)
+deploy::Tristate hasVariable(const deploy::DeployedServer& server, const std::string& name)
 {
     const auto variable = server.environment.find(name);
     if (variable != server.environment.end())
-        return !variable->second.known       ? Tristate::Unknown
-            : variable->second.value.empty() ? Tristate::No
-                                             : Tristate::Yes;
+        return !variable->second.known       ? deploy::Tristate::Unknown
+            : variable->second.value.empty() ? deploy::Tristate::No
+                                             : deploy::Tristate::Yes;
     if (isContainer(server) && name == "HOSTNAME")
-        return Tristate::Yes;
-    return server.isEnvironmentKnown ? Tristate::No : Tristate::Unknown;
+        return deploy::Tristate::Yes;
+    return server.isEnvironmentKnown ? deploy::Tristate::No : deploy::Tristate::Unknown;
 }
 
-std::optional<std::map<std::string, std::string>> externalLabelsOf(const DeployedServer& server)
+std::optional<std::map<std::string, std::string>> externalLabelsOf(const deploy::DeployedServer& server)
 {
     if (!server.prometheus)
         return std::nullopt;
@@ -190,15 +193,15 @@ std::optional<std::map<std::string, std::string>> externalLabelsOf(const Deploye
         if (!labelValue.known)
             return std::nullopt;
         const auto variables = variablesIn(labelValue.value);
-        const Tristate isExpanded = variables.empty() ? Tristate::No : expandsExternalLabels(server);
-        if (isExpanded == Tristate::Unknown)
+        const deploy::Tristate isExpanded = variables.empty() ? deploy::Tristate::No : expandsExternalLabels(server);
+        if (isExpanded == deploy::Tristate::Unknown)
             return std::nullopt;
-        if (isExpanded == Tristate::No) {
+        if (isExpanded == deploy::Tristate::No) {
             out[label] = labelValue.value;
             continue;
         }
         for (const auto& name : variables)
-            if (hasVariable(server, name) == Tristate::Unknown)
+            if (hasVariable(server, name) == deploy::Tristate::Unknown)
                 return std::nullopt;
         std::string value;
         const auto expand = [&](const std::string& name) {
@@ -213,14 +216,17 @@ std::optional<std::map<std::string, std::string>> externalLabelsOf(const Deploye
     return out;
 }
 
-bool areAllRulesLoaded(const PrometheusSetup& setup) { return setup.areRulesKnown && setup.missingRuleFiles.empty(); }
+bool areAllRulesLoaded(const deploy::PrometheusSetup& setup)
+{
+    return setup.areRulesKnown && setup.missingRuleFiles.empty();
+}
 
-bool hasAlertmanagerTargets(const AlertmanagerTargets& entry)
+bool hasAlertmanagerTargets(const deploy::AlertmanagerTargets& entry)
 {
     return !entry.targets.staticTargets.empty() || !entry.targets.discoveryKeys.empty();
 }
 
-bool maySendAlerts(const PrometheusSetup& setup)
+bool maySendAlerts(const deploy::PrometheusSetup& setup)
 {
     return std::ranges::any_of(setup.alertmanagers, hasAlertmanagerTargets) &&
         (!setup.alerts.empty() || !areAllRulesLoaded(setup));
@@ -234,18 +240,18 @@ std::string joinWithAnd(const std::vector<std::string>& names)
     return out;
 }
 
-std::string formatServerNames(const std::vector<const DeployedServer*>& servers)
+std::string formatServerNames(const std::vector<const deploy::DeployedServer*>& servers)
 {
     std::vector<std::string> names;
     names.reserve(servers.size());
-    for (const DeployedServer* server : servers)
+    for (const deploy::DeployedServer* server : servers)
         names.push_back(server->name);
     return joinWithAnd(names);
 }
 
-std::string kindName(ServerKind kind, std::size_t count)
+std::string kindName(deploy::ServerKind kind, std::size_t count)
 {
-    if (kind == ServerKind::Prometheus)
+    if (kind == deploy::ServerKind::Prometheus)
         return count == 1 ? "Prometheus" : I18n::tr("Prometheus servers");
     return count == 1 ? "Alertmanager" : "Alertmanagers";
 }
@@ -260,13 +266,13 @@ bool isDiscardReceiverName(std::string_view name)
 
 bool isPagingSeverity(std::string_view severity) { return severity == "critical" || severity == "page"; }
 
-bool wereAllRulesRead(const Deployment& deployment)
+bool wereAllRulesRead(const deploy::Deployment& deployment)
 {
-    const auto lacksConfiguration = [](const DeployedServer* server) { return !server->prometheus; };
-    return std::ranges::none_of(deployment.serversOfKind(ServerKind::Prometheus), lacksConfiguration) &&
-        std::ranges::none_of(gapsOf(deployment), [](const GapWithServers& listed) {
-            return listed.gap.aspect == ServerAspect::Rules || listed.gap.key == "defaultRules";
+    const auto lacksConfiguration = [](const deploy::DeployedServer* server) { return !server->prometheus; };
+    return std::ranges::none_of(deployment.serversOfKind(deploy::ServerKind::Prometheus), lacksConfiguration) &&
+        std::ranges::none_of(deploy::gapsOf(deployment), [](const deploy::GapWithServers& listed) {
+            return listed.gap.aspect == deploy::ServerAspect::Rules || listed.gap.key == "defaultRules";
         });
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

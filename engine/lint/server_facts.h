@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// The parts of "host:port". The port is 0 if the address has none.
 struct HostAndPort {
@@ -24,50 +24,51 @@ HostAndPort parseHostAndPort(std::string_view address);
 bool isLoopback(std::string_view host);
 /// Returns the server's listen address if it is a dedicated loopback address such as "127.0.0.2", which lets several
 /// servers share one computer. Otherwise returns an empty string.
-std::string dedicatedLoopbackOf(const DeployedServer& server);
+std::string dedicatedLoopbackOf(const deploy::DeployedServer& server);
 bool isIpLiteral(std::string_view host);
 
-std::uint16_t webPortOf(const DeployedServer& server);
-std::uint16_t gossipPortOf(const DeployedServer& server);
+std::uint16_t webPortOf(const deploy::DeployedServer& server);
+std::uint16_t gossipPortOf(const deploy::DeployedServer& server);
 /// Returns true if an empty --cluster.listen-address disables gossip.
-bool isGossipOff(const DeployedServer& server);
+bool isGossipOff(const deploy::DeployedServer& server);
 /// Returns the server's route prefix, such as "/alertmanager", or an empty string for the root.
-std::string webPathOf(const DeployedServer& server);
+std::string webPathOf(const deploy::DeployedServer& server);
 /// Returns the value of a duration flag, or `defaultValue` if it is not set. Returns std::nullopt if the value is
 /// unknown or invalid.
-std::optional<Duration> durationOfFlag(const DeployedServer& server, std::string_view flag, Duration defaultValue);
-bool isContainer(const DeployedServer& server);
+std::optional<Duration> durationOfFlag(
+    const deploy::DeployedServer& server, std::string_view flag, Duration defaultValue);
+bool isContainer(const deploy::DeployedServer& server);
 /// Returns true if the server shares the network namespace of its machine.
-bool isOnHostNetwork(const DeployedServer& server);
+bool isOnHostNetwork(const deploy::DeployedServer& server);
 
 /// Returns whether the server expands `${NAME}` in external labels.
-Tristate expandsExternalLabels(const DeployedServer& server);
+deploy::Tristate expandsExternalLabels(const deploy::DeployedServer& server);
 /// Returns the names of the $NAME and ${NAME} variables in `text`.
 std::vector<std::string> variablesIn(std::string_view text);
 /// Returns whether the server's process has a non-empty environment variable of this name.
-Tristate hasVariable(const DeployedServer& server, const std::string& name);
+deploy::Tristate hasVariable(const deploy::DeployedServer& server, const std::string& name);
 /// Returns the external labels after variable expansion, or std::nullopt if any of them is unknown.
-std::optional<std::map<std::string, std::string>> externalLabelsOf(const DeployedServer& server);
+std::optional<std::map<std::string, std::string>> externalLabelsOf(const deploy::DeployedServer& server);
 
 /// Returns true if all rule files exist and were read.
-bool areAllRulesLoaded(const PrometheusSetup& setup);
+bool areAllRulesLoaded(const deploy::PrometheusSetup& setup);
 /// Returns true if the Prometheus has Alertmanager targets and has, or may have, alerting rules.
-bool maySendAlerts(const PrometheusSetup& setup);
+bool maySendAlerts(const deploy::PrometheusSetup& setup);
 /// Returns true if `entry` has a static target or uses service discovery. An empty `targets:` list does not count.
-bool hasAlertmanagerTargets(const AlertmanagerTargets& entry);
+bool hasAlertmanagerTargets(const deploy::AlertmanagerTargets& entry);
 
 /// Joins names as "a", "a and b" or "a, b and c".
 std::string joinWithAnd(const std::vector<std::string>& names);
-std::string formatServerNames(const std::vector<const DeployedServer*>& servers);
+std::string formatServerNames(const std::vector<const deploy::DeployedServer*>& servers);
 /// Returns the display name of `kind`, in singular or plural according to `count`: "Prometheus", "Prometheus servers",
 /// "Alertmanager" or "Alertmanagers".
-std::string kindName(ServerKind kind, std::size_t count);
+std::string kindName(deploy::ServerKind kind, std::size_t count);
 
 /// Returns true for a Prometheus in agent mode, which only forwards samples and has no rules.
-bool isAgent(const DeployedServer& server);
+bool isAgent(const deploy::DeployedServer& server);
 
 /// Returns true if every Prometheus' alerting rules were read, including a chart's default rules.
-bool wereAllRulesRead(const Deployment& deployment);
+bool wereAllRulesRead(const deploy::Deployment& deployment);
 
 /// Returns true for a value of the `severity` label that is meant to wake somebody.
 bool isPagingSeverity(std::string_view severity);
@@ -75,4 +76,4 @@ bool isPagingSeverity(std::string_view severity);
 /// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
 bool isDiscardReceiverName(std::string_view name);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -16,26 +16,26 @@ namespace {
 constexpr int singleTrialsMax = 20;
 
 /// Returns `input` with other file contents. No reader of files knows labs, so their servers are updated in place.
-DeploymentInput withFileTexts(const DeploymentInput& input, edit::FileTexts texts)
+deploy::DeploymentInput withFileTexts(const deploy::DeploymentInput& input, edit::FileTexts texts)
 {
     if (!input.documents.empty()) // filled by the readers
-        return rereadDeployment(input, std::move(texts));
-    DeploymentInput out = input;
+        return deploy::rereadDeployment(input, std::move(texts));
+    deploy::DeploymentInput out = input;
     out.files = std::move(texts);
-    for (DeployedServer& server : out.deployment.servers) {
-        for (ServerFile& file : server.files)
+    for (deploy::DeployedServer& server : out.deployment.servers) {
+        for (deploy::ServerFile& file : server.files)
             if (const auto text = out.files.find(file.document.location.file);
                 text != out.files.end() && text->second != input.files.at(text->first))
-                file.document = makeDocument(text->second, file.document.location);
+                file.document = deploy::makeDocument(text->second, file.document.location);
         server.prometheus.reset();
         server.alertmanager.reset();
     }
-    readSetups(out.deployment);
+    deploy::readSetups(out.deployment);
     return out;
 }
 
-bool doRepairsWork(
-    const DeploymentInput& input, const std::vector<CheckFinding>& before, const std::vector<CheckFinding*>& repaired)
+bool doRepairsWork(const deploy::DeploymentInput& input, const std::vector<CheckFinding>& before,
+    const std::vector<CheckFinding*>& repaired)
 {
     std::vector<edit::TextEdit> edits;
     edits.reserve(repaired.size());
@@ -44,7 +44,7 @@ bool doRepairsWork(
     auto texts = edit::withEdits(input.files, edits);
     if (!texts)
         return false;
-    const DeploymentInput changed = withFileTexts(input, std::move(*texts));
+    const deploy::DeploymentInput changed = withFileTexts(input, std::move(*texts));
     const auto isUnresolvedOrNew = [&](const CheckFinding& after) {
         const auto isSame = [&](const CheckFinding* finding) { // An insertion moves later findings, and may leave one
                                                                // about the next missing item at the same place.
@@ -63,11 +63,11 @@ bool doRepairsWork(
 
 } // namespace
 
-std::vector<CheckFinding> keepTriedRepairs(const DeploymentInput& input, std::vector<CheckFinding> findings)
+std::vector<CheckFinding> keepTriedRepairs(const deploy::DeploymentInput& input, std::vector<CheckFinding> findings)
 {
     std::map<std::string, std::vector<CheckFinding*>> byRule;
     for (CheckFinding& finding : findings) {
-        if (finding.repair && !isToolOutput(input, finding.repair->location.file))
+        if (finding.repair && !deploy::isToolOutput(input, finding.repair->location.file))
             byRule[finding.rule].push_back(&finding);
         else
             finding.repair.reset();
@@ -83,4 +83,4 @@ std::vector<CheckFinding> keepTriedRepairs(const DeploymentInput& input, std::ve
     return findings;
 }
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

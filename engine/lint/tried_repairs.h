@@ -7,10 +7,10 @@
 
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Applies the repairs to a copy of `input` and checks it again. Keeps a repair only if its finding is then gone and no
 /// new error has appeared. `findings` must be the complete result of checkDeployment(input).
-std::vector<CheckFinding> keepTriedRepairs(const DeploymentInput& input, std::vector<CheckFinding> findings);
+std::vector<CheckFinding> keepTriedRepairs(const deploy::DeploymentInput& input, std::vector<CheckFinding> findings);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -9,15 +9,15 @@
 
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Returns true if the lint rule needs a fact that `gap` marks as unknown or assumed. `kind` is the kind of server that
 /// has the gap; ServerKind::Other means any server.
-bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
+bool isRuleAffectedByGap(const LintRule& rule, deploy::ServerKind kind, const deploy::Gap& gap);
 
 /// Downgrades uncertain errors to warnings. Each such warning says which fact is unknown or assumed. An error is
 /// uncertain if it rests on an assumption. It is also uncertain if it reports something as missing that may be in an
 /// unread input.
-void downgradeUncertainErrors(const Deployment& deployment, std::vector<CheckFinding>& findings);
+void downgradeUncertainErrors(const deploy::Deployment& deployment, std::vector<CheckFinding>& findings);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -57,4 +57,4 @@ Result<ServerAddress> parseServerAddress(std::string_view text)
     return ServerAddress{.url = std::move(*url)};
 }
 
-} // namespace halab::running
+} // namespace halab::observe

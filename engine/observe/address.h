@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::running {
+namespace halab::observe {
 
 struct ServerAddress {
     Url url; ///< The server's base URL, without a trailing slash, query or fragment. It may include a password.
@@ -32,4 +32,4 @@ bool isAddressWithoutScheme(std::string_view argument);
 /// messages omit the user information.
 Result<ServerAddress> parseServerAddress(std::string_view text);
 
-} // namespace halab::running
+} // namespace halab::observe

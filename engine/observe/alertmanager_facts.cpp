@@ -4,7 +4,7 @@
 #include "deploy/yaml_values.h"
 #include "observe/facts_reading.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -184,4 +184,4 @@ void readAlertmanagerFacts(const ObservedServer& server, ServerFacts& out)
     out.alertmanager = std::move(facts);
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -95,17 +95,15 @@ void applyAlertmanagerFacts(const ObservedServer& observed, const AlertmanagerFa
 /// Returns an empty string for a loopback address, or if the port or path suggests port forwarding or a proxy.
 std::string inferMachine(const ObservedServer& observed, const DeployedServer& server)
 {
-    const bool isDirect =
-        observed.address.url.port == deploy::lint::webPortOf(server) && observed.address.url.path.empty();
-    return isDirect && !deploy::lint::isLoopback(observed.address.host()) ? observed.address.host() : std::string();
+    const bool isDirect = observed.address.url.port == lint::webPortOf(server) && observed.address.url.path.empty();
+    return isDirect && !lint::isLoopback(observed.address.host()) ? observed.address.host() : std::string();
 }
 
 /// Marks an Alertmanager's listen address as unknown if it was reached on a non-default port. Alertmanager does not
 /// report that address, and the port may be its own or a forwarded one.
 void markPortUnknownIfNonDefault(const ObservedServer& observed, DeployedServer& server)
 {
-    if (server.kind == ServerKind::Alertmanager &&
-        observed.address.url.portOrDefault() != deploy::lint::webPortOf(server))
+    if (server.kind == ServerKind::Alertmanager && observed.address.url.portOrDefault() != lint::webPortOf(server))
         server.flags.push_back({.name = "web.listen-address", .value = {.value = {}, .location = {}, .known = false}});
 }
 
@@ -199,4 +197,4 @@ deploy::Deployment asDeployment(const ClusterObservation& observation, const std
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -8,7 +8,7 @@
 #include "observe/facts.h"
 #include "observe/observation.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Builds a deployment whose servers have the same names as in `observation`. What the APIs do not report stays
 /// unknown: an Alertmanager's flags, where a server stores its data, and its other host names. Unavailable servers are
@@ -21,4 +21,4 @@ deploy::Deployment asDeployment(
 /// may have modified `facts` after extracting them from `observed`.
 deploy::DeployedServer toDeploymentServer(const ObservedServer& observed, const ServerFacts& facts);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -9,11 +9,11 @@
 #include <algorithm>
 #include <tuple>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
-using deploy::lint::CheckFinding;
+using lint::CheckFinding;
 
 /// Prepares lint findings about running servers for display. Removes their line numbers and automatic repairs, because
 /// both apply only to files. Also redacts passwords in URLs.
@@ -46,10 +46,10 @@ void removeDuplicateFindings(std::vector<CheckFinding>& findings)
 
 void registerLiveRules()
 {
-    std::vector<deploy::lint::LintRule> rules;
+    std::vector<lint::LintRule> rules;
     for (const LiveRule& rule : liveRules())
         rules.push_back(rule.definition);
-    deploy::lint::registerRules(rules);
+    lint::registerRules(rules);
 }
 
 deploy::DeploymentInput toDeploymentInput(
@@ -60,20 +60,20 @@ deploy::DeploymentInput toDeploymentInput(
     return out;
 }
 
-std::vector<deploy::lint::CheckFinding> checkRunningCluster(
+std::vector<lint::CheckFinding> checkRunningCluster(
     const ClusterObservation& observation, const deploy::DeploymentInput& input)
 {
     const LiveCluster cluster(observation, input);
-    std::vector<deploy::lint::CheckFinding> findings;
+    std::vector<lint::CheckFinding> findings;
     for (const LiveRule& rule : liveRules()) {
-        deploy::lint::RuleReporter report(rule.definition, findings);
+        lint::RuleReporter report(rule.definition, findings);
         rule.evaluate(cluster, report);
     }
-    std::ranges::move(deploy::lint::checkDeployment(input), std::back_inserter(findings));
+    std::ranges::move(lint::checkDeployment(input), std::back_inserter(findings));
     sanitizeLiveFindings(findings);
     removeDuplicateFindings(findings);
-    std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
+    std::ranges::stable_sort(findings, {}, &lint::CheckFinding::severity);
     return findings;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

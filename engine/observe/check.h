@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Registers the lint rules that check running servers. Call it once, before the linter's rule list is used.
 void registerLiveRules();
@@ -22,7 +22,7 @@ deploy::DeploymentInput toDeploymentInput(
 /// Runs all lint rules on a running cluster. Returns the findings, errors first and with URL passwords redacted. A
 /// finding's location is a server's web page. It has no line number, because the page formats the configuration
 /// differently from the file.
-std::vector<deploy::lint::CheckFinding> checkRunningCluster(
+std::vector<lint::CheckFinding> checkRunningCluster(
     const ClusterObservation& observation, const deploy::DeploymentInput& input);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -6,7 +6,7 @@
 #include "prometheus/config/client_keys.h"
 #include "prometheus/config/key_reader.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -68,4 +68,4 @@ Result<outbound::ClientConfig> loadHttpConfigFile(const Disk& disk, const std::s
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

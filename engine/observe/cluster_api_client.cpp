@@ -12,7 +12,7 @@
 #include <optional>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -147,4 +147,4 @@ void ClusterApiClient::onResponse(
     done(std::move(result)); // The callback may destroy this object.
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -16,7 +16,7 @@
 #include <map>
 #include <string>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Returns the HTTP client settings that apply if --http.config.file is not given. They use the proxies of the
 /// environment, as amtool and promtool do.
@@ -80,4 +80,4 @@ private:
     std::map<std::string, ServerQueue> m_queues;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

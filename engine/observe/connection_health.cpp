@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -60,4 +60,4 @@ bool isUdpGossipBlocked(const AlertmanagerFacts& facts)
     return facts.gossip && isUdpCheckConclusive(*facts.gossip) && facts.gossip->udpUnansweredFor >= udpPingTimeout;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

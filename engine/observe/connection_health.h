@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Returns whether at least 3 and at least 5% of the attempts failed, which is more than is normal during a startup.
 bool hasSignificantFailures(const AttemptCounts& requests);
@@ -41,4 +41,4 @@ bool isUdpCheckConclusive(const GossipFacts& gossip);
 /// inconclusive.
 bool isUdpGossipBlocked(const AlertmanagerFacts& facts);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -162,4 +162,4 @@ std::vector<DiscoveredServer> discoverServers(const ClusterObservation& observat
     return found.take();
 }
 
-} // namespace halab::running
+} // namespace halab::observe

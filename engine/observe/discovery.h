@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// A server that has not been queried yet. It is known only because a queried server refers to it, for example in a
 /// peer list.
@@ -42,4 +42,4 @@ ClusterObservation withoutDuplicateServers(ClusterObservation observation);
 /// Parses the URL to which a Prometheus posts alerts, and strips the API path. Returns an error if the URL is invalid.
 Result<ServerAddress> alertmanagerBaseAddress(const std::string& url);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -85,4 +85,4 @@ ServerFacts extractFacts(const ObservedServer& server)
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// How often an operation, such as a request, was attempted and how often it failed since the server started.
 struct AttemptCounts {
@@ -194,4 +194,4 @@ std::optional<GossipFacts> extractGossipFacts(const ObservedServer& alertmanager
 /// Returns the integrations in a loaded alertmanager.yml. Their kinds match the `integration` label of the metrics.
 std::vector<IntegrationFact> parseIntegrations(const std::string& configuration);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -5,7 +5,7 @@
 #include "observe/facts.h"
 #include "observe/metrics.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 void readPrometheusFacts(const ObservedServer& server, ServerFacts& out);
 void readAlertmanagerFacts(const ObservedServer& server, ServerFacts& out);
@@ -33,4 +33,4 @@ template <class Visitor> void forEachElement(const json::Value& array, Visitor v
             visitor(item);
 }
 
-} // namespace halab::running
+} // namespace halab::observe

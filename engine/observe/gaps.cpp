@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -139,4 +139,4 @@ std::vector<deploy::Gap> gapsOfCluster(
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -9,7 +9,7 @@
 
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Lists the information that is missing about a server even though the server responded. This covers API endpoints
 /// that could not be read. It also covers facts that the API never reports, such as whether data survives a restart.
@@ -19,4 +19,4 @@ std::vector<deploy::Gap> gapsOfServer(const ObservedServer& observed, const Serv
 std::vector<deploy::Gap> gapsOfCluster(
     const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried);
 
-} // namespace halab::running
+} // namespace halab::observe

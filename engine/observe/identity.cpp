@@ -4,7 +4,7 @@
 #include "deploy/sources/programs.h"
 #include "observe/facts_reading.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -113,4 +113,4 @@ bool isSameProcess(const ObservedServer& a, const ObservedServer& b)
         hasSameResponse("/api/v1/status/config") && hasSameResponse("/api/v1/status/flags");
 }
 
-} // namespace halab::running
+} // namespace halab::observe

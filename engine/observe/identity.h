@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// The API path that reports a server's version. Prometheus serves it, as do other programs that implement the
 /// Prometheus API.
@@ -36,4 +36,4 @@ IdentificationFailure explainUnidentifiedServer(const ObservedServer& server);
 /// Returns whether two observed addresses lead to the same process.
 bool isSameProcess(const ObservedServer& a, const ObservedServer& b);
 
-} // namespace halab::running
+} // namespace halab::observe

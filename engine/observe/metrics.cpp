@@ -2,7 +2,7 @@
 
 #include "exposition/parser.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 ParsedMetrics::ParsedMetrics(std::string_view body, const std::set<std::string_view>& metricNames)
 {
@@ -44,4 +44,4 @@ std::map<std::string, double> ParsedMetrics::sumBy(const std::string& label, con
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 class ParsedMetrics {
 public:
@@ -38,4 +38,4 @@ private:
     bool m_isComplete = false;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

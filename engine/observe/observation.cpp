@@ -7,7 +7,7 @@
 #include <array>
 #include <functional>
 
-namespace halab::running {
+namespace halab::observe {
 
 const ServerResponse* ObservedServer::findResponse(std::string_view path) const
 {
@@ -50,10 +50,10 @@ void assignServerNames(std::vector<ObservedServer>& servers)
     using NameFormatter = std::function<std::string(const ServerAddress&)>;
     // Loopback names always include the port, because all forwarded servers share 127.0.0.1, including those added
     // later.
-    const std::array<NameFormatter, 4> formatters{
-        [](const ServerAddress& address) {
-            return deploy::lint::isLoopback(address.host()) ? address.url.authority() : address.host();
-        },
+    const std::array<NameFormatter, 4> formatters{[](const ServerAddress& address) {
+                                                      return lint::isLoopback(address.host()) ? address.url.authority()
+                                                                                              : address.host();
+                                                  },
         [](const ServerAddress& address) { return address.url.authority(); },
         [](const ServerAddress& address) { return address.url.authority() + address.url.path; }, &ServerAddress::text};
     for (ObservedServer& server : servers)
@@ -67,4 +67,4 @@ void assignServerNames(std::vector<ObservedServer>& servers)
         }
 }
 
-} // namespace halab::running
+} // namespace halab::observe

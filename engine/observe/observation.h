@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// The outcome of one GET request.
 struct ServerResponse {
@@ -92,4 +92,4 @@ struct ClusterObservation {
 /// Names each server by the shortest form of its address that is unique among `servers`.
 void assignServerNames(std::vector<ObservedServer>& servers);
 
-} // namespace halab::running
+} // namespace halab::observe

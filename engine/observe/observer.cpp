@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -198,4 +198,4 @@ void ClusterObserver::finishServer()
     done(m_observation); // The callback may destroy this object.
 }
 
-} // namespace halab::running
+} // namespace halab::observe

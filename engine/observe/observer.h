@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Returns all paths to request from a server of this kind for a check or a cluster copy. Watching uses fewer; see
 /// watchedPaths().
@@ -82,4 +82,4 @@ private:
     std::shared_ptr<bool> m_lifetimeToken = std::make_shared<bool>(true);
 };
 
-} // namespace halab::running
+} // namespace halab::observe

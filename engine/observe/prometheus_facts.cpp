@@ -12,7 +12,7 @@
 #include <cstdlib>
 #include <set>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -229,4 +229,4 @@ void readPrometheusFacts(const ObservedServer& server, ServerFacts& out)
     out.prometheus = std::move(facts);
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -87,4 +87,4 @@ std::string ServerNameResolver::jobNodeName(const std::string& name) const
     return isTaken ? "job " + name : name;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

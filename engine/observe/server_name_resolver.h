@@ -8,7 +8,7 @@
 #include <map>
 #include <string>
 
-namespace halab::running {
+namespace halab::observe {
 
 class ServerNameResolver {
 public:
@@ -37,4 +37,4 @@ private:
     std::map<std::string, double> m_scrapedStartTimeByHostPort;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -14,13 +14,13 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
 {
-    using enum lab::drill::DrillPromise;
+    using enum drill::DrillPromise;
     const auto promise = context.finding.promise;
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+    for (const deploy::ServerKind kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
         if (context.survivors(kind).empty())
             return detectNoSurvivor(context, kind);
     if (auto out = detectLostExporter(context))
@@ -29,14 +29,14 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
         return out;
     if (auto out = detectBlockedSending(context))
         return out;
-    NodeNameList firing = context.survivors(ServerKind::Prometheus);
+    NodeNameList firing = context.survivors(deploy::ServerKind::Prometheus);
     std::erase_if(firing, [&](const std::string& node) {
         const Event* state = context.trace.lastEvent(
             node, {kind::alertFiring, kind::alertResolved, kind::nodeStarted}, context.windowEnd);
         return state == nullptr || state->kind != kind::alertFiring;
     });
-    const auto alertmanagers =
-        promise == Truthful ? NodeNameList{context.finding.sender} : context.survivors(ServerKind::Alertmanager);
+    const auto alertmanagers = promise == Truthful ? NodeNameList{context.finding.sender}
+                                                   : context.survivors(deploy::ServerKind::Alertmanager);
     const bool isReceived =
         std::ranges::any_of(context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.windowEnd),
             [&](const Event* event) {
@@ -56,9 +56,9 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
             return out;
     const Event* start =
         context.trace.lastEvent(alertmanagers.front(), {kind::nodeStarted}, context.finding.violationAt);
-    if (context.nodes(ServerKind::Alertmanager).size() == 1 && start != nullptr &&
+    if (context.nodes(deploy::ServerKind::Alertmanager).size() == 1 && start != nullptr &&
         TraceQuery::timeOf(*start) >= context.finding.run.failureStart)
-        return detectNoSurvivor(context, ServerKind::Alertmanager);
+        return detectNoSurvivor(context, deploy::ServerKind::Alertmanager);
     NodeNameList withoutAlert = alertmanagers; // These could have notified in time, had they received the alert.
     for (const Event* event :
         context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.finding.violationAt))
@@ -67,7 +67,7 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
                                                   : detectUndeliveredAlert(context, firing, withoutAlert);
 }
 
-std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerKind kind)
+std::optional<RootCause> detectNoSurvivor(const FindingContext& context, deploy::ServerKind kind)
 {
     const NodeNameList nodes = context.nodes(kind);
     if (nodes.empty())
@@ -100,9 +100,9 @@ std::optional<RootCause> detectLostExporter(const FindingContext& context)
     RootCause out{.keyword = "exporter-fails-too",
         .explanation =
             lint::formatMessage(I18n::tr("%1 needs the metrics of the job %2, whose only exporter runs on %3."),
-                alert->name, alert->job, lab::drill::nodeNamed(context.scenario.cluster, alert->exporter)->machine),
+                alert->name, alert->job, drill::nodeNamed(context.scenario.cluster, alert->exporter)->machine),
         .advice = I18n::tr("Run the exporter on each machine, and let each Prometheus scrape its own.")};
-    if (const ScrapeJob* job = findScrapeJob(context.server(alert->servers.front()), alert->job))
+    if (const deploy::ScrapeJob* job = findScrapeJob(context.server(alert->servers.front()), alert->job))
         addLocation(context, out, job->location);
     return out;
 }
@@ -110,7 +110,7 @@ std::optional<RootCause> detectLostExporter(const FindingContext& context)
 std::optional<RootCause> detectNotFiring(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
-    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
+    const NodeNameList survivors = context.survivors(deploy::ServerKind::Prometheus);
     if (alert == nullptr || alert->servers.empty())
         return std::nullopt;
     if (std::ranges::none_of(survivors, [&](const std::string& node) { return containsValue(alert->servers, node); }))
@@ -130,15 +130,15 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
     };
     if (alert == nullptr || alert->servers.empty() || !std::ranges::all_of(alert->servers, isRestarted))
         return std::nullopt;
-    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
+    const NodeNameList survivors = context.survivors(deploy::ServerKind::Prometheus);
     for (const std::string& node : survivors)
         if (!containsValue(alert->servers, node) && alert->servers.size() == 1)
             return detectMissingRuleOrTarget(context, node, *alert);
-    if (context.nodes(ServerKind::Prometheus).size() == 1)
-        return detectNoSurvivor(context, ServerKind::Prometheus);
-    const AlertRule* rule = context.rule(alert->servers.front(), alert->name);
-    if (alert->role == lab::drill::DrillTestAlert::Role::LongHold && rule != nullptr && rule->forDuration &&
-        *rule->forDuration < lab::drill::restoredHoldMin) {
+    if (context.nodes(deploy::ServerKind::Prometheus).size() == 1)
+        return detectNoSurvivor(context, deploy::ServerKind::Prometheus);
+    const deploy::AlertRule* rule = context.rule(alert->servers.front(), alert->name);
+    if (alert->role == drill::DrillTestAlert::Role::LongHold && rule != nullptr && rule->forDuration &&
+        *rule->forDuration < drill::restoredHoldMin) {
         RootCause out{.keyword = "for-not-restored",
             .explanation =
                 lint::formatMessage(I18n::tr("After a restart, %1 is pending for its whole “for” of %2. The next "
@@ -150,7 +150,7 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
         addLocation(context, out, rule->forLocation);
         return out;
     }
-    if (auto lost = detectDataLoss(context, ServerKind::Prometheus))
+    if (auto lost = detectDataLoss(context, deploy::ServerKind::Prometheus))
         return lost;
     RootCause out{.keyword = "starts-again",
         .explanation = lint::formatMessage(
@@ -166,16 +166,18 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
 }
 
 std::optional<RootCause> detectMissingRuleOrTarget(
-    const FindingContext& context, const std::string& node, const lab::drill::DrillTestAlert& alert)
+    const FindingContext& context, const std::string& node, const drill::DrillTestAlert& alert)
 {
-    const DeployedServer& server = context.server(node);
-    const AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
+    const deploy::DeployedServer& server = context.server(node);
+    const deploy::AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
     if (!server.prometheus || referenceRule == nullptr)
         return std::nullopt;
-    const PrometheusSetup& setup = *server.prometheus;
+    const deploy::PrometheusSetup& setup = *server.prometheus;
     const lint::FindingMessage owners(lint::joinWithAnd(alert.servers), alert.servers);
-    const DeployedServer& owner = context.server(alert.servers.front());
-    const auto isSharedJob = [&](const ScrapeJob& job) { return findScrapeJob(owner, job.name.value) != nullptr; };
+    const deploy::DeployedServer& owner = context.server(alert.servers.front());
+    const auto isSharedJob = [&](const deploy::ScrapeJob& job) {
+        return findScrapeJob(owner, job.name.value) != nullptr;
+    };
     if (!containsValue(context.view.groupOf(owner).servers, &server) && !std::ranges::all_of(setup.jobs, isSharedJob)) {
         RootCause out{.keyword = "single",
             .explanation = lint::formatMessage(I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."),
@@ -185,7 +187,7 @@ std::optional<RootCause> detectMissingRuleOrTarget(
         useAdviceOfRule(context, out, lint::singleReplica, alert.servers.front());
         return out;
     }
-    const auto isSameRule = [&](const AlertRule& rule) {
+    const auto isSameRule = [&](const deploy::AlertRule& rule) {
         return rule.name.value == alert.name && rule.labels == referenceRule->labels;
     };
     if (std::ranges::any_of(setup.alerts, isSameRule)) {
@@ -208,7 +210,7 @@ std::optional<RootCause> detectMissingRuleOrTarget(
 std::optional<RootCause> detectSlowReplica(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
-    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
+    const NodeNameList survivors = context.survivors(deploy::ServerKind::Prometheus);
     if (alert == nullptr)
         return std::nullopt;
     struct Setting {
@@ -217,11 +219,11 @@ std::optional<RootCause> detectSlowReplica(const FindingContext& context)
         Duration duration;
     };
     const auto settingsOfNode = [&](const std::string& node) {
-        const AlertRule* rule = context.rule(node, alert->name);
+        const deploy::AlertRule* rule = context.rule(node, alert->name);
         if (rule == nullptr)
             return std::vector<Setting>();
-        const PrometheusSetup& setup = *context.server(node).prometheus;
-        const ScrapeJob* job = findScrapeJob(context.server(node), alert->job);
+        const deploy::PrometheusSetup& setup = *context.server(node).prometheus;
+        const deploy::ScrapeJob* job = findScrapeJob(context.server(node), alert->job);
         const SourceLocation global = context.locationOfKey(node, {"global"});
         return std::vector<Setting>{{rule->location, "for", rule->forDuration.value_or(Duration{})},
             {global, "evaluation_interval", setup.evaluationInterval},
@@ -352,7 +354,7 @@ std::optional<RootCause> detectUndeliveredAlert(
 
 std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const std::string& node)
 {
-    const DeployedServer& server = context.server(node);
+    const deploy::DeployedServer& server = context.server(node);
     const Event* fired = context.trace.lastEvent(node, {kind::alertFiring}, context.windowEnd);
     if (fired == nullptr || !server.prometheus)
         return std::nullopt;
@@ -361,11 +363,11 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
         if (!labels.has(name))
             labels.set(name, value);
     std::vector<SourceLocation> maps{context.locationOfKey(node, {"alerting"})};
-    for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+    for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
         maps.push_back(entry.location);
     for (const SourceLocation& map : maps) {
         const auto* list = valueAt(server, map, "alert_relabel_configs");
-        const auto rules = readRelabelling(list).value_or(prometheus::RelabelConfigs{});
+        const auto rules = deploy::readRelabelling(list).value_or(prometheus::RelabelConfigs{});
         model::Labels relabelled = labels;
         for (std::size_t i = 0; i < rules.size(); ++i) {
             if (prometheus::relabel(relabelled, {rules[i]}))
@@ -374,7 +376,7 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
                 .explanation = lint::formatMessage(I18n::tr("%1 fires %2, but its alert relabelling drops the alert."),
                     lint::asSubject(node), fired->fieldText("alertname")),
                 .advice = I18n::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
-            removeListItem(context, out, locationOf(list->items[i], map.file));
+            removeListItem(context, out, deploy::locationOf(list->items[i], map.file));
             return out;
         }
         labels = &map == &maps.front() ? relabelled : labels;
@@ -382,4 +384,4 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
     return std::nullopt;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

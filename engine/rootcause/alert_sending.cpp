@@ -15,7 +15,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
@@ -39,7 +39,7 @@ std::optional<RootCause> detectLostRelay(const FindingContext& context)
     if (failed.empty())
         return std::nullopt;
     const Event& failure = *failed.front();
-    const auto* node = lab::drill::nodeNamed(context.scenario.cluster,
+    const auto* node = drill::nodeNamed(context.scenario.cluster,
         context.finding.receiverNode.empty() ? failure.fieldText("to") : context.finding.receiverNode);
     if (node == nullptr || !context.trace.isUnavailable(node->name, context.windowEnd))
         return std::nullopt;
@@ -55,7 +55,7 @@ std::optional<RootCause> detectLostRelay(const FindingContext& context)
     if (const auto proxy = context.locationOfKey(failure.node, {"global", "http_config", "proxy_url"});
         isProxy && proxy.line > 0)
         addLocation(context, out, proxy);
-    if (const DeployedIntegration* integration = context.integration(failure))
+    if (const deploy::DeployedIntegration* integration = context.integration(failure))
         addLocation(
             context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
     return out;
@@ -71,12 +71,12 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         RootCause out{.keyword = "receiver-not-reached",
             .explanation = lint::formatMessage(I18n::tr("%1 cannot notify the receiver %2: %3."),
                 lint::asSubject(failure.node), receiver, failure.fieldText("error"))};
-        if (context.nodes(ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty()) {
+        if (context.nodes(deploy::ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty()) {
             out.advice =
                 I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
             useAdviceOfRule(context, out, lint::singleReplica, failure.node);
         }
-        if (const DeployedIntegration* integration = context.integration(failure))
+        if (const deploy::DeployedIntegration* integration = context.integration(failure))
             addLocation(
                 context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
         return out;
@@ -84,8 +84,9 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
     const auto decisions = context.receiverEvents(kind::decision, context.windowStart);
     for (const Event* decision : decisions) {
         if (decision->reason == reason::noIntegrations &&
-            std::ranges::any_of(context.matchingRoutes(decision->node),
-                [&](const DeployedRoute* route) { return route->receiver.value == decision->fieldText("receiver"); }))
+            std::ranges::any_of(context.matchingRoutes(decision->node), [&](const deploy::DeployedRoute* route) {
+                return route->receiver.value == decision->fieldText("receiver");
+            }))
             return makeEmptyReceiverCause(context, *decision);
         if (decision->reason != reason::inhibited && decision->reason != reason::timeMuted &&
             decision->reason != reason::outsideActiveTime)
@@ -98,13 +99,13 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
             out.advice = I18n::tr("Narrow the inhibition, so that it does not match this alert.");
             addLocation(context, out, context.locationOfKey(decision->node, {"inhibit_rules"}));
         }
-        for (const DeployedRoute* route : decision->reason == reason::inhibited
-                ? std::vector<const DeployedRoute*>()
+        for (const deploy::DeployedRoute* route : decision->reason == reason::inhibited
+                ? std::vector<const deploy::DeployedRoute*>()
                 : context.matchingRoutes(decision->node))
             addLocation(context, out, route->location);
         return out;
     }
-    const NodeNameList survivors = context.survivors(ServerKind::Alertmanager);
+    const NodeNameList survivors = context.survivors(deploy::ServerKind::Alertmanager);
     const auto isFromSurvivor = [&](const Event* decision) {
         return std::ranges::find(survivors, decision->node) != survivors.end();
     };
@@ -130,9 +131,9 @@ RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& dec
                 name, decision.fieldText("receiver")),
         .advice =
             I18n::tr("Route the alert to a receiver that notifies somebody, or give it the labels of such a route.")};
-    for (const DeployedRoute* route : context.matchingRoutes(decision.node))
+    for (const deploy::DeployedRoute* route : context.matchingRoutes(decision.node))
         addLocation(context, out, route->location);
-    if (context.finding.promise == lab::drill::DrillPromise::Noticed)
+    if (context.finding.promise == drill::DrillPromise::Noticed)
         raiseSeverity(context, out, name);
     return out;
 }
@@ -158,10 +159,10 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
                 lint::asSubject(node),
                 formatHumanDuration(std::chrono::round<std::chrono::seconds>(peerWaitOf(*wait)))),
             .advice = I18n::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
-        setFlag(context, out, ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
+        setFlag(context, out, deploy::ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
         return out;
     }
-    for (const DeployedRoute* route : context.matchingRoutes(node)) {
+    for (const deploy::DeployedRoute* route : context.matchingRoutes(node)) {
         if (route->receiver.value != context.finding.receiver)
             continue;
         if ((*late)->reason == reason::newAlerts) {
@@ -173,8 +174,8 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
             addLocation(context, out, route->groupIntervalLocation);
             return out;
         }
-        for (const std::string& other : context.nodes(ServerKind::Alertmanager))
-            for (const DeployedRoute* otherRoute : context.matchingRoutes(other))
+        for (const std::string& other : context.nodes(deploy::ServerKind::Alertmanager))
+            for (const deploy::DeployedRoute* otherRoute : context.matchingRoutes(other))
                 if (otherRoute->receiver.value == context.finding.receiver &&
                     otherRoute->groupWait < route->groupWait) {
                     RootCause out = makeRoutesDifferCause(lint::formatMessage(
@@ -206,7 +207,7 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
     if (info->name == "replica-label-in-alerts")
         return detectLabelMismatch(context).value_or(out);
     if (info->name == "forgetful")
-        return detectDataLoss(context, ServerKind::Alertmanager).value_or(out);
+        return detectDataLoss(context, deploy::ServerKind::Alertmanager).value_or(out);
     if (info->name == "cluster-not-connected" || info->name == "gossip-lost" || info->name == "gossip-half-open")
         return makeGossipCause(context, sender, info->name == "cluster-not-connected");
     if (info->name == "alertmanager-configs-differ") {
@@ -223,20 +224,20 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
                 lint::asSubject(sender), formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)),
                 lint::asSubject(diagnosis->previousSender));
         out.advice = I18n::tr("Use a longer --cluster.peer-timeout. The default is 15s.");
-        setFlag(context, out, ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
+        setFlag(context, out, deploy::ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
     }
     return out;
 }
 
 std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
 {
-    const auto isSlow = [](const lab::drill::DrillFailure& failure) {
-        return failure.kind == lab::drill::DrillFailure::Kind::SlowReceiver;
+    const auto isSlow = [](const drill::DrillFailure& failure) {
+        return failure.kind == drill::DrillFailure::Kind::SlowReceiver;
     };
     if (std::ranges::none_of(context.finding.run.failures, isSlow))
         return std::nullopt;
     for (const Event* failed : context.receiverEvents(kind::notificationFailed, context.finding.run.failureStart)) {
-        const DeployedIntegration* integration = context.integration(*failed);
+        const deploy::DeployedIntegration* integration = context.integration(*failed);
         Duration waited = Duration::max();
         for (const Event* send : context.receiverEvents(kind::notificationSend))
             waited = send->node == failed->node && send->id < failed->id ? failed->at - send->at : waited;
@@ -251,8 +252,8 @@ std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
             .advice = integration->timeout ? I18n::tr("Give the receiver more time with a longer timeout.")
                                            : I18n::tr("Give the receiver more time with a longer group_interval.")};
         raiseReceiverTimeout(context, out, *failed);
-        for (const DeployedRoute* route :
-            integration->timeout ? std::vector<const DeployedRoute*>() : context.matchingRoutes(failed->node))
+        for (const deploy::DeployedRoute* route :
+            integration->timeout ? std::vector<const deploy::DeployedRoute*>() : context.matchingRoutes(failed->node))
             addLocation(context, out, route->groupIntervalLocation);
         return out;
     }
@@ -285,7 +286,7 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
         .advice = I18n::tr("Let all replicas send the same labels.")};
     addCheckFinding(context, out, {lint::replicaLabelInAlerts.id});
     dropAlertLabels(context, out, names);
-    if (const AlertRule* alertRule = context.rule(node, context.testAlert()->name);
+    if (const deploy::AlertRule* alertRule = context.rule(node, context.testAlert()->name);
         alertRule != nullptr && out.locations.empty())
         addLocation(context, out, alertRule->location);
     return out;
@@ -297,7 +298,7 @@ std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context
     const auto members = position == nullptr ? 1 : position->fieldInteger("members");
     const Event* silenceEvent =
         context.trace.lastEvent(node, {kind::silenceMerged, kind::silenceCreated}, context.finding.violationAt);
-    const bool isPartitioned = members < std::ssize(context.survivors(ServerKind::Alertmanager));
+    const bool isPartitioned = members < std::ssize(context.survivors(deploy::ServerKind::Alertmanager));
     if (node.empty() || (!isPartitioned && silenceEvent != nullptr))
         return detectLabelMismatch(context);
     return makeGossipCause(context, node, isPartitioned);
@@ -305,10 +306,12 @@ std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context
 
 RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned)
 {
-    const bool hasNoPeers = std::ranges::all_of(context.nodes(ServerKind::Alertmanager), [&](const std::string& name) {
-        const DeployedServer& server = context.server(name);
-        return server.areFlagsKnown && server.flag("cluster.peer") == nullptr && server.flag("mesh.peer") == nullptr;
-    });
+    const bool hasNoPeers =
+        std::ranges::all_of(context.nodes(deploy::ServerKind::Alertmanager), [&](const std::string& name) {
+            const deploy::DeployedServer& server = context.server(name);
+            return server.areFlagsKnown && server.flag("cluster.peer") == nullptr &&
+                server.flag("mesh.peer") == nullptr;
+        });
     isPartitioned = isPartitioned || hasNoPeers;
     RootCause out{.keyword = isPartitioned ? "no-cluster" : "gossip-lost",
         .explanation = lint::formatMessage(isPartitioned
@@ -338,7 +341,7 @@ RootCause makeGossipCause(const FindingContext& context, const std::string& node
     return out;
 }
 
-std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKind kind)
+std::optional<RootCause> detectDataLoss(const FindingContext& context, deploy::ServerKind kind)
 {
     NodeNameList lost = context.nodes(kind);
     std::erase_if(lost, [&](const std::string& node) {
@@ -349,10 +352,11 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKin
         return std::ranges::find(lost, peer) == lost.end() &&
             !context.trace.isUnavailable(peer, TraceQuery::timeOf(*wiped) + std::chrono::seconds{1});
     };
-    if (lost.empty() || (kind == ServerKind::Alertmanager && std::ranges::any_of(context.nodes(kind), canRestoreData)))
+    if (lost.empty() ||
+        (kind == deploy::ServerKind::Alertmanager && std::ranges::any_of(context.nodes(kind), canRestoreData)))
         return std::nullopt;
     RootCause out{.keyword = "no-volume",
-        .explanation = lint::formatMessage(kind == ServerKind::Alertmanager
+        .explanation = lint::formatMessage(kind == deploy::ServerKind::Alertmanager
                 ? I18n::tr("Without a volume, the silences and the notification log of %1 are gone after the restart. "
                            "No peer still has them.")
                 : I18n::tr("Without a volume, the samples of %1 are gone after the restart, and its alerts start "
@@ -365,4 +369,4 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKin
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

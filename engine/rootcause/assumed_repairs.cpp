@@ -14,18 +14,18 @@
 #include <tuple>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
-using lab::drill::DeliveryOutcome, lab::drill::DeliveryRow, lab::drill::DrillCluster;
+using drill::DeliveryOutcome, drill::DeliveryRow, drill::DrillCluster;
 
 void editNodeConfigurations(DrillCluster& cluster, lab::NodeKind kind, const std::function<void(yaml::Node&)>& change)
 {
     // If a file cannot be edited, the next survey shows that the repair has no effect.
     for (lab::NodeSpec& node : cluster.nodes)
-        if (const auto paths = flagValues(node, "config.file"); node.kind == kind && !paths.empty())
-            std::ignore = lab::drill::editYamlFile(node, paths.back(), change);
+        if (const auto paths = convert::flagValues(node, "config.file"); node.kind == kind && !paths.empty())
+            std::ignore = drill::editYamlFile(node, paths.back(), change);
 }
 
 void connectAlertmanagers(DrillCluster& cluster)
@@ -37,8 +37,8 @@ void connectAlertmanagers(DrillCluster& cluster)
                 ", static_configs: [{targets: ['" + node.name + ":" + std::to_string(node.webPort) + "']}]}\n";
     editNodeConfigurations(cluster, lab::NodeKind::Prometheus, [&](yaml::Node& root) {
         if (root.find("rule_files") != nullptr) // an agent has no rules, and refuses `alerting`
-            kubernetes::ensureMember(kubernetes::ensureMember(root, "alerting"), "alertmanagers") =
-                kubernetes::parseSnippetAt(entries, root);
+            deploy::kubernetes::ensureMember(deploy::kubernetes::ensureMember(root, "alerting"), "alertmanagers") =
+                deploy::kubernetes::parseSnippetAt(entries, root);
     });
     cluster.caveats.push_back(I18n::tr("No alert reaches an Alertmanager. Failures are tried as if each Prometheus "
                                        "sent its alerts to every Alertmanager."));
@@ -58,7 +58,7 @@ void eraseTemplatedMembers(yaml::Node& node)
 void useDefaultTemplates(DrillCluster& cluster)
 {
     editNodeConfigurations(cluster, lab::NodeKind::Alertmanager,
-        [](yaml::Node& root) { eraseTemplatedMembers(kubernetes::ensureMember(root, "receivers")); });
+        [](yaml::Node& root) { eraseTemplatedMembers(deploy::kubernetes::ensureMember(root, "receivers")); });
     cluster.caveats.push_back(
         I18n::tr("No notification can be sent with these templates. Failures are tried with the default templates."));
 }
@@ -88,7 +88,7 @@ std::optional<RepairedBaseline> findAssumedRepairs(const DrillInput& input,
         if (!needsRepair(review.deliveries, repair))
             continue;
         out.repairs.push_back(repair);
-        const auto deliveries = lab::drill::surveyDeliveries(withAssumedRepairs(input.cluster, out.repairs), seed);
+        const auto deliveries = drill::surveyDeliveries(withAssumedRepairs(input.cluster, out.repairs), seed);
         if (!deliveries)
             break;
         review = reviewBaseline(input, checkFindings, *deliveries);
@@ -109,4 +109,4 @@ DrillCluster withAssumedRepairs(DrillCluster cluster, const std::vector<AssumedR
     return cluster;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 enum class AssumedRepair { ConnectAlertmanagers, UseDefaultTemplates };
 
@@ -25,7 +25,6 @@ std::optional<RepairedBaseline> findAssumedRepairs(const DrillInput& input,
     const std::vector<lint::CheckFinding>& checkFindings, BaselineReview review, std::uint64_t seed);
 
 /// Returns `cluster` with the repairs applied, and with a caveat for each.
-lab::drill::DrillCluster withAssumedRepairs(
-    lab::drill::DrillCluster cluster, const std::vector<AssumedRepair>& repairs);
+drill::DrillCluster withAssumedRepairs(drill::DrillCluster cluster, const std::vector<AssumedRepair>& repairs);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -18,11 +18,11 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
-using lab::drill::DeliveryOutcome, lab::drill::DeliveryRow;
+using drill::DeliveryOutcome, drill::DeliveryRow;
 
 /// The lint rules whose findings mean a lost alert, each with the headline of its drill finding.
 constexpr auto lossRules = std::to_array<std::pair<const lint::LintRule*, const char*>>({
@@ -61,8 +61,8 @@ private:
     void addLoss(RootCause cause, const std::string& headline, const std::vector<std::string>& alerts = {},
         const std::string& receiver = {});
 
-    lab::drill::Scenario m_noScenario;
-    lab::drill::DrillFinding m_noFinding;
+    drill::Scenario m_noScenario;
+    drill::DrillFinding m_noFinding;
     TraceQuery m_noTrace;
     FindingContext m_context;
 };
@@ -77,10 +77,10 @@ void BaselineReviewer::addLoss(
         loss =
             losses.insert(loss, {.finding = {.id = id, .receiver = receiver, .rows = {0}}, .cause = std::move(cause)});
     for (const std::string& alert : alerts)
-        lab::drill::appendUnique(loss->finding.alerts, alert);
+        drill::appendUnique(loss->finding.alerts, alert);
     if (!receiver.empty())
         loss->finding.receivers = {receiver};
-    loss->finding.headline = formatText(headline, {lab::drill::formatShortList(loss->finding.alerts), receiver});
+    loss->finding.headline = formatText(headline, {drill::formatShortList(loss->finding.alerts), receiver});
 }
 
 void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& headline)
@@ -94,7 +94,7 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
             continue;
         if (messages.empty())
             cause.explanation = {finding.message, finding.subjects};
-        lab::drill::appendUnique(messages, finding.message);
+        drill::appendUnique(messages, finding.message);
         addLocation(m_context, cause, finding.location);
         cause.advice = finding.fix;
     }
@@ -109,7 +109,7 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
 void BaselineReviewer::addRejectionLoss(const std::string& gapKey, const std::string& advice)
 {
     RootCause cause{.keyword = gapKey, .explanation = {}, .advice = advice};
-    for (const Gap& gap : m_context.input.source.deployment.gaps) {
+    for (const deploy::Gap& gap : m_context.input.source.deployment.gaps) {
         if (gap.key != gapKey)
             continue;
         if (cause.explanation.text.empty())
@@ -141,7 +141,7 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
             lint::asSubject(outcome.sender), outcome.receiver, outcome.detail),
         .advice = isTemplateError ? I18n::tr("Correct the template. halab test notifications shows its result.")
                                   : I18n::tr("Correct the address of the receiver.")};
-    for (const SourceValue& name : lint::findUndefinedTemplates(m_context.server(outcome.sender)))
+    for (const deploy::SourceValue& name : lint::findUndefinedTemplates(m_context.server(outcome.sender)))
         if (error.find('"' + name.value + '"') != std::string::npos)
             addLocation(m_context, cause, name.location);
     if (const auto* integration = m_context.integration(outcome.sender, outcome.receiver, outcome.integration))
@@ -156,7 +156,7 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
 void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome)
 {
     const auto& setup = m_context.server(outcome.sender).alertmanager;
-    const DeployedReceiver* receiver = setup ? setup->receiver(outcome.receiver) : nullptr;
+    const deploy::DeployedReceiver* receiver = setup ? setup->receiver(outcome.receiver) : nullptr;
     // With the labels of its real series, the alert may take another route than the default one.
     if (receiver == nullptr || outcome.receiver == setup->route.receiver.value)
         return addCheckLoss(
@@ -177,8 +177,9 @@ bool BaselineReviewer::isOnLocalhost(const std::string& receiverName) const
         const auto* receiver =
             m_context.view.deployment().server(finding.servers.front())->alertmanager->receiver(receiverName);
         return receiver != nullptr &&
-            std::ranges::any_of(receiver->integrations,
-                [&](const DeployedIntegration& integration) { return integration.url.location == finding.location; });
+            std::ranges::any_of(receiver->integrations, [&](const deploy::DeployedIntegration& integration) {
+                return integration.url.location == finding.location;
+            });
     });
 }
 
@@ -206,23 +207,23 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
     }
 }
 
-bool hasAnyIntegration(const DeployedServer& server)
+bool hasAnyIntegration(const deploy::DeployedServer& server)
 {
-    return server.alertmanager && hasIntegrations(*server.alertmanager);
+    return server.alertmanager && deploy::hasIntegrations(*server.alertmanager);
 }
 
 /// Moves the rules that cannot fire into rows of their own. The survey has fired copies of them.
-void separateDeadRules(
-    const Deployment& deployment, const std::vector<lint::CheckFinding>& checkFindings, std::vector<DeliveryRow>& rows)
+void separateDeadRules(const deploy::Deployment& deployment, const std::vector<lint::CheckFinding>& checkFindings,
+    std::vector<DeliveryRow>& rows)
 {
     std::set<SourceLocation> locations;
     for (const lint::CheckFinding& finding : checkFindings)
         if (finding.rule == lint::seriesNotScraped.id || finding.rule == lint::alertNeverFires.id)
             locations.insert(finding.location);
     std::set<std::string> dead, live;
-    for (const DeployedServer& server : deployment.servers)
+    for (const deploy::DeployedServer& server : deployment.servers)
         for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
-            const AlertRule& rule = server.prometheus->alerts[i];
+            const deploy::AlertRule& rule = server.prometheus->alerts[i];
             (locations.contains(rule.expression.location) || locations.contains(rule.forLocation) ? dead : live)
                 .insert(rule.name.value);
         }
@@ -234,7 +235,7 @@ void separateDeadRules(
         std::erase_if(row.rules, isDead);
         separated.push_back({row.title, names,
             {{DeliveryOutcome::State::CannotFire, {},
-                formatText(I18n::tr("%1 cannot fire"), {lab::drill::formatShortList(names)})}}});
+                formatText(I18n::tr("%1 cannot fire"), {drill::formatShortList(names)})}}});
     }
     rows.insert(rows.begin(), separated.begin(), separated.end());
     std::erase_if(rows, [](const DeliveryRow& row) { return row.rules.empty(); });
@@ -243,7 +244,7 @@ void separateDeadRules(
 } // namespace
 
 BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings,
-    std::vector<lab::drill::DeliveryRow> deliveries)
+    std::vector<drill::DeliveryRow> deliveries)
 {
     separateDeadRules(input.source.deployment, checkFindings, deliveries);
     BaselineReviewer reviewer(input, checkFindings);
@@ -261,17 +262,17 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
 }
 
 void addBaselineLosses(
-    const std::vector<BaselineLoss>& losses, const lab::drill::Scenario& scenario, DeploymentDrillResult& result)
+    const std::vector<BaselineLoss>& losses, const drill::Scenario& scenario, DeploymentDrillResult& result)
 {
     auto& report = result.report;
     const bool hasUnjudged = std::ranges::any_of(report.deliveries, [](const DeliveryRow& row) {
         return std::ranges::count(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state) > 0;
     });
     if (report.notifiesNobody && hasUnjudged && losses.empty()) {
-        report.outcome = lab::drill::DrillReport::Outcome::NotEvaluated;
+        report.outcome = drill::DrillReport::Outcome::NotEvaluated;
         report.headline =
             I18n::tr("No test alert arrived, which may be due to the simulation. Try halab test notifications.");
-        report.rows.front().cells.front() = {.verdict = lab::drill::DrillCell::Verdict::NotEvaluated};
+        report.rows.front().cells.front() = {.verdict = drill::DrillCell::Verdict::NotEvaluated};
         report.findings.clear();
         result.causes.clear();
     }
@@ -303,8 +304,8 @@ void addBaselineLosses(
     }
     if (!losses.empty())
         report.rows.front().cells.front() = {
-            .verdict = lab::drill::DrillCell::Verdict::Broken, .text = I18n::tr("lost", "an alert"), .findingIndex = 0};
-    lab::drill::summarizeReport(report);
+            .verdict = drill::DrillCell::Verdict::Broken, .text = I18n::tr("lost", "an alert"), .findingIndex = 0};
+    drill::summarizeReport(report);
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -7,24 +7,24 @@
 
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 struct BaselineLoss {
-    lab::drill::DrillFinding finding;
+    drill::DrillFinding finding;
     RootCause cause;
 };
 
 struct BaselineReview {
-    std::vector<lab::drill::DeliveryRow> deliveries = {};
+    std::vector<drill::DeliveryRow> deliveries = {};
     std::vector<BaselineLoss> losses = {};
 };
 
 /// Explains the losses in `deliveries`. A loss that may be due to the simulation becomes "not judged".
 BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings,
-    std::vector<lab::drill::DeliveryRow> deliveries);
+    std::vector<drill::DeliveryRow> deliveries);
 
 /// Puts the losses before the other findings of `result`, whose baseline run must have ended, and updates its headline.
 void addBaselineLosses(
-    const std::vector<BaselineLoss>& losses, const lab::drill::Scenario& scenario, DeploymentDrillResult& result);
+    const std::vector<BaselineLoss>& losses, const drill::Scenario& scenario, DeploymentDrillResult& result);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 /// A suggested edit of the user's files, and the result of repeating the drill with it.
 struct DrillRepair {
@@ -48,4 +48,4 @@ struct RootCause {
     std::vector<std::size_t> findingIndices = {};
 };
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -7,7 +7,7 @@
 
 #include <optional>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 // Causes on the path of an alert that was lost, late or wrongly resolved (alert_path_detectors.cpp).
 /// Finds the root cause of an alert that was lost, late or wrongly resolved. Determines where the alert got stuck on
@@ -15,14 +15,14 @@ namespace halab::deploy {
 std::optional<RootCause> detectAlertPathCause(const FindingContext& context);
 /// Explains why an injected failure leaves no server of `kind` running: either the deployment has only one such server,
 /// or all of them fail together.
-std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerKind kind);
+std::optional<RootCause> detectNoSurvivor(const FindingContext& context, deploy::ServerKind kind);
 /// Detects that the failure takes the only exporter of the alert's metric, or the way to it.
 std::optional<RootCause> detectLostExporter(const FindingContext& context);
 /// Explains why no surviving Prometheus fires the alert.
 std::optional<RootCause> detectNotFiring(const FindingContext& context);
 /// Explains why `node` never fires `alert` although other servers do: it lacks the rule or the target.
 std::optional<RootCause> detectMissingRuleOrTarget(
-    const FindingContext& context, const std::string& node, const lab::drill::DrillTestAlert& alert);
+    const FindingContext& context, const std::string& node, const drill::DrillTestAlert& alert);
 /// Explains a drill finding in which every Prometheus that can fire the test alert was interrupted. Each of these
 /// servers must either be unavailable, or have restarted between the start of the failures and the violation.
 std::optional<RootCause> detectPrometheusRestart(const FindingContext& context);
@@ -56,7 +56,7 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context);
 std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context, const std::string& node);
 /// Detects that a server of type `kind` lost its data in a restart before the drill's tested guarantee was violated.
 /// For an Alertmanager, the loss counts only if no running peer still had the data.
-std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKind kind);
+std::optional<RootCause> detectDataLoss(const FindingContext& context, deploy::ServerKind kind);
 /// Builds the root cause which says that gossip did not reach the Alertmanager `node`. `isPartitioned` means that
 /// `node` does not see all of its peers.
 RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned);
@@ -72,4 +72,4 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context);
 /// event `symptom`, but no rule alerts on that symptom.
 RootCause makeMissingRuleCause(const FindingContext& context, const Event& symptom);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -18,21 +18,19 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
-
-namespace drill = lab::drill;
 
 constexpr std::size_t analyzedFindingsMax = 60, testedRepairsMax = 10;
 
 /// Returns true if all alerting rules and all monitors of the servers are known. An unread rule, such as a chart's
 /// default rule, might alert on the injected failure.
-bool isSelfMonitoringKnown(const Deployment& deployment)
+bool isSelfMonitoringKnown(const deploy::Deployment& deployment)
 {
     return lint::wereAllRulesRead(deployment) &&
-        std::ranges::none_of(deployment.servers, [](const DeployedServer& server) {
-            return server.prometheus && std::ranges::any_of(server.prometheus->jobs, [](const ScrapeJob& job) {
+        std::ranges::none_of(deployment.servers, [](const deploy::DeployedServer& server) {
+            return server.prometheus && std::ranges::any_of(server.prometheus->jobs, [](const deploy::ScrapeJob& job) {
                 return !job.monitorEndpoints;
             });
         });
@@ -41,7 +39,7 @@ bool isSelfMonitoringKnown(const Deployment& deployment)
 /// Returns `options` adjusted for the drill's simulation runs. The runs get four fifths of the time budget. If some
 /// alerting rules could not be read, the runs do not check that each failure raises an alert (DrillPromise::Noticed),
 /// unless `options` requests that check explicitly.
-drill::DrillOptions optionsForRuns(drill::DrillOptions options, const Deployment& deployment)
+drill::DrillOptions optionsForRuns(drill::DrillOptions options, const deploy::Deployment& deployment)
 {
     options.timeBudget -= options.timeBudget / 5;
     if (options.promises.empty() && !isSelfMonitoringKnown(deployment))
@@ -100,9 +98,9 @@ void redactResult(DeploymentDrillResult& result, const redact::SecretSet& secret
 
 class DeploymentDrill::State {
 public:
-    State(DrillInput drillInput, lab::drill::DrillOptions options)
+    State(DrillInput drillInput, drill::DrillOptions options)
         : input(std::move(drillInput))
-        , drill(std::make_unique<lab::drill::Drill>(input.cluster, optionsForRuns(options, input.source.deployment)))
+        , drill(std::make_unique<drill::Drill>(input.cluster, optionsForRuns(options, input.source.deployment)))
         , m_options(std::move(options))
         , m_startTime(steadyTime())
     {
@@ -110,17 +108,17 @@ public:
 
     /// Performs one step of the analysis: either analyzes one finding, or calls `runDrill` to continue testing a
     /// proposed repair. Returns true when no work is left.
-    bool advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill);
+    bool advanceAnalysis(const std::function<bool(drill::Drill&)>& runDrill);
     /// Finds out who gets which alert without a failure. Does nothing on later calls.
     void surveyBaseline();
     DeploymentDrillResult result() const;
 
     DrillInput input;
-    std::unique_ptr<lab::drill::Drill> drill;
+    std::unique_ptr<drill::Drill> drill;
     /// The drill's report. std::nullopt until its simulation runs are finished.
-    std::optional<lab::drill::DrillReport> report;
+    std::optional<drill::DrillReport> report;
     /// The scenario before the assumed repairs, for use until the restarted drill has its own.
-    std::shared_ptr<const lab::drill::Scenario> unrepairedScenario;
+    std::shared_ptr<const drill::Scenario> unrepairedScenario;
     bool isFinished = false;
 
 private:
@@ -131,9 +129,9 @@ private:
     bool restartWithAssumedRepairs();
     Duration timeLeft() const { return m_options.timeBudget - (steadyTime() - m_startTime); }
 
-    lab::drill::DrillOptions m_options;
+    drill::DrillOptions m_options;
     Duration m_startTime;
-    redact::SecretSet m_secrets = findSecrets(input.source.deployment);
+    redact::SecretSet m_secrets = deploy::findSecrets(input.source.deployment);
     std::vector<lint::CheckFinding> m_checkFindings;
     std::optional<BaselineReview> m_baseline;
     std::vector<AssumedRepair> m_assumedRepairs;
@@ -143,8 +141,8 @@ private:
     /// `m_analyzedCount` counts the findings that have been analyzed. `m_testedCount` counts the root causes whose
     /// repair has been tested.
     std::size_t m_analyzedCount = 0, m_testedCount = 0;
-    std::optional<lab::drill::Drill> m_repairDrill;
-    lab::drill::DrillOptions m_repairDrillOptions;
+    std::optional<drill::Drill> m_repairDrill;
+    drill::DrillOptions m_repairDrillOptions;
 };
 
 void DeploymentDrill::State::surveyBaseline()
@@ -153,10 +151,10 @@ void DeploymentDrill::State::surveyBaseline()
         return;
     m_checkFindings = lint::checkDeployment(input.source);
     m_baseline.emplace();
-    if (!m_options.promises.empty() && !containsValue(m_options.promises, lab::drill::DrillPromise::Notified))
+    if (!m_options.promises.empty() && !containsValue(m_options.promises, drill::DrillPromise::Notified))
         return;
     // If the servers do not start, the drill reports that.
-    if (auto deliveries = lab::drill::surveyDeliveries(input.cluster, m_options.seed))
+    if (auto deliveries = drill::surveyDeliveries(input.cluster, m_options.seed))
         m_baseline = reviewBaseline(input, m_checkFindings, std::move(*deliveries));
 }
 
@@ -190,7 +188,7 @@ void DeploymentDrill::State::startRepairTest(RootCause& cause)
     if (m_options.timeBudget > Duration{})
         m_repairDrillOptions.timeBudget = std::max(timeLeft(), Duration{1});
     for (const std::size_t index : cause.findingIndices) {
-        const lab::drill::DrillFinding& finding = report->findings[index];
+        const drill::DrillFinding& finding = report->findings[index];
         const std::size_t previousCount = m_repairDrillOptions.promises.size();
         appendIfAbsent(m_repairDrillOptions.promises, finding.promise);
         if (m_repairDrillOptions.promises.size() > previousCount && !finding.run.failures.empty())
@@ -201,7 +199,7 @@ void DeploymentDrill::State::startRepairTest(RootCause& cause)
 
 void DeploymentDrill::State::finishRepairTest(RootCause& cause)
 {
-    using lab::drill::DrillFinding, lab::drill::DrillReport;
+    using drill::DrillFinding, drill::DrillReport;
     const DrillReport repairedReport = m_repairDrill ? m_repairDrill->report() : DrillReport{};
     m_repairDrill.reset();
     if (!repairedReport.isComplete ||
@@ -214,7 +212,7 @@ void DeploymentDrill::State::finishRepairTest(RootCause& cause)
     const std::string failures = m_repairDrillOptions.explicitFailures.empty()
         ? I18n::tr("no failure")
         : joined(m_repairDrillOptions.explicitFailures, "; ",
-              [](const auto& combination) { return lab::drill::describeFailures(combination); });
+              [](const auto& combination) { return drill::describeFailures(combination); });
     repair.changedLines = edit::changedLines(input.source.files, repair.edits);
     repair.isEffective = broken == repairedReport.findings.end();
     repair.resultText = repair.isEffective
@@ -239,7 +237,7 @@ bool DeploymentDrill::State::restartWithAssumedRepairs()
     m_assumedRepairs = std::move(repaired->repairs);
     m_baseline->losses = std::move(repaired->losses);
     m_baseline->losses.insert(m_baseline->losses.begin(), {report->findings.front(), m_causes.front()});
-    drill = std::make_unique<lab::drill::Drill>(
+    drill = std::make_unique<drill::Drill>(
         withAssumedRepairs(input.cluster, m_assumedRepairs), optionsForRuns(options, input.source.deployment));
     report.reset();
     m_causes.clear();
@@ -247,7 +245,7 @@ bool DeploymentDrill::State::restartWithAssumedRepairs()
     return true;
 }
 
-bool DeploymentDrill::State::advanceAnalysis(const std::function<bool(lab::drill::Drill&)>& runDrill)
+bool DeploymentDrill::State::advanceAnalysis(const std::function<bool(drill::Drill&)>& runDrill)
 {
     if (!report)
         report = drill->report();
@@ -309,7 +307,7 @@ const RootCause* DeploymentDrillResult::causeOf(std::size_t findingIndex) const
     return found == causes.end() ? nullptr : &*found;
 }
 
-DeploymentDrill::DeploymentDrill(DrillInput input, lab::drill::DrillOptions options)
+DeploymentDrill::DeploymentDrill(DrillInput input, drill::DrillOptions options)
     : m_state(std::make_unique<State>(std::move(input), std::move(options)))
 {
 }
@@ -321,13 +319,13 @@ bool DeploymentDrill::advance()
     m_state->surveyBaseline();
     if (!m_state->report && !m_state->drill->advance())
         return false;
-    return m_state->advanceAnalysis(&lab::drill::Drill::advance);
+    return m_state->advanceAnalysis(&drill::Drill::advance);
 }
 
 void DeploymentDrill::finish(const std::function<void()>& progress, const std::function<bool()>& isCancelled)
 {
     m_state->surveyBaseline();
-    const auto runDrill = [&](lab::drill::Drill& repairDrill) {
+    const auto runDrill = [&](drill::Drill& repairDrill) {
         repairDrill.finish({}, isCancelled);
         return true;
     };
@@ -346,11 +344,11 @@ std::size_t DeploymentDrill::runCount() const { return m_state->drill->runs(); }
 std::size_t DeploymentDrill::completedRunCount() const { return m_state->drill->runsDone(); }
 bool DeploymentDrill::isAnalyzing() const { return m_state->report && !m_state->isFinished; }
 DeploymentDrillResult DeploymentDrill::result() const { return m_state->result(); }
-std::shared_ptr<const lab::drill::Scenario> DeploymentDrill::scenario() const
+std::shared_ptr<const drill::Scenario> DeploymentDrill::scenario() const
 {
     auto current = m_state->drill->scenario();
     return current ? current : m_state->unrepairedScenario;
 }
 const DrillInput& DeploymentDrill::input() const { return m_state->input; }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -1,7 +1,7 @@
 #pragma once
 
 // Drills a deployment or a lab. The drill first finds what breaks, then repeats the run of each finding to find its
-// root cause, and finally tests the repairs. The interface mirrors lab::drill::Drill.
+// root cause, and finally tests the repairs. The interface mirrors drill::Drill.
 //
 //     DeploymentDrill drill(*makeDrillInput(input), {});
 //     drill.finish();                        // or: while (!drill.advance()) { … }
@@ -16,10 +16,10 @@
 #include <memory>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 struct DeploymentDrillResult {
-    lab::drill::DrillReport report;
+    drill::DrillReport report;
     /// The root causes of the drill's findings, in the order of the findings. Only findings that a better configuration
     /// could avoid have a cause. Several findings can share a cause. Empty until all runs are done.
     std::vector<RootCause> causes;
@@ -32,7 +32,7 @@ class DeploymentDrill {
 public:
     /// Prepares the drill. If `options` has a time budget, a fifth of the budget is reserved for the root cause
     /// analysis of the drill's findings.
-    DeploymentDrill(DrillInput input, lab::drill::DrillOptions options);
+    DeploymentDrill(DrillInput input, drill::DrillOptions options);
     ~DeploymentDrill();
     DeploymentDrill(const DeploymentDrill&) = delete;
     DeploymentDrill& operator=(const DeploymentDrill&) = delete;
@@ -48,7 +48,7 @@ public:
     /// Returns true if all failures have been simulated and the root causes of the findings are still being analyzed.
     bool isAnalyzing() const;
     DeploymentDrillResult result() const;
-    std::shared_ptr<const lab::drill::Scenario> scenario() const;
+    std::shared_ptr<const drill::Scenario> scenario() const;
     const DrillInput& input() const;
 
 private:
@@ -56,4 +56,4 @@ private:
     std::unique_ptr<State> m_state;
 };
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -20,7 +20,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
@@ -30,15 +30,15 @@ constexpr std::string_view memoryFolder = "/a/a/a/a/a/a/a/a/a/a/a/a/a/a/a/a";
 
 /// Returns an error if the deployment lacks a Prometheus or an Alertmanager, or if the configuration of any such server
 /// was not read.
-Status checkConfigsWereRead(const Deployment& deployment)
+Status checkConfigsWereRead(const deploy::Deployment& deployment)
 {
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager}) {
+    for (const deploy::ServerKind kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager}) {
         const auto servers = deployment.serversOfKind(kind);
         if (servers.empty())
             return fail(ErrorKind::NotFound,
                 formatText(I18n::tr("No %1 was read. A drill needs both a Prometheus and an Alertmanager."),
                     {lint::kindName(kind, 1)}));
-        for (const DeployedServer* server : servers)
+        for (const deploy::DeployedServer* server : servers)
             if (!server->prometheus && !server->alertmanager)
                 return fail(ErrorKind::NotFound,
                     formatText(I18n::tr("The configuration of %1 was not read. A drill needs that of each server."),
@@ -56,42 +56,44 @@ const yaml::Node* findKeyNode(const yaml::Node* map, std::string_view name)
 }
 
 /// Points the locations of the server, its flags and its volume at the lines of lab.yaml that define them.
-void setLabLocations(DeployedServer& server, const yaml::Node& root, const std::string& file, const std::string& timing)
+void setLabLocations(
+    deploy::DeployedServer& server, const yaml::Node& root, const std::string& file, const std::string& timing)
 {
-    const auto* topology = memberOf(&root, "topology");
-    const auto* nodes = memberOf(topology, "nodes");
-    const auto* node = memberOf(nodes, server.name);
-    const std::string kind = scalarOf(memberOf(node, "kind"), file).value;
-    const auto* defaults = memberOf(memberOf(topology, "defaults"), kind);
-    const auto* timingArgs = memberOf(memberOf(memberOf(&root, "timings"), timing), "args");
+    const auto* topology = deploy::memberOf(&root, "topology");
+    const auto* nodes = deploy::memberOf(topology, "nodes");
+    const auto* node = deploy::memberOf(nodes, server.name);
+    const std::string kind = deploy::scalarOf(deploy::memberOf(node, "kind"), file).value;
+    const auto* defaults = deploy::memberOf(deploy::memberOf(topology, "defaults"), kind);
+    const auto* timingArgs = deploy::memberOf(deploy::memberOf(deploy::memberOf(&root, "timings"), timing), "args");
     const auto firstLocation = [&](std::initializer_list<const yaml::Node*> maps, std::string_view name) {
         for (const yaml::Node* map : maps)
             if (const auto* key = findKeyNode(map, name))
-                return locationOf(*key, file);
+                return deploy::locationOf(*key, file);
         return SourceLocation{.file = file};
     };
     server.location = firstLocation({nodes}, server.name);
     server.storage.location = firstLocation({node, defaults}, "volume");
-    for (ServerFlag& flag : server.flags)
-        flag.value.location = firstLocation({memberOf(timingArgs, server.name), memberOf(timingArgs, kind),
-                                                memberOf(node, "args"), memberOf(defaults, "args")},
-            flag.name);
+    for (deploy::ServerFlag& flag : server.flags)
+        flag.value.location =
+            firstLocation({deploy::memberOf(timingArgs, server.name), deploy::memberOf(timingArgs, kind),
+                              deploy::memberOf(node, "args"), deploy::memberOf(defaults, "args")},
+                flag.name);
 }
 
 /// Builds the drill input from a loaded exercise. `folder` is the lab's path as the user gave it.
 Result<DrillInput> drillInputFromExercise(Result<lab::Exercise> exercise, const std::string& folder)
 {
     HALAB_TRY(exercise);
-    const std::string file = resolvePath(folder, "lab.yaml");
+    const std::string file = deploy::resolvePath(folder, "lab.yaml");
     const auto root = yaml::load(exercise->text, file);
     HALAB_TRY(root);
     DrillInput out;
     out.lab = {.folder = folder, .timing = exercise->timing};
     out.source.files[file] = exercise->text;
     for (const auto& [source, text] : exercise->material)
-        out.source.files[resolvePath(folder, source)] = text;
-    out.source.deployment = makeLabDeployment(exercise->nodes, folder, exercise->site);
-    for (DeployedServer& server : out.source.deployment.servers) {
+        out.source.files[deploy::resolvePath(folder, source)] = text;
+    out.source.deployment = deploy::makeLabDeployment(exercise->nodes, folder, exercise->site);
+    for (deploy::DeployedServer& server : out.source.deployment.servers) {
         setLabLocations(server, *root, file, exercise->timing);
         out.serverNameByNode[server.name] = server.name;
     }
@@ -108,18 +110,19 @@ Result<DrillInput> drillInputFromLabTexts(const edit::FileTexts& texts, const Dr
     const auto world = makeSimulatedWorld();
     Disk& disk = world->addHost({.name = "reader"}).disk();
     for (const auto& [name, text] : texts)
-        HALAB_TRY(disk.replace(resolvePath(memoryFolder, name), text));
+        HALAB_TRY(disk.replace(deploy::resolvePath(memoryFolder, name), text));
     auto exercise =
-        lab::loadExercise(disk, resolvePath(memoryFolder, lab.folder.empty() ? "." : lab.folder), lab.timing);
+        lab::loadExercise(disk, deploy::resolvePath(memoryFolder, lab.folder.empty() ? "." : lab.folder), lab.timing);
     if (!exercise)
-        if (const std::string name(relativeToFolder(memoryFolder, exercise.error().file)); !name.empty())
+        if (const std::string name(deploy::relativeToFolder(memoryFolder, exercise.error().file)); !name.empty())
             exercise.error().file = name;
     return drillInputFromExercise(std::move(exercise), lab.folder);
 }
 
 /// Returns what the reader of a report must know first about the selection: the other deployments, and the parts of
 /// this one that may change everything but were not applied.
-std::vector<std::string> describeSelection(const SelectedDeployment& selected, const ReadOptions& options)
+std::vector<std::string> describeSelection(
+    const convert::SelectedDeployment& selected, const deploy::ReadOptions& options)
 {
     constexpr std::size_t shownMax = 3;
     std::vector<std::string> out;
@@ -128,26 +131,27 @@ std::vector<std::string> describeSelection(const SelectedDeployment& selected, c
         out.push_back(formatText(I18n::tr("These files hold %1 deployments. This drill is of %2."),
             {std::to_string(others.size() + 1), selected.name}));
     for (std::size_t i = 0; i < std::min(others.size(), shownMax); ++i)
-        out.push_back(formatText(I18n::tr("Another one: %1"), {commandForDeployment(options, others[i])}));
+        out.push_back(formatText(I18n::tr("Another one: %1"), {convert::commandForDeployment(options, others[i])}));
     std::size_t count = 0;
-    for (const GapWithServers& listed : gapsOf(selected.deployment))
-        if ((listed.gap.aspect == ServerAspect::All || listed.gap.key == customDnsKey) && ++count <= shownMax)
-            out.push_back(formatGapLine({.gap = listed.gap, .servers = {}}));
+    for (const deploy::GapWithServers& listed : deploy::gapsOf(selected.deployment))
+        if ((listed.gap.aspect == deploy::ServerAspect::All || listed.gap.key == deploy::customDnsKey) &&
+            ++count <= shownMax)
+            out.push_back(deploy::formatGapLine({.gap = listed.gap, .servers = {}}));
     return out;
 }
 
 } // namespace
 
-Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster)
+Result<DrillInput> makeDrillInput(deploy::Deployment deployment, convert::ClusterNodes cluster)
 {
     HALAB_TRY(checkConfigsWereRead(deployment));
     std::set<std::string> seenNotes;
     DrillInput out;
-    for (const ClusterNote& note : cluster.notes)
+    for (const convert::ClusterNote& note : cluster.notes)
         if (seenNotes.insert(note.text).second) // Several nodes can produce the same note.
             (note.isAboutUnreadInput() ? out.untestedNotes : out.cluster.notes).push_back(note.text);
-    for (const ClusterNote& guess : cluster.guesses)
-        lab::drill::appendUnique(out.cluster.caveats, guess.text);
+    for (const convert::ClusterNote& guess : cluster.guesses)
+        drill::appendUnique(out.cluster.caveats, guess.text);
     out.cluster.proxiedReceivers = std::move(cluster.proxiedReceivers);
     out.cluster.nodes = std::move(cluster.nodes);
     out.cluster.site = std::move(cluster.site);
@@ -156,13 +160,13 @@ Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster)
     return out;
 }
 
-Result<DrillInput> makeDrillInput(const DeploymentInput& source)
+Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
 {
-    auto selected = selectDeployment(source);
+    auto selected = convert::selectDeployment(source);
     HALAB_TRY(selected);
-    Deployment& deployment = selected->deployment;
-    for (const DeployedServer* server : deployment.serversOfKind(ServerKind::Prometheus))
-        if (const SourceValue* flag = server->flag("alertmanager.url"))
+    deploy::Deployment& deployment = selected->deployment;
+    for (const deploy::DeployedServer* server : deployment.serversOfKind(deploy::ServerKind::Prometheus))
+        if (const deploy::SourceValue* flag = server->flag("alertmanager.url"))
             return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
                 .message = I18n::tr("Only Prometheus 1 has -alertmanager.url. The drill needs release 2 or later."),
                 .file = flag->location.file,
@@ -171,26 +175,26 @@ Result<DrillInput> makeDrillInput(const DeploymentInput& source)
     supplyConfigurations(source, deployment, caveats);
     supplyReferencedFiles(source, deployment, caveats);
     std::set<std::string> carriedOver; // Servers whose data survives every restart.
-    for (DeployedServer& server : deployment.servers)
-        if (server.kind != ServerKind::Other && server.storage.isAnonymousVolume) {
-            server.storage.outlivesServer = Tristate::Yes;
+    for (deploy::DeployedServer& server : deployment.servers)
+        if (server.kind != deploy::ServerKind::Other && server.storage.isAnonymousVolume) {
+            server.storage.outlivesServer = deploy::Tristate::Yes;
             carriedOver.insert(server.name);
         }
     // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
-    Deployment copy = deployment;
+    deploy::Deployment copy = deployment;
     supplyPlaceholderValues(copy, caveats);
-    for (Gap& gap : removeRejectedSettings(copy, caveats))
+    for (deploy::Gap& gap : removeRejectedSettings(copy, caveats))
         deployment.gaps.push_back(std::move(gap));
     removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);
     if (supplyRules(copy, caveats))
-        deployment.gaps.push_back({.aspect = ServerAspect::Rules, .text = caveats.back()});
-    auto cluster = makeClusterNodes(copy);
+        deployment.gaps.push_back({.aspect = deploy::ServerAspect::Rules, .text = caveats.back()});
+    auto cluster = convert::makeClusterNodes(copy);
     HALAB_TRY(cluster);
     auto out = makeDrillInput(std::move(deployment), std::move(*cluster));
     HALAB_TRY(out);
     for (const std::string& caveat : caveats)
-        lab::drill::appendUnique(out->cluster.caveats, caveat);
+        drill::appendUnique(out->cluster.caveats, caveat);
     if (!carriedOver.empty())
         out->untestedNotes.push_back(
             formatText(I18n::tr("“docker compose down”, after which the data of %1 are gone."), {joined(carriedOver)}));
@@ -215,13 +219,13 @@ Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& f
 Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<edit::TextEdit>& edits)
 {
     for (const edit::TextEdit& change : edits)
-        if (isToolOutput(input.source, change.location.file))
+        if (deploy::isToolOutput(input.source, change.location.file))
             return fail(ErrorKind::Unsupported, "the output of a tool cannot be repaired");
     auto texts = edit::withEdits(input.source.files, edits);
     HALAB_TRY(texts);
     if (input.lab)
         return drillInputFromLabTexts(*texts, *input.lab);
-    return makeDrillInput(rereadDeployment(input.source, std::move(*texts)));
+    return makeDrillInput(deploy::rereadDeployment(input.source, std::move(*texts)));
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 struct DrillInput {
     struct LabOrigin {
@@ -21,8 +21,8 @@ struct DrillInput {
 
     /// The input from which the deployment was read. Its `files` are the user's files, keyed by the names that source
     /// locations use. There are no files if the deployment was read from running servers.
-    DeploymentInput source;
-    lab::drill::DrillCluster cluster;
+    deploy::DeploymentInput source;
+    drill::DrillCluster cluster;
     /// Maps each node's name to the name of its server in the deployment.
     std::map<std::string, std::string> serverNameByNode;
     /// Sentences about what was not read or simulated, for the report's list of untested cases.
@@ -33,10 +33,10 @@ struct DrillInput {
 
 /// Builds the drill input from one deployment in a user's files, with stand-ins for missing rules and receivers.
 /// Returns the errors of makeClusterFiles(). Also fails if the configuration of a Prometheus cannot be found.
-Result<DrillInput> makeDrillInput(const DeploymentInput& source);
+Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source);
 /// Builds the drill input from a deployment that has no source files, and from the lab nodes already built for it.
 /// Fails if a server's configuration was not read.
-Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster);
+Result<DrillInput> makeDrillInput(deploy::Deployment deployment, convert::ClusterNodes cluster);
 
 /// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the lab's first timing preset. Returns
 /// the lab loader's errors.
@@ -48,4 +48,4 @@ Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& f
 /// Applies a repair's `edits` to a copy of the input's files and reads them again. Nothing is written to disk.
 Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<edit::TextEdit>& edits);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -9,31 +9,32 @@
 #include <cstddef>
 #include <map>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
 using FormerNames = std::map<std::string, std::string>; ///< By the present name of a node or machine.
 
 /// Returns the names that the drilled servers and their machines had as part of `deployment`.
-FormerNames findFormerNames(const DrillInput& input, const Deployment& deployment)
+FormerNames findFormerNames(const DrillInput& input, const deploy::Deployment& deployment)
 {
     constexpr std::size_t formerLengthMax = 50;
     std::set<std::string> taken;
-    const MachineMapping machines(deployment, taken);
+    const convert::MachineMapping machines(deployment, taken);
     FormerNames out;
     for (const lab::NodeSpec& node : input.cluster.nodes) {
         const auto name = input.serverNameByNode.find(node.name);
-        const DeployedServer* drilled =
+        const deploy::DeployedServer* drilled =
             name == input.serverNameByNode.end() ? nullptr : input.source.deployment.server(name->second);
-        const auto server = std::ranges::find_if(deployment.servers, [&](const DeployedServer& candidate) {
+        const auto server = std::ranges::find_if(deployment.servers, [&](const deploy::DeployedServer& candidate) {
             return drilled != nullptr && candidate.site == drilled->site && candidate.location == drilled->location &&
                 candidate.machine == drilled->machine && candidate.baseName() == drilled->baseName();
         });
         if (server == deployment.servers.end())
             continue;
-        if (std::set<std::string> none; node.name == claimNodeName(drilled->name, none)) // not named after an address
-            out[node.name] = claimNodeName(server->name, taken, formerLengthMax);
+        if (std::set<std::string> none;
+            node.name == convert::claimNodeName(drilled->name, none)) // not named after an address
+            out[node.name] = convert::claimNodeName(server->name, taken, formerLengthMax);
         lab::NodeSpec placed;
         machines.assignPlacement(*server, placed);
         out[node.machine] = placed.machine;
@@ -41,11 +42,11 @@ FormerNames findFormerNames(const DrillInput& input, const Deployment& deploymen
     return out;
 }
 
-std::string makeFormerId(lab::drill::DrillFinding finding, const FormerNames& formerNames)
+std::string makeFormerId(drill::DrillFinding finding, const FormerNames& formerNames)
 {
     if (finding.run.failures.empty())
         return finding.id == "notified:nothing:nobody-is-told" ? "notified:nothing" : finding.id;
-    for (lab::drill::DrillFailure& failure : finding.run.failures)
+    for (drill::DrillFailure& failure : finding.run.failures)
         for (std::string& name : failure.names)
             if (const auto former = formerNames.find(name); former != formerNames.end())
                 name = former->second;
@@ -55,12 +56,13 @@ std::string makeFormerId(lab::drill::DrillFinding finding, const FormerNames& fo
 } // namespace
 
 std::vector<std::set<std::string>> listFindingAliases(
-    const DrillInput& input, const std::vector<lab::drill::DrillFinding>& findings)
+    const DrillInput& input, const std::vector<drill::DrillFinding>& findings)
 {
     std::vector<FormerNames> namings(1);
     if (!input.lab) {
         namings.push_back(findFormerNames(input, input.source.deployment));
-        namings.push_back(findFormerNames(input, rereadDeployment(input.source, input.source.files).deployment));
+        namings.push_back(
+            findFormerNames(input, deploy::rereadDeployment(input.source, input.source.files).deployment));
     }
     const auto firstOfGroup = groupFindingsBySymptoms(input.cluster, findings);
     std::vector<std::set<std::string>> out(findings.size());
@@ -72,4 +74,4 @@ std::vector<std::set<std::string>> listFindingAliases(
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

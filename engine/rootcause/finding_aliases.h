@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 /// Returns, for each finding, its ID and the IDs under which earlier releases reported it.
 std::vector<std::set<std::string>> listFindingAliases(
-    const DrillInput& input, const std::vector<lab::drill::DrillFinding>& findings);
+    const DrillInput& input, const std::vector<drill::DrillFinding>& findings);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
@@ -24,22 +24,22 @@ const yaml::Node* findMapAt(const yaml::Node& node, const SourceLocation& locati
 
 } // namespace
 
-const yaml::Node* mapAt(const DeployedServer& server, const SourceLocation& location)
+const yaml::Node* mapAt(const deploy::DeployedServer& server, const SourceLocation& location)
 {
-    std::vector<const SourceDocument*> documents;
+    std::vector<const deploy::SourceDocument*> documents;
     documents.reserve(server.files.size());
-    for (const ServerFile& file : server.files)
+    for (const deploy::ServerFile& file : server.files)
         documents.push_back(&file.document);
     for (std::size_t i = 0; server.prometheus && i < server.prometheus->ruleResources.size(); ++i)
         documents.push_back(&server.prometheus->ruleResources[i]);
-    for (const SourceDocument* document : documents)
+    for (const deploy::SourceDocument* document : documents)
         if (document->root && document->location.file == location.file)
             if (const auto* found = findMapAt(*document->root, location))
                 return found;
     return nullptr;
 }
 
-const ScrapeJob* findScrapeJob(const DeployedServer& server, const std::string& name)
+const deploy::ScrapeJob* findScrapeJob(const deploy::DeployedServer& server, const std::string& name)
 {
     for (std::size_t i = 0; server.prometheus && i < server.prometheus->jobs.size(); ++i)
         if (server.prometheus->jobs[i].name.value == name)
@@ -47,13 +47,13 @@ const ScrapeJob* findScrapeJob(const DeployedServer& server, const std::string& 
     return nullptr;
 }
 
-const yaml::Node* valueAt(const DeployedServer& server, const SourceLocation& map, std::string_view key)
+const yaml::Node* valueAt(const deploy::DeployedServer& server, const SourceLocation& map, std::string_view key)
 {
-    return memberOf(mapAt(server, map), key);
+    return deploy::memberOf(mapAt(server, map), key);
 }
 
 FindingContext::FindingContext(const DrillInput& drillInput, const std::vector<lint::CheckFinding>& findingsOfCheck,
-    const lab::drill::Scenario& drillScenario, const lab::drill::DrillFinding& drillFinding, const TraceQuery& runTrace)
+    const drill::Scenario& drillScenario, const drill::DrillFinding& drillFinding, const TraceQuery& runTrace)
     : input(drillInput)
     , checkFindings(findingsOfCheck)
     , scenario(drillScenario)
@@ -63,16 +63,17 @@ FindingContext::FindingContext(const DrillInput& drillInput, const std::vector<l
     , windowStart(finding.run.failures.empty() ? Duration{} : finding.run.failureStart + std::chrono::seconds{1})
     , windowEnd(std::max(windowStart, finding.run.failureEnd - std::chrono::seconds{1}))
 {
-    if (finding.promise != lab::drill::DrillPromise::Truthful)
+    if (finding.promise != drill::DrillPromise::Truthful)
         return;
     windowEnd =
         std::max(windowStart, finding.isAfterRecovery ? finding.violationAt : std::min(windowEnd, finding.violationAt));
     windowStart += (windowEnd - windowStart) / 2; // By then the alerts that were sent early on have expired.
 }
 
-NodeNameList FindingContext::nodes(ServerKind kind) const
+NodeNameList FindingContext::nodes(deploy::ServerKind kind) const
 {
-    const auto nodeKind = kind == ServerKind::Prometheus ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
+    const auto nodeKind =
+        kind == deploy::ServerKind::Prometheus ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
     NodeNameList out;
     for (const lab::NodeSpec& node : input.cluster.nodes)
         if (node.kind == nodeKind && node.start)
@@ -80,22 +81,23 @@ NodeNameList FindingContext::nodes(ServerKind kind) const
     return out;
 }
 
-NodeNameList FindingContext::survivors(ServerKind kind) const
+NodeNameList FindingContext::survivors(deploy::ServerKind kind) const
 {
     NodeNameList out = nodes(kind);
     std::erase_if(out, [&](const std::string& node) { return trace.isUnavailable(node, windowEnd); });
     return out;
 }
 
-const DeployedServer& FindingContext::server(const std::string& node) const
+const deploy::DeployedServer& FindingContext::server(const std::string& node) const
 {
-    static const DeployedServer emptyServer;
+    static const deploy::DeployedServer emptyServer;
     const auto name = input.serverNameByNode.find(node);
-    const DeployedServer* out = name == input.serverNameByNode.end() ? nullptr : view.deployment().server(name->second);
+    const deploy::DeployedServer* out =
+        name == input.serverNameByNode.end() ? nullptr : view.deployment().server(name->second);
     return out == nullptr ? emptyServer : *out;
 }
 
-const lab::drill::DrillTestAlert* FindingContext::testAlert() const
+const drill::DrillTestAlert* FindingContext::testAlert() const
 {
     return finding.alertIndex ? &scenario.alerts.at(*finding.alertIndex) : nullptr;
 }
@@ -108,13 +110,13 @@ TraceEventPointers FindingContext::receiverEvents(std::string_view kind, Duratio
     return out;
 }
 
-const AlertRule* FindingContext::rule(const std::string& node, const std::string& name) const
+const deploy::AlertRule* FindingContext::rule(const std::string& node, const std::string& name) const
 {
     const auto& setup = server(node).prometheus;
     const auto* test = testAlert();
-    const AlertRule* out = nullptr;
+    const deploy::AlertRule* out = nullptr;
     for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i) { // Several rules can have the same name.
-        const AlertRule& candidate = setup->alerts[i];
+        const deploy::AlertRule& candidate = setup->alerts[i];
         const auto matchesTestAlert = [&](const auto& label) { return test->labels.get(label.first) == label.second; };
         if (candidate.name.value == name &&
             (out == nullptr || (test != nullptr && std::ranges::all_of(candidate.labels, matchesTestAlert))))
@@ -123,26 +125,26 @@ const AlertRule* FindingContext::rule(const std::string& node, const std::string
     return out;
 }
 
-const DeployedIntegration* FindingContext::integration(const Event& event) const
+const deploy::DeployedIntegration* FindingContext::integration(const Event& event) const
 {
     return integration(event.node, event.fieldText("receiver"), event.fieldText("integration"));
 }
 
-const DeployedIntegration* FindingContext::integration(
+const deploy::DeployedIntegration* FindingContext::integration(
     const std::string& node, const std::string& receiverName, const std::string& label) const
 {
     const auto& setup = server(node).alertmanager;
-    const DeployedReceiver* receiver = setup ? setup->receiver(receiverName) : nullptr;
+    const deploy::DeployedReceiver* receiver = setup ? setup->receiver(receiverName) : nullptr;
     std::map<std::string, int> counts;
     for (std::size_t i = 0; receiver != nullptr && i < receiver->integrations.size(); ++i) {
-        const DeployedIntegration& candidate = receiver->integrations[i];
+        const deploy::DeployedIntegration& candidate = receiver->integrations[i];
         if (candidate.type + "[" + std::to_string(counts[candidate.type]++) + "]" == label)
             return &candidate;
     }
     return nullptr;
 }
 
-std::vector<const DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const
+std::vector<const deploy::DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const
 {
     for (const Event* event : trace.eventsOfKind(kind::alertReceived))
         if (const auto& setup = server(node).alertmanager; setup && event->node == node) {
@@ -157,14 +159,14 @@ std::vector<const DeployedRoute*> FindingContext::matchingRoutes(const std::stri
 SourceLocation FindingContext::locationOfKey(
     const std::string& node, std::initializer_list<std::string_view> path) const
 {
-    const ServerFile* file = mainConfigFile(server(node));
+    const deploy::ServerFile* file = exports::mainConfigFile(server(node));
     if (file == nullptr)
         return server(node).location;
     const yaml::Node* value = file->document.root.get();
     for (const std::string_view key : path)
-        value = memberOf(value, key);
+        value = deploy::memberOf(value, key);
     return value == nullptr ? SourceLocation{.file = file->document.location.file}
-                            : locationOf(*value, file->document.location.file);
+                            : deploy::locationOf(*value, file->document.location.file);
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -11,46 +11,45 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 using NodeNameList = std::vector<std::string>;
 
 /// Returns the mapping that begins at `location` in one of the server's files, or nullptr.
-const yaml::Node* mapAt(const DeployedServer& server, const SourceLocation& location);
+const yaml::Node* mapAt(const deploy::DeployedServer& server, const SourceLocation& location);
 /// Returns the value of `key` in the mapping that begins at `map`, or nullptr.
-const yaml::Node* valueAt(const DeployedServer& server, const SourceLocation& map, std::string_view key);
-const ScrapeJob* findScrapeJob(const DeployedServer& server, const std::string& name);
+const yaml::Node* valueAt(const deploy::DeployedServer& server, const SourceLocation& map, std::string_view key);
+const deploy::ScrapeJob* findScrapeJob(const deploy::DeployedServer& server, const std::string& name);
 
 /// Maps the nodes and events of a simulated run back to the user's configuration, to explain one drill finding. The
 /// constructor's arguments must outlive this object.
 struct FindingContext {
     FindingContext(const DrillInput& drillInput, const std::vector<lint::CheckFinding>& findingsOfCheck,
-        const lab::drill::Scenario& drillScenario, const lab::drill::DrillFinding& drillFinding,
-        const TraceQuery& runTrace);
+        const drill::Scenario& drillScenario, const drill::DrillFinding& drillFinding, const TraceQuery& runTrace);
 
     /// Returns the nodes of this kind that survive the injected failure, meaning that they are available at the time
     /// `windowEnd`.
-    NodeNameList survivors(ServerKind kind) const;
+    NodeNameList survivors(deploy::ServerKind kind) const;
     /// Returns all nodes of this kind that the cluster starts.
-    NodeNameList nodes(ServerKind kind) const;
+    NodeNameList nodes(deploy::ServerKind kind) const;
     /// Returns the server that `node` simulates. If there is none, returns an empty DeployedServer, which has no
     /// location or configuration.
-    const DeployedServer& server(const std::string& node) const;
+    const deploy::DeployedServer& server(const std::string& node) const;
     /// Returns the test alert that the finding is about, or nullptr.
-    const lab::drill::DrillTestAlert* testAlert() const;
+    const drill::DrillTestAlert* testAlert() const;
     /// Returns the events of this kind from `since` on. If the finding names a receiver, only the events about that
     /// receiver are returned.
     TraceEventPointers receiverEvents(std::string_view kind, Duration since = {}) const;
     /// Returns the alerting rule `name` of a Prometheus, or nullptr. Prefers one whose labels match the test alert.
-    const AlertRule* rule(const std::string& node, const std::string& name) const;
+    const deploy::AlertRule* rule(const std::string& node, const std::string& name) const;
     /// Returns the configured integration that a notification event refers to, or nullptr.
-    const DeployedIntegration* integration(const Event& event) const;
+    const deploy::DeployedIntegration* integration(const Event& event) const;
     /// Returns the integration of a receiver that has a `label` such as "webhook[1]", or nullptr.
-    const DeployedIntegration* integration(
+    const deploy::DeployedIntegration* integration(
         const std::string& node, const std::string& receiverName, const std::string& label) const;
     /// Returns the routes of the Alertmanager `node` that match the finding's alert. Returns an empty list if `node`
     /// never received the alert.
-    std::vector<const DeployedRoute*> matchingRoutes(const std::string& node) const;
+    std::vector<const deploy::DeployedRoute*> matchingRoutes(const std::string& node) const;
     /// Returns the location of the value at `path` in the node's configuration, or of the whole file if there is no
     /// such key.
     SourceLocation locationOfKey(const std::string& node, std::initializer_list<std::string_view> path) const;
@@ -58,11 +57,11 @@ struct FindingContext {
     const DrillInput& input;
     /// What `halab check` reports for the deployment.
     const std::vector<lint::CheckFinding>& checkFindings;
-    const lab::drill::Scenario& scenario;
-    const lab::drill::DrillFinding& finding;
+    const drill::Scenario& scenario;
+    const drill::DrillFinding& finding;
     const TraceQuery& trace;
     lint::DeploymentView view;
     Duration windowStart, windowEnd; ///< The period in which the failure keeps the alert from its receiver.
 };
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

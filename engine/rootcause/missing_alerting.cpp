@@ -17,7 +17,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
@@ -30,12 +30,12 @@ constexpr std::size_t standInRulesMax = 50;
 /// for the root route. Adds the names of these receivers to `names`.
 void addStandInWebhooks(yaml::Node& root, std::set<std::string>& names)
 {
-    using kubernetes::ensureMember, kubernetes::memberText, kubernetes::parseSnippetAt;
+    using deploy::kubernetes::ensureMember, deploy::kubernetes::memberText, deploy::kubernetes::parseSnippetAt;
     const auto discards = [](const yaml::Node& receiver) {
         return lint::isDiscardReceiverName(memberText(&receiver, "name"));
     };
-    if (std::ranges::all_of(itemsOf(memberOf(&root, "receivers")), discards)) {
-        kubernetes::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
+    if (std::ranges::all_of(deploy::itemsOf(deploy::memberOf(&root, "receivers")), discards)) {
+        deploy::kubernetes::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
         ensureMember(root, "receivers").items.push_back(parseSnippetAt("{name: stand-in}", root));
     }
     int count = 0;
@@ -62,29 +62,29 @@ std::string exampleValueFor(const model::Matcher& matcher)
 }
 
 /// Adds labels that lead to `route` and to each of its descendants, if they reach a receiver with an integration.
-void collectRouteLabels(
-    const AlertmanagerSetup& setup, const DeployedRoute& route, StandInLabels labels, std::vector<StandInLabels>& out)
+void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::DeployedRoute& route,
+    StandInLabels labels, std::vector<StandInLabels>& out)
 {
     for (const model::Matcher& matcher : route.matchers)
         if (std::string& value = labels[matcher.name()]; !matcher.matches(value))
             value = exampleValueFor(matcher);
-    const auto notifies = [&](const DeployedRoute* matched) {
-        const DeployedReceiver* receiver = setup.receiver(matched->receiver.value);
+    const auto notifies = [&](const deploy::DeployedRoute* matched) {
+        const deploy::DeployedReceiver* receiver = setup.receiver(matched->receiver.value);
         return receiver != nullptr && !receiver->integrations.empty();
     };
     if (out.size() < standInRulesMax && !containsValue(out, labels) &&
         !prometheus::isHeartbeatRule(labels["alertname"]) &&
         std::ranges::any_of(setup.matchingRoutes(labels), notifies))
         out.push_back(labels);
-    for (const DeployedRoute& child : route.routes)
+    for (const deploy::DeployedRoute& child : route.routes)
         collectRouteLabels(setup, child, labels, out);
 }
 
-std::string formatStandInRules(const Deployment& deployment)
+std::string formatStandInRules(const deploy::Deployment& deployment)
 {
     const StandInLabels defaults{{"alertname", "StandIn"}, {"severity", "warning"}};
     std::vector<StandInLabels> labelSets;
-    for (const DeployedServer& server : deployment.servers)
+    for (const deploy::DeployedServer& server : deployment.servers)
         if (server.alertmanager)
             collectRouteLabels(*server.alertmanager, server.alertmanager->route, defaults, labelSets);
     if (labelSets.empty())
@@ -103,9 +103,9 @@ std::string formatStandInRules(const Deployment& deployment)
     return out;
 }
 
-bool hasOrdinaryAlert(const DeployedServer& server)
+bool hasOrdinaryAlert(const deploy::DeployedServer& server)
 {
-    return server.prometheus && std::ranges::any_of(server.prometheus->alerts, [](const AlertRule& alert) {
+    return server.prometheus && std::ranges::any_of(server.prometheus->alerts, [](const deploy::AlertRule& alert) {
         const auto expression = promql::parseOfAnyRelease(alert.expression.value);
         return expression && !prometheus::isHeartbeatRule(alert.name.value, expression.get());
     });
@@ -113,15 +113,15 @@ bool hasOrdinaryAlert(const DeployedServer& server)
 
 /// Returns the names of the largest group of Prometheus replicas. The same rule on unrelated servers would look like
 /// redundancy, or like a duplicate.
-std::set<std::string> findRuleEvaluators(const Deployment& deployment)
+std::set<std::string> findRuleEvaluators(const deploy::Deployment& deployment)
 {
-    DeploymentInput input;
+    deploy::DeploymentInput input;
     input.deployment = deployment;
     const lint::DeploymentView view(input);
     std::pair<bool, std::size_t> bestRank;
     std::set<std::string> out;
     for (const lint::ReplicaGroup& group : view.groups()) {
-        const DeployedServer& first = *group.servers.front();
+        const deploy::DeployedServer& first = *group.servers.front();
         if (!first.prometheus || lint::isAgent(first))
             continue;
         const std::pair rank(!first.prometheus->alertmanagers.empty(), group.servers.size());
@@ -129,7 +129,7 @@ std::set<std::string> findRuleEvaluators(const Deployment& deployment)
             continue;
         bestRank = rank;
         out.clear();
-        for (const DeployedServer* server : group.servers)
+        for (const deploy::DeployedServer* server : group.servers)
             out.insert(server->name);
     }
     return out;
@@ -137,49 +137,49 @@ std::set<std::string> findRuleEvaluators(const Deployment& deployment)
 
 } // namespace
 
-void supplyReceivers(Deployment& deployment, std::vector<std::string>& caveats)
+void supplyReceivers(deploy::Deployment& deployment, std::vector<std::string>& caveats)
 {
-    const auto canNotify = [](const DeployedServer& server) {
-        return server.alertmanager && hasIntegrations(*server.alertmanager);
+    const auto canNotify = [](const deploy::DeployedServer& server) {
+        return server.alertmanager && deploy::hasIntegrations(*server.alertmanager);
     };
     if (std::ranges::any_of(deployment.servers, canNotify))
         return;
     std::set<std::string> names;
-    for (DeployedServer& server : deployment.servers)
+    for (deploy::DeployedServer& server : deployment.servers)
         if (server.alertmanager)
             editConfiguration(server, [&](yaml::Node& root) { addStandInWebhooks(root, names); });
     caveats.push_back(formatText(
         I18n::tr(
             "No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1."),
         {joined(names)}));
-    readSetups(deployment);
+    deploy::readSetups(deployment);
 }
 
-bool supplyRules(Deployment& deployment, std::vector<std::string>& caveats)
+bool supplyRules(deploy::Deployment& deployment, std::vector<std::string>& caveats)
 {
     if (std::ranges::any_of(deployment.servers, hasOrdinaryAlert))
         return false;
     const auto evaluators = findRuleEvaluators(deployment);
-    const SourceDocument rules =
-        makeDocument(formatStandInRules(deployment), {.file = "stand-in-rules.yml", .line = 1});
-    for (DeployedServer& server : deployment.servers) {
+    const deploy::SourceDocument rules =
+        deploy::makeDocument(formatStandInRules(deployment), {.file = "stand-in-rules.yml", .line = 1});
+    for (deploy::DeployedServer& server : deployment.servers) {
         if (!server.prometheus || !evaluators.contains(server.name) || !rules.root)
             continue;
         if (server.isOperatorManaged) {
-            addRules(*rules.root, rules.location.file, *server.prometheus);
+            deploy::addRules(*rules.root, rules.location.file, *server.prometheus);
             continue;
         }
         server.files.push_back({.path = standInRuleFile, .document = rules, .mountLocation = server.location});
         editConfiguration(server, [](yaml::Node& root) {
-            yaml::Node& list = kubernetes::ensureMember(root, "rule_files");
+            yaml::Node& list = deploy::kubernetes::ensureMember(root, "rule_files");
             list.kind = yaml::Node::Kind::Sequence;
-            list.items.push_back(kubernetes::parseSnippetAt(standInRuleFile, list));
+            list.items.push_back(deploy::kubernetes::parseSnippetAt(standInRuleFile, list));
         });
     }
     caveats.push_back(
         I18n::tr("No alerting rule was read that the drill can fire. It uses a stand-in alert for each route."));
-    readSetups(deployment);
+    deploy::readSetups(deployment);
     return true;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

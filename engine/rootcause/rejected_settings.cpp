@@ -18,7 +18,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
@@ -27,7 +27,8 @@ bool eraseMemberAt(yaml::Node& node, const std::string& key, const SourceLocatio
 {
     const auto found = std::ranges::find_if(node.members, [&](const yaml::Member& member) {
         return member.key.scalar == key &&
-            (locationOf(member.key, location.file) == location || locationOf(member.value, location.file) == location);
+            (deploy::locationOf(member.key, location.file) == location ||
+                deploy::locationOf(member.value, location.file) == location);
     });
     if (found != node.members.end()) {
         node.members.erase(found);
@@ -39,18 +40,18 @@ bool eraseMemberAt(yaml::Node& node, const std::string& key, const SourceLocatio
 }
 
 /// Returns the errors that one validation finds in the server's files, without those that may not be real.
-std::vector<Gap> findCertainRejections(const DeployedServer& server)
+std::vector<deploy::Gap> findCertainRejections(const deploy::DeployedServer& server)
 {
     using enum lint::FileRejection::Uncertainty;
-    Deployment alone;
+    deploy::Deployment alone;
     alone.servers = {server};
-    std::vector<Gap> out;
+    std::vector<deploy::Gap> out;
     const std::string release =
         server.version ? std::to_string(server.version->major) + "." + std::to_string(server.version->minor) : "";
     // Without a version, the newest known release decides. A named later release may know the setting.
     for (const lint::FileRejection& rejection : lint::findFileRejections(alone))
         if (rejection.uncertainty == None || (rejection.uncertainty == LaterRelease && !server.version))
-            out.push_back({.reason = Gap::Reason::Skipped,
+            out.push_back({.reason = deploy::Gap::Reason::Skipped,
                 .location = rejection.location,
                 .text = formatText(I18n::tr("%1 %2 refuses this configuration: %3."),
                     {lint::kindName(server.kind, 1), release.empty() ? rejection.release : release,
@@ -59,12 +60,12 @@ std::vector<Gap> findCertainRejections(const DeployedServer& server)
 }
 
 /// Removes the key of the main configuration that `rejection` names, and adds it to `keys`. Returns true if it did.
-bool eraseRejectedKey(DeployedServer& server, const Gap& rejection, std::set<std::string>& keys)
+bool eraseRejectedKey(deploy::DeployedServer& server, const deploy::Gap& rejection, std::set<std::string>& keys)
 {
     static const Regex keyError = *Regex::compile(R"(field (\S+) (not found|already set) in type)");
     std::string key;
     bool isErased = false;
-    if (rejection.location.file == configurationFile(server)->document.location.file &&
+    if (rejection.location.file == deploy::configurationFile(server)->document.location.file &&
         keyError.expandFirst(rejection.text, "${1}", key))
         editConfiguration(server, [&](yaml::Node& root) { isErased = eraseMemberAt(root, key, rejection.location); });
     if (isErased)
@@ -75,7 +76,7 @@ bool eraseRejectedKey(DeployedServer& server, const Gap& rejection, std::set<std
 bool containsLocation(const yaml::Node& node, const SourceLocation& location)
 {
     const auto contains = [&](const yaml::Node& child) { return containsLocation(child, location); };
-    return locationOf(node, location.file) == location || std::ranges::any_of(node.items, contains) ||
+    return deploy::locationOf(node, location.file) == location || std::ranges::any_of(node.items, contains) ||
         std::ranges::any_of(node.members, contains, &yaml::Member::key) ||
         std::ranges::any_of(node.members, contains, &yaml::Member::value);
 }
@@ -84,24 +85,24 @@ bool containsLocation(const yaml::Node& node, const SourceLocation& location)
 bool eraseRuleAt(yaml::Node& root, const SourceLocation& location)
 {
     const auto contains = [&](const yaml::Node& node) { return containsLocation(node, location); };
-    auto& groups = kubernetes::ensureMember(root, "groups").items;
+    auto& groups = deploy::kubernetes::ensureMember(root, "groups").items;
     const auto group = std::ranges::find_if(groups, contains);
     if (group == groups.end())
         return std::erase_if(root.members, [&](const yaml::Member& member) { return contains(member.key); }) > 0;
-    if (std::erase_if(kubernetes::ensureMember(*group, "rules").items, contains) == 0)
+    if (std::erase_if(deploy::kubernetes::ensureMember(*group, "rules").items, contains) == 0)
         groups.erase(group);
     return true;
 }
 
 /// Removes the part of a rule file that is at `location`. Returns true if it did.
-bool eraseRejectedRule(DeployedServer& server, const SourceLocation& location)
+bool eraseRejectedRule(deploy::DeployedServer& server, const SourceLocation& location)
 {
-    for (ServerFile& file : server.files) {
-        SourceDocument& document = file.document;
-        if (document.location.file != location.file || memberOf(document.root.get(), "groups") == nullptr)
+    for (deploy::ServerFile& file : server.files) {
+        deploy::SourceDocument& document = file.document;
+        if (document.location.file != location.file || deploy::memberOf(document.root.get(), "groups") == nullptr)
             continue;
         if (const auto root = std::make_shared<yaml::Node>(*document.root); eraseRuleAt(*root, location)) {
-            document.text = toBlockYaml(*root);
+            document.text = deploy::toBlockYaml(*root);
             document.root = root;
             server.prometheus.reset();
             return true;
@@ -110,21 +111,21 @@ bool eraseRejectedRule(DeployedServer& server, const SourceLocation& location)
     return false;
 }
 
-std::vector<Gap> removeRejectedKeysAndRules(DeployedServer& server, std::vector<std::string>& caveats)
+std::vector<deploy::Gap> removeRejectedKeysAndRules(deploy::DeployedServer& server, std::vector<std::string>& caveats)
 {
     constexpr int passesMax = 20;
-    DeployedServer edited = server;
+    deploy::DeployedServer edited = server;
     std::set<std::string> keys, rules;
-    std::vector<Gap> out;
+    std::vector<deploy::Gap> out;
     for (int pass = 0; pass < passesMax; ++pass) {
         const auto previousCount = out.size();
-        for (Gap& gap : findCertainRejections(edited)) {
+        for (deploy::Gap& gap : findCertainRejections(edited)) {
             if (eraseRejectedKey(edited, gap, keys)) {
                 gap.key = rejectedKeyGap;
             } else if (eraseRejectedRule(edited, gap.location)) {
                 gap.key = rejectedRuleGap;
-                gap.aspect = ServerAspect::Rules; // the rule may be the one that reports a failure
-                rules.insert(formatFileAndLine(gap.location));
+                gap.aspect = deploy::ServerAspect::Rules; // the rule may be the one that reports a failure
+                rules.insert(convert::formatFileAndLine(gap.location));
             } else {
                 continue;
             }
@@ -138,30 +139,31 @@ std::vector<Gap> removeRejectedKeysAndRules(DeployedServer& server, std::vector<
     server = std::move(edited);
     if (!keys.empty())
         caveats.push_back(formatText(I18n::tr("%1 has unknown or repeated keys, which the drill leaves out: %2."),
-            {configurationFile(server)->document.location.file, joinAbbreviated(keys)}));
+            {deploy::configurationFile(server)->document.location.file, convert::joinAbbreviated(keys)}));
     if (!rules.empty())
         caveats.push_back(formatText(I18n::tr("The drill leaves out the invalid rules or groups at %1."),
-            {lab::drill::formatShortList({rules.begin(), rules.end()})}));
+            {drill::formatShortList({rules.begin(), rules.end()})}));
     return out;
 }
 
 } // namespace
 
-std::vector<Gap> removeRejectedSettings(Deployment& deployment, std::vector<std::string>& caveats)
+std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, std::vector<std::string>& caveats)
 {
-    std::vector<Gap> out;
-    for (DeployedServer& server : deployment.servers) {
+    std::vector<deploy::Gap> out;
+    for (deploy::DeployedServer& server : deployment.servers) {
         // The lab supplies or ignores the other rejected flags by itself.
-        std::erase_if(server.flags, [&](const ServerFlag& flag) {
+        std::erase_if(server.flags, [&](const deploy::ServerFlag& flag) {
             return flag.name == "web.external-url" && !lint::flagRejectionReason(server, flag).empty();
         });
-        if (server.kind == ServerKind::Other || configurationFile(server) == nullptr || canStart(server))
+        if (server.kind == deploy::ServerKind::Other || deploy::configurationFile(server) == nullptr ||
+            canStart(server))
             continue;
         const auto gaps = removeRejectedKeysAndRules(server, caveats);
         out.insert(out.end(), gaps.begin(), gaps.end());
     }
-    readSetups(deployment);
+    deploy::readSetups(deployment);
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 /// The Gap::key values of the gaps that removeRejectedSettings() returns, and the keywords of their findings.
 inline constexpr char rejectedKeyGap[] = "key-refused", rejectedRuleGap[] = "file-refused";
 
 /// Removes such keys and rules from each server that starts without them, and says so in `caveats`. Returns a gap with
 /// the server's error for each. Also removes an external URL that the lint rule flag-refused reports.
-std::vector<Gap> removeRejectedSettings(Deployment& deployment, std::vector<std::string>& caveats);
+std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, std::vector<std::string>& caveats);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

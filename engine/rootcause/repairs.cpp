@@ -12,17 +12,17 @@
 #include <algorithm>
 #include <cassert>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
 /// Returns the location of the first rule in alert_relabel_configs, or an empty location.
-SourceLocation firstAlertRelabelLocation(const DeployedServer& server)
+SourceLocation firstAlertRelabelLocation(const deploy::DeployedServer& server)
 {
-    const ServerFile* file = mainConfigFile(server);
-    const auto* alerting = file == nullptr ? nullptr : memberOf(file->document.root.get(), "alerting");
-    const auto& rules = itemsOf(memberOf(alerting, "alert_relabel_configs"));
-    return rules.empty() ? SourceLocation{} : locationOf(rules.front(), file->document.location.file);
+    const deploy::ServerFile* file = exports::mainConfigFile(server);
+    const auto* alerting = file == nullptr ? nullptr : deploy::memberOf(file->document.root.get(), "alerting");
+    const auto& rules = deploy::itemsOf(deploy::memberOf(alerting, "alert_relabel_configs"));
+    return rules.empty() ? SourceLocation{} : deploy::locationOf(rules.front(), file->document.location.file);
 }
 
 /// Given the lines of a Compose `ports` item for TCP, returns the same item for UDP. Returns an empty list for other
@@ -60,11 +60,11 @@ void addLocation(const FindingContext& context, RootCause& cause, const SourceLo
 
 /// Adds edits to `cause` that change `flag` to `value` on all servers of this kind that set it. The flag may be written
 /// on a command line or as a key in lab.yaml.
-void setFlag(
-    const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value)
+void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind kind, std::string_view flag,
+    const std::string& value)
 {
     for (const std::string& node : context.nodes(kind))
-        if (const SourceValue* flagValue = context.server(node).flag(flag)) {
+        if (const deploy::SourceValue* flagValue = context.server(node).flag(flag)) {
             addLocation(context, cause, flagValue->location);
             for (const std::string& name : {std::string(flag) + "=", std::string(flag) + ": "})
                 addEdit(
@@ -100,15 +100,16 @@ void useAdviceOfRule(
 void addPeers(const FindingContext& context, RootCause& cause)
 {
     std::set<std::string> peers;
-    for (const std::string& node : context.nodes(ServerKind::Prometheus))
-        for (const auto& entry : context.server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
-            for (const SourceValue& target : entry.targets.staticTargets)
+    for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))
+        for (const auto& entry : context.server(node).prometheus.value_or(deploy::PrometheusSetup{}).alertmanagers)
+            for (const deploy::SourceValue& target : entry.targets.staticTargets)
                 if (const auto reached =
-                        context.view.resolveAddress(context.server(node), target, ServerKind::Alertmanager).servers;
+                        context.view.resolveAddress(context.server(node), target, deploy::ServerKind::Alertmanager)
+                            .servers;
                     reached.size() == 1)
                     peers.insert(lint::parseHostAndPort(target.value).host + ":" +
                         std::to_string(lint::gossipPortOf(*reached.front())));
-    const NodeNameList alertmanagers = context.nodes(ServerKind::Alertmanager);
+    const NodeNameList alertmanagers = context.nodes(deploy::ServerKind::Alertmanager);
     const auto hasPeersOrNoFlags = [&](const std::string& node) {
         return context.server(node).flags.empty() || context.server(node).flag("cluster.peer") != nullptr;
     };
@@ -116,11 +117,12 @@ void addPeers(const FindingContext& context, RootCause& cause)
         return;
     for (const std::string& node : alertmanagers) {
         const auto& flags = context.server(node).flags;
-        const ServerFlag& anchorFlag = *std::ranges::max_element(flags, {}, [&](const ServerFlag& flag) {
-            return std::pair(
-                // Prefer the node's own flags to those of a timing.
-                flag.value.location.line >= context.server(node).location.line, -flag.value.location.line);
-        });
+        const deploy::ServerFlag& anchorFlag =
+            *std::ranges::max_element(flags, {}, [&](const deploy::ServerFlag& flag) {
+                return std::pair(
+                    // Prefer the node's own flags to those of a timing.
+                    flag.value.location.line >= context.server(node).location.line, -flag.value.location.line);
+            });
         if (context.input.lab)
             addEdit(cause,
                 context.view.files().replace(anchorFlag.value.location, anchorFlag.name + ":",
@@ -141,13 +143,14 @@ void addPeers(const FindingContext& context, RootCause& cause)
 
 void raiseSeverity(const FindingContext& context, RootCause& cause, const std::string& name)
 {
-    const std::string urgent = findPagingSeverity(context.view.deployment());
-    for (const std::string& node : context.nodes(ServerKind::Prometheus)) {
-        const AlertRule* rule = context.rule(node, name);
+    const std::string urgent = exports::findPagingSeverity(context.view.deployment());
+    for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus)) {
+        const deploy::AlertRule* rule = context.rule(node, name);
         const auto* labels =
-            rule == nullptr ? nullptr : memberOf(mapAt(context.server(node), rule->location), "labels");
-        if (const auto* severity = memberOf(labels, "severity"); severity != nullptr && severity->scalar != urgent) {
-            addLocation(context, cause, locationOf(*severity, rule->location.file));
+            rule == nullptr ? nullptr : deploy::memberOf(mapAt(context.server(node), rule->location), "labels");
+        if (const auto* severity = deploy::memberOf(labels, "severity");
+            severity != nullptr && severity->scalar != urgent) {
+            addLocation(context, cause, deploy::locationOf(*severity, rule->location.file));
             addEdit(cause, edit::newValue(*severity, rule->location.file, urgent));
         }
     }
@@ -155,14 +158,14 @@ void raiseSeverity(const FindingContext& context, RootCause& cause, const std::s
 
 void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure)
 {
-    for (const std::string& node : context.nodes(ServerKind::Alertmanager)) {
+    for (const std::string& node : context.nodes(deploy::ServerKind::Alertmanager)) {
         Event failureAtNode = failure;
         failureAtNode.node = node;
-        const DeployedIntegration* integration = context.integration(failureAtNode);
+        const deploy::DeployedIntegration* integration = context.integration(failureAtNode);
         if (const auto* value = integration == nullptr
                 ? nullptr
-                : memberOf(mapAt(context.server(node), integration->location), "timeout")) {
-            addLocation(context, cause, locationOf(*value, integration->location.file));
+                : deploy::memberOf(mapAt(context.server(node), integration->location), "timeout")) {
+            addLocation(context, cause, deploy::locationOf(*value, integration->location.file));
             addEdit(cause, edit::newValue(*value, integration->location.file, "15s"));
         }
     }
@@ -171,7 +174,7 @@ void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const
 void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names)
 {
     cause.repair.reset(); // The repair from `halab check` covers only one server.
-    for (const std::string& node : context.nodes(ServerKind::Prometheus))
+    for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))
         for (const std::string& name : names)
             if (const auto& setup = context.server(node).prometheus; setup && setup->externalLabels.contains(name)) {
                 const std::string drop = "{regex: " + joined(names, "|") + ", action: labeldrop}";
@@ -203,11 +206,13 @@ void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameL
 }
 
 void copyScrapeTarget(
-    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert)
+    const FindingContext& context, RootCause& cause, const std::string& node, const drill::DrillTestAlert& alert)
 {
-    const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
-    const PrometheusSetup& setup = *server.prometheus;
-    const ScrapeJob *job = findScrapeJob(server, alert.job), *referenceJob = findScrapeJob(referenceServer, alert.job);
+    const deploy::DeployedServer &server = context.server(node),
+                                 &referenceServer = context.server(alert.servers.front());
+    const deploy::PrometheusSetup& setup = *server.prometheus;
+    const deploy::ScrapeJob *job = findScrapeJob(server, alert.job),
+                            *referenceJob = findScrapeJob(referenceServer, alert.job);
     addLocation(context, cause, job != nullptr ? job->location : context.locationOfKey(node, {"scrape_configs"}));
     addLocation(context, cause, referenceJob != nullptr ? referenceJob->location : SourceLocation{});
     if (job != nullptr && !job->targets.staticTargets.empty())
@@ -221,18 +226,19 @@ void copyScrapeTarget(
 }
 
 void copyRule(
-    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert)
+    const FindingContext& context, RootCause& cause, const std::string& node, const drill::DrillTestAlert& alert)
 {
-    const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
-    const PrometheusSetup& setup = *server.prometheus;
-    const AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
+    const deploy::DeployedServer &server = context.server(node),
+                                 &referenceServer = context.server(alert.servers.front());
+    const deploy::PrometheusSetup& setup = *server.prometheus;
+    const deploy::AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
     assert(referenceRule != nullptr);
     addLocation(context, cause, setup.ruleFiles.empty() ? setup.location : setup.ruleFiles.back().location);
     addLocation(context, cause, referenceRule->location);
     const auto file = fileNameOf(referenceRule->location.file);
-    const bool hasFile =
-        std::ranges::any_of(server.files, [&](const ServerFile& entry) { return fileNameOf(entry.path) == file; });
-    const auto namesRuleFile = [&](const SourceValue& entry) { return fileNameOf(entry.value) == file; };
+    const bool hasFile = std::ranges::any_of(
+        server.files, [&](const deploy::ServerFile& entry) { return fileNameOf(entry.path) == file; });
+    const auto namesRuleFile = [&](const deploy::SourceValue& entry) { return fileNameOf(entry.value) == file; };
     const auto referenceEntry = std::ranges::find_if(referenceServer.prometheus->ruleFiles, namesRuleFile);
     if (hasFile && referenceEntry != referenceServer.prometheus->ruleFiles.end() && !setup.ruleFiles.empty() &&
         std::ranges::none_of(setup.ruleFiles, namesRuleFile))
@@ -247,10 +253,10 @@ void copyRule(
 
 void resetSendTimeouts(const FindingContext& context, RootCause& cause)
 {
-    for (const std::string& node : context.nodes(ServerKind::Prometheus))
-        for (const auto& entry : context.server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
+    for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))
+        for (const auto& entry : context.server(node).prometheus.value_or(deploy::PrometheusSetup{}).alertmanagers)
             if (const auto* value = valueAt(context.server(node), entry.location, "timeout")) {
-                addLocation(context, cause, locationOf(*value, entry.location.file));
+                addLocation(context, cause, deploy::locationOf(*value, entry.location.file));
                 addEdit(cause, edit::newValue(*value, entry.location.file, "10s"));
             }
 }
@@ -259,8 +265,8 @@ void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression)
 {
     const std::vector<std::string> lines{"alert: " + name, "expr: " + yaml::quoteScalar(expression), "for: 1m",
-        "labels: {severity: " + yaml::quoteScalar(findPagingSeverity(context.view.deployment())) + "}"};
-    for (const std::string& node : context.nodes(ServerKind::Prometheus))
+        "labels: {severity: " + yaml::quoteScalar(exports::findPagingSeverity(context.view.deployment())) + "}"};
+    for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))
         if (const auto& setup = context.server(node).prometheus; setup && !setup->alerts.empty()) {
             addLocation(context, cause, {.file = setup->alerts.front().location.file});
             addEdit(cause, context.view.files().insertItem(setup->alerts.front().location, lines));
@@ -277,9 +283,9 @@ void setDuration(const FindingContext& context, RootCause& cause, const std::str
     std::string_view key, Duration duration)
 {
     const auto* value = valueAt(context.server(node), map, key);
-    addLocation(context, cause, value == nullptr ? map : locationOf(*value, map.file));
+    addLocation(context, cause, value == nullptr ? map : deploy::locationOf(*value, map.file));
     if (value != nullptr)
         addEdit(cause, edit::newValue(*value, map.file, formatDuration(duration)));
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

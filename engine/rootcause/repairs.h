@@ -10,7 +10,7 @@
 
 #include <set>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 /// Adds `location` and the text of its line to `cause`. Does nothing if `cause` already has that line or has four
 /// locations.
@@ -26,8 +26,8 @@ void useAdviceOfRule(
     const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node);
 
 /// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
-void setFlag(
-    const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value);
+void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind kind, std::string_view flag,
+    const std::string& value);
 /// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
 /// the key's mapping begins. If the key is missing, only records that location.
 void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
@@ -53,10 +53,10 @@ void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameL
 /// Adds a suggested repair to `cause`: the Prometheus `node` gets the missing scrape target or job that `alert` needs
 /// in order to fire.
 void copyScrapeTarget(
-    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
+    const FindingContext& context, RootCause& cause, const std::string& node, const drill::DrillTestAlert& alert);
 /// Suggests copying the rule of `alert` to the Prometheus `node`. The first server in alert.servers must have the rule.
 void copyRule(
-    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
+    const FindingContext& context, RootCause& cause, const std::string& node, const drill::DrillTestAlert& alert);
 /// Suggests resetting each configured timeout for sending alerts to the default, 10s.
 void resetSendTimeouts(const FindingContext& context, RootCause& cause);
 /// Adds a suggested repair to `cause`: a new alerting rule with `name` and `expression`. The rule goes to each
@@ -64,4 +64,4 @@ void resetSendTimeouts(const FindingContext& context, RootCause& cause);
 void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

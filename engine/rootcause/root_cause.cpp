@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
@@ -40,8 +40,8 @@ RootCause unknownCause(const FindingContext& context)
 std::optional<RootCause> explainDuplicate(const FindingContext& context)
 {
     if (context.finding.isAfterRecovery) {
-        if (context.survivors(ServerKind::Prometheus).empty())
-            return detectNoSurvivor(context, ServerKind::Prometheus);
+        if (context.survivors(deploy::ServerKind::Prometheus).empty())
+            return detectNoSurvivor(context, deploy::ServerKind::Prometheus);
         if (auto out = detectLostExporter(context))
             return out;
     }
@@ -52,7 +52,7 @@ std::optional<RootCause> explainDuplicate(const FindingContext& context)
 
 RootCause findRootCause(const FindingContext& context)
 {
-    using enum lab::drill::DrillPromise;
+    using enum drill::DrillPromise;
     std::optional<RootCause> out;
     if (context.finding.promise == Noticed)
         out = context.finding.alerts.empty() ? detectUnnoticedFailure(context) : detectAlertPathCause(context);
@@ -60,7 +60,7 @@ RootCause findRootCause(const FindingContext& context)
         out = explainDuplicate(context);
     else if (context.finding.promise != Silenced)
         out = detectAlertPathCause(context);
-    else if (out = detectDataLoss(context, ServerKind::Alertmanager); !out)
+    else if (out = detectDataLoss(context, deploy::ServerKind::Alertmanager); !out)
         out = detectUnreplicatedSilence(context, context.finding.sender);
     if (!out && context.finding.promise == Noticed)
         out = detectLateFailureAlert(context);
@@ -72,4 +72,4 @@ RootCause findRootCause(const FindingContext& context)
     return *out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -10,11 +10,9 @@
 #include <algorithm>
 #include <map>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
-
-namespace drill = lab::drill;
 
 /// Maximum number of trace events that are stored. Later events are dropped.
 constexpr std::size_t retainedEventsMax = 100'000;
@@ -62,7 +60,7 @@ bool groupContainsAlert(const model::Labels& group, const model::Labels& alert)
 
 } // namespace
 
-Result<TraceQuery> TraceQuery::replay(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding)
+Result<TraceQuery> TraceQuery::replay(const drill::Scenario& scenario, const drill::DrillFinding& finding)
 {
     TraceQuery out;
     std::map<std::string, model::Labels> received;
@@ -144,4 +142,4 @@ model::Labels TraceQuery::parseLabels(std::string_view text)
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

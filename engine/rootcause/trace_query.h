@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 using TraceEventPointers = std::vector<const Event*>;
 
@@ -23,7 +23,7 @@ public:
     /// Repeats the finding's run and records its trace. Alert and group events are retained only for the relevant
     /// alerts. Normally that is the finding's test alert, or all test alerts if the finding names none. For
     /// DrillPromise::Noticed, the relevant alerts are those that the failure made pending or firing.
-    static Result<TraceQuery> replay(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
+    static Result<TraceQuery> replay(const drill::Scenario& scenario, const drill::DrillFinding& finding);
 
     /// Returns the events of this kind from `from` to `to` inclusive, oldest first. Times count from the start of the
     /// cluster.
@@ -48,4 +48,4 @@ private:
     std::optional<explain::NotificationCause> m_duplicateCause;
 };
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -11,23 +11,23 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
 /// Detects a heartbeat that arrives, but is repeated too rarely to be missed within the drill's deadline.
 std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
 {
-    const auto& setup = context.server(context.nodes(ServerKind::Alertmanager).front()).alertmanager;
+    const auto& setup = context.server(context.nodes(deploy::ServerKind::Alertmanager).front()).alertmanager;
     if (!setup || context.trace.lastHeartbeat() == Duration{})
         return std::nullopt;
     for (const std::string& name : context.scenario.heartbeats) {
-        const AlertRule* rule = context.rule(context.nodes(ServerKind::Prometheus).front(), name);
+        const deploy::AlertRule* rule = context.rule(context.nodes(deploy::ServerKind::Prometheus).front(), name);
         if (rule == nullptr)
             continue;
         auto labels = rule->labels;
         labels["alertname"] = name;
-        for (const DeployedRoute* route : setup->matchingRoutes(labels)) {
+        for (const deploy::DeployedRoute* route : setup->matchingRoutes(labels)) {
             const Duration period = std::max(route->repeatInterval, route->groupInterval);
             if (period < std::chrono::minutes{10})
                 continue;
@@ -46,7 +46,7 @@ std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
 /// Detects that an Alertmanager loses a peer, and no rule reports it.
 std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
 {
-    const auto size = std::ssize(context.nodes(ServerKind::Alertmanager));
+    const auto size = std::ssize(context.nodes(deploy::ServerKind::Alertmanager));
     for (const Event* event :
         context.trace.eventsOfKind(kind::clusterPosition, context.windowStart, context.windowEnd)) {
         if (event->fieldInteger("members") >= size)
@@ -60,7 +60,8 @@ std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
         addAlertRule(context, out, "AlertmanagerPeerMissing", expression);
         return out;
     }
-    for (const std::string& node : context.nodes(ServerKind::Alertmanager)) { // the cluster may never have formed
+    for (const std::string& node :
+        context.nodes(deploy::ServerKind::Alertmanager)) { // the cluster may never have formed
         const Event* position = context.trace.lastEvent(node, {kind::clusterPosition}, context.windowStart);
         if ((position == nullptr ? 1 : position->fieldInteger("members")) < size)
             return makeGossipCause(context, node, true);
@@ -82,8 +83,8 @@ const lint::CheckFinding* findNearlyMatchingRule(const FindingContext& context, 
 
 std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
 {
-    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
-    if (survivors.empty() || context.survivors(ServerKind::Alertmanager).empty())
+    const NodeNameList survivors = context.survivors(deploy::ServerKind::Prometheus);
+    if (survivors.empty() || context.survivors(deploy::ServerKind::Alertmanager).empty())
         if (auto out = detectRareHeartbeat(context))
             return out;
     if (survivors.empty() && context.trace.lastHeartbeat() > context.windowStart) {
@@ -94,12 +95,12 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
                 I18n::tr("An alert expires after four times the interval of its group, or of "
                          "--rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.")};
         for (const std::string& name : context.scenario.heartbeats)
-            for (const std::string& node : context.nodes(ServerKind::Prometheus))
-                if (const AlertRule* rule = context.rule(node, name))
+            for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))
+                if (const deploy::AlertRule* rule = context.rule(node, name))
                     addLocation(context, out, rule->location);
         return out;
     }
-    if (survivors.empty() || context.survivors(ServerKind::Alertmanager).empty()) {
+    if (survivors.empty() || context.survivors(deploy::ServerKind::Alertmanager).empty()) {
         if (context.trace.lastHeartbeat() > context.windowStart)
             return std::nullopt;
         RootCause out{.keyword = "no-heartbeat",
@@ -114,10 +115,10 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
     if (auto out = detectLateFailureAlert(context))
         return out;
     std::set<std::string> affected; // Everything that the failure names or takes down.
-    for (const lab::drill::DrillFailure& failure : context.finding.run.failures)
+    for (const drill::DrillFailure& failure : context.finding.run.failures)
         affected.insert(failure.names.begin(), failure.names.end());
     NodeNameList lost;
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+    for (const deploy::ServerKind kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
         std::ranges::copy_if(context.nodes(kind), std::back_inserter(lost),
             [&](const std::string& node) { return context.trace.isUnavailable(node, context.windowEnd); });
     affected.insert(lost.begin(), lost.end());
@@ -135,8 +136,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
                 (lost.empty() ? isNew(*event) : affected.contains(event->fieldText("to"))))
                 return makeMissingRuleCause(context, *event);
     if (lost.empty()) // A refusing receiver without a failed request gets nothing but the heartbeat.
-        return !lab::drill::FailureEffects(context.scenario.cluster, context.finding.run.failures)
-                    .failingReceivers.empty()
+        return !drill::FailureEffects(context.scenario.cluster, context.finding.run.failures).failingReceivers.empty()
             ? detectRareHeartbeat(context)
             : detectUnreportedSplit(context);
     RootCause out{.keyword = "not-scraped",
@@ -153,7 +153,7 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
     constexpr Duration notificationDelay = std::chrono::minutes{2};
     for (const Event* pending :
         context.trace.eventsOfKind(kind::alertPending, context.windowStart, context.windowEnd)) {
-        const AlertRule* rule = context.rule(pending->node, pending->fieldText("alertname"));
+        const deploy::AlertRule* rule = context.rule(pending->node, pending->fieldText("alertname"));
         if (rule == nullptr || !rule->forDuration ||
             TraceQuery::timeOf(*pending) + *rule->forDuration < context.finding.violationAt - notificationDelay)
             continue;
@@ -199,4 +199,4 @@ RootCause makeMissingRuleCause(const FindingContext& context, const Event& sympt
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -10,35 +10,35 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::rootcause {
 
 namespace {
 
-const std::vector<yaml::Node>& remoteWritesOf(const DeployedServer& server)
+const std::vector<yaml::Node>& remoteWritesOf(const deploy::DeployedServer& server)
 {
-    const ServerFile* file = server.prometheus ? configurationFile(server) : nullptr;
-    return itemsOf(memberOf(file == nullptr ? nullptr : file->document.root.get(), "remote_write"));
+    const deploy::ServerFile* file = server.prometheus ? deploy::configurationFile(server) : nullptr;
+    return deploy::itemsOf(deploy::memberOf(file == nullptr ? nullptr : file->document.root.get(), "remote_write"));
 }
 
 lint::ResolvedAddress resolveRemoteWrite(
-    const lint::DeploymentView& view, const DeployedServer& from, const yaml::Node& entry)
+    const lint::DeploymentView& view, const deploy::DeployedServer& from, const yaml::Node& entry)
 {
     static const Regex aroundAddress = *Regex::compile(R"(^\w+://([^/]*@)?|/.*$)");
-    SourceValue address = scalarOf(memberOf(&entry, "url"), {});
+    deploy::SourceValue address = deploy::scalarOf(deploy::memberOf(&entry, "url"), {});
     address.value = aroundAddress.replaceAll(address.value, "");
-    return view.resolveAddress(from, address, ServerKind::Prometheus);
+    return view.resolveAddress(from, address, deploy::ServerKind::Prometheus);
 }
 
 } // namespace
 
-void removeRemoteWriteLoops(Deployment& deployment, std::vector<std::string>& caveats)
+void removeRemoteWriteLoops(deploy::Deployment& deployment, std::vector<std::string>& caveats)
 {
-    DeploymentInput original;
+    deploy::DeploymentInput original;
     original.deployment = deployment;
     const lint::DeploymentView view(original);
     for (std::size_t i = 0; i < deployment.servers.size(); ++i) {
-        const DeployedServer& server = original.deployment.servers[i];
-        const auto writesBack = [&](const DeployedServer* other) {
+        const deploy::DeployedServer& server = original.deployment.servers[i];
+        const auto writesBack = [&](const deploy::DeployedServer* other) {
             return std::ranges::any_of(remoteWritesOf(*other),
                 [&](const yaml::Node& entry) { return resolveRemoteWrite(view, *other, entry).includes(server); });
         };
@@ -47,12 +47,13 @@ void removeRemoteWriteLoops(Deployment& deployment, std::vector<std::string>& ca
         };
         if (std::ranges::none_of(remoteWritesOf(server), isLoop))
             continue;
-        editConfiguration(deployment.servers[i],
-            [&](yaml::Node& root) { std::erase_if(kubernetes::ensureMember(root, "remote_write").items, isLoop); });
+        editConfiguration(deployment.servers[i], [&](yaml::Node& root) {
+            std::erase_if(deploy::kubernetes::ensureMember(root, "remote_write").items, isLoop);
+        });
         caveats.push_back(formatText(
             I18n::tr("The remote_write of %1 leads back to itself. The drill leaves it out."), {server.name}));
     }
-    readSetups(deployment);
+    deploy::readSetups(deployment);
 }
 
-} // namespace halab::deploy
+} // namespace halab::rootcause

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 namespace {
 
@@ -377,4 +377,4 @@ StringList checkTestCase(const CaseSimulationContext& context, const RouteTestCa
     return TestCaseChecker(context, test).run();
 }
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

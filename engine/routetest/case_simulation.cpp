@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 namespace {
 
@@ -316,4 +316,4 @@ Result<CaseSimulationResult> simulateTestCase(const CaseSimulationContext& conte
     return CaseSimulator(context, test).run();
 }
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

@@ -7,7 +7,7 @@
 #include "prometheus/ruletest/rule_test_group.h"
 #include "routetest/routing_explainer.h"
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 /// The outcome of simulating a test case. Times are relative to the start of the case.
 struct CaseSimulationResult {
@@ -56,4 +56,4 @@ struct CaseSimulationContext {
 /// limit.
 Result<CaseSimulationResult> simulateTestCase(const CaseSimulationContext& context, const RouteTestCase& test);
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

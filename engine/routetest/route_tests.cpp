@@ -9,7 +9,7 @@
 #include "redact/messages.h"
 #include "routetest/case_checker.h"
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 namespace {
 
@@ -125,4 +125,4 @@ Result<std::vector<prometheus::RuleTestSuite>> runTests(
     return suites;
 }
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

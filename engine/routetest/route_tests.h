@@ -6,7 +6,7 @@
 #include "alertmanager/traits.h"
 #include "prometheus/ruletest/rule_tests.h"
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 struct RouteTestOptions {
     std::string configFile; ///< If not empty, overrides `config_file` in each test file.
@@ -22,4 +22,4 @@ struct RouteTestOptions {
 Result<std::vector<prometheus::RuleTestSuite>> runTests(Host& host, const std::vector<std::string>& files,
     const prometheus::RuleTestOutput& output, const RouteTestOptions& options);
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 namespace {
 
@@ -247,4 +247,4 @@ StringList SuppressionExplainer::explainNotInhibited(const model::Labels& alert)
     return targetingRuleReasons.empty() ? otherRuleReasons : targetingRuleReasons;
 }
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

@@ -10,7 +10,7 @@
 
 #include <memory>
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 using alertmanager::Route;
 
@@ -97,4 +97,4 @@ alertmanager::Alert makeAlert(const TestAlert& alert, const RouteTestCase& test)
 /// Returns a message prefix such as "tests.yml:7: ".
 std::string formatLocationPrefix(const std::string& file, int line);
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

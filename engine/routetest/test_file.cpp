@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 namespace {
 
@@ -377,4 +377,4 @@ Result<RouteTestFile> parseTestFile(std::string_view text, const std::string& na
     return TestFileParser(name, mode).read(*root);
 }
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

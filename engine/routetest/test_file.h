@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy::routetest {
+namespace halab::routetest {
 
 using StringList = std::vector<std::string>;
 
@@ -104,4 +104,4 @@ struct RouteTestFile {
 /// include their location.
 Result<RouteTestFile> parseTestFile(std::string_view text, const std::string& name, alertmanager::MatcherMode mode);
 
-} // namespace halab::deploy::routetest
+} // namespace halab::routetest

@@ -12,7 +12,7 @@
 #include <map>
 #include <string>
 
-namespace halab::links {
+namespace halab::share {
 
 enum class ShareLinkKind {
     Step, ///< The link opens an exercise at a given step. The earlier steps are solved automatically.
@@ -40,7 +40,7 @@ struct ShareLink {
     int digestVersion = traceDigestVersion;
     /// The drill finding that the link shares. Only its headline and its story (the account of what happened) are set.
     /// They come from the link's creator, and are not verified.
-    lab::drill::DrillFinding finding = {};
+    drill::DrillFinding finding = {};
 };
 
 /// The maximum length of a share link, in characters. A longer link is shared as a file.
@@ -58,4 +58,4 @@ inline constexpr std::uint64_t eventsMax = 2'000'000;
 inline constexpr std::chrono::hours labTimeMax{6};
 inline constexpr std::chrono::seconds computeTimeMax{60}; ///< Limit on the real time that a replay may take.
 
-} // namespace halab::links
+} // namespace halab::share

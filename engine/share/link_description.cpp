@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::links {
+namespace halab::share {
 
 namespace {
 
@@ -85,4 +85,4 @@ std::string describeDigestMatch(const ShareLink& link, std::uint64_t digest)
         {formatDigest(digest)});
 }
 
-} // namespace halab::links
+} // namespace halab::share

@@ -10,7 +10,7 @@
 
 #include <utility>
 
-namespace halab::links {
+namespace halab::share {
 
 namespace {
 
@@ -23,14 +23,14 @@ lab::journal::Journal makeEmptyJournal(const std::string& id, const std::string&
     return {.lab = id, .runtime = "simulated", .timing = timing, .seed = seed};
 }
 
-lab::journal::JournalInput toJournalInput(const lab::drill::ScheduledAction& action)
+lab::journal::JournalInput toJournalInput(const drill::ScheduledAction& action)
 {
     constexpr std::chrono::seconds timeout{5};
     if (action.silenceJson.empty())
         return lab::journal::CommandInput{.command = action.command, .by = lab::Actor::Lab};
     http::Request request;
     request.method = "POST";
-    request.path = lab::drill::silencesPath;
+    request.path = drill::silencesPath;
     request.headers.add("Content-Type", "application/json");
     request.body = action.silenceJson;
     return lab::journal::HttpRequestInput{
@@ -100,7 +100,7 @@ ShareLink makeMomentDraft(
     return {.kind = ShareLinkKind::Moment, .files = lab.files, .journal = std::move(journal), .until = until};
 }
 
-ShareLink makeFindingDraft(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding)
+ShareLink makeFindingDraft(const drill::Scenario& scenario, const drill::DrillFinding& finding)
 {
     const auto& run = finding.run;
     ShareLink out{.kind = ShareLinkKind::Finding,
@@ -120,4 +120,4 @@ ShareLink makeFindingDraft(const lab::drill::Scenario& scenario, const lab::dril
     return out;
 }
 
-} // namespace halab::links
+} // namespace halab::share

@@ -9,7 +9,7 @@
 
 #include <string>
 
-namespace halab::links {
+namespace halab::share {
 
 /// Loads the files that the lab in `folder` uses, with its texts in the user's language.
 Result<lab::RecordedLab> loadLabFromFolder(const std::string& folder, const std::string& timing);
@@ -31,6 +31,6 @@ ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std
 ShareLink makeMomentDraft(
     const lab::RecordedLab& lab, lab::journal::Journal journal, const lab::journal::JournalPosition& until);
 /// Builds the contents of a share link that replays the drill run in which `finding` occurred.
-ShareLink makeFindingDraft(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
+ShareLink makeFindingDraft(const drill::Scenario& scenario, const drill::DrillFinding& finding);
 
-} // namespace halab::links
+} // namespace halab::share

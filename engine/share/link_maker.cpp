@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::links {
+namespace halab::share {
 
 namespace {
 
@@ -142,4 +142,4 @@ bool LinkMaker::startReplayWithoutReads()
     return m_isReplayingWithoutReads;
 }
 
-} // namespace halab::links
+} // namespace halab::share

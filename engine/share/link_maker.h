@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::links {
+namespace halab::share {
 
 struct CreatedLink {
     ShareLink link;
@@ -47,4 +47,4 @@ private:
 /// Returns whether the entry is a GET request or the cancellation of a request.
 bool isReadOnlyEntry(const lab::journal::JournalEntry& entry);
 
-} // namespace halab::links
+} // namespace halab::share

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::links {
+namespace halab::share {
 
 namespace {
 
@@ -148,4 +148,4 @@ Result<LinkReplayResult> LinkPlayer::makeResult()
     return out;
 }
 
-} // namespace halab::links
+} // namespace halab::share

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace halab::links {
+namespace halab::share {
 
 /// The result of replaying the lab run that a share link describes.
 struct LinkReplayResult {
@@ -62,4 +62,4 @@ template <class Job> auto runToCompletion(Job job)
             return std::move(*result);
 }
 
-} // namespace halab::links
+} // namespace halab::share

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::links {
+namespace halab::share {
 
 namespace {
 
@@ -80,7 +80,7 @@ std::vector<std::string> findLinkCandidates(std::string_view input)
     return candidates;
 }
 
-void writeFinding(json::Writer& out, const lab::drill::DrillFinding& finding)
+void writeFinding(json::Writer& out, const drill::DrillFinding& finding)
 {
     out.field("says", finding.headline).key("begins").integer(finding.storyStart.count()).key("story").beginArray();
     for (const auto& line : finding.story)
@@ -95,7 +95,7 @@ void writeFinding(json::Writer& out, const lab::drill::DrillFinding& finding)
 
 bool isValidLabTime(Duration at) { return at >= Duration::zero() && at <= labTimeMax; }
 
-void readFinding(lab::recording_lines::FieldReader& header, lab::drill::DrillFinding& out)
+void readFinding(lab::recording_lines::FieldReader& header, drill::DrillFinding& out)
 {
     out.headline = header.text("says").substr(0, sentenceBytesMax);
     out.storyStart = Duration{header.integer("begins")};
@@ -292,4 +292,4 @@ Result<ShareLink> decodeLink(std::string_view text)
     return extractFragment(text).and_then(unpackFragment).and_then(parsePayload);
 }
 
-} // namespace halab::links
+} // namespace halab::share

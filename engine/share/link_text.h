@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::links {
+namespace halab::share {
 
 /// Returns the URL fragment for `link`, without the "#".
 std::string encodeLink(const ShareLink& link);
@@ -28,4 +28,4 @@ Result<ShareLink> decodeLink(std::string_view text);
 /// Formats a digest as 16 hexadecimal digits.
 std::string formatDigest(std::uint64_t digest);
 
-} // namespace halab::links
+} // namespace halab::share

@@ -112,8 +112,8 @@ private Q_SLOTS:
     /// The card names its severity, expands by click or key, and has a repair button only if a repair exists.
     void findingCardExpandsAndOffersRepair()
     {
-        deploy::lint::CheckFinding finding{.rule = "alertmanager-not-told",
-            .severity = deploy::lint::Severity::Error,
+        lint::CheckFinding finding{.rule = "alertmanager-not-told",
+            .severity = lint::Severity::Error,
             .location = {.file = "conf/prometheus.yml", .line = 9, .column = 5},
             .message = "prometheus-1 sends no alerts to alertmanager-2. If the other Alertmanagers fail, "
                        "alertmanager-2 cannot notify anyone.",
@@ -128,7 +128,7 @@ private Q_SLOTS:
         card->setExcerpt(QStringLiteral("8  - targets:\n9    - alertmanager-1:9093"));
         column->addWidget(card);
         finding.repair.reset();
-        finding.severity = deploy::lint::Severity::Hint;
+        finding.severity = lint::Severity::Hint;
         auto* hint = new FindingCard(finding);
         column->addWidget(hint);
         column->addWidget(new FindingCard(finding, FindingCard::Style::Inline));

@@ -111,21 +111,21 @@ std::string ruleGroupsYaml(const DeploymentSize& size)
     return out;
 }
 
-Result<lab::drill::DrillCluster> makeDrillCluster(const DeploymentSize& size)
+Result<drill::DrillCluster> makeDrillCluster(const DeploymentSize& size)
 {
     const std::map<std::string, std::string> files{{"compose.yaml", composeYaml},
         {"one.env", "HERE=10.0.0.1\nTHERE=10.0.0.2\n"}, {"two.env", "HERE=10.0.0.2\nTHERE=10.0.0.1\n"},
         {"conf/alertmanager.yml", alertmanagerYaml}, {"conf/prometheus.yml", prometheusBaseYaml + scrapeJobsYaml(size)},
         {"conf/rules.yml", selfMonitoringRules + ruleGroupsYaml(size)}};
-    const auto nodes = deploy::makeClusterNodes(deploy::readDeployment(files).deployment);
+    const auto nodes = convert::makeClusterNodes(deploy::readDeployment(files).deployment);
     HALAB_TRY(nodes);
     if (nodes->nodeNameByServer.size() != 4)
         return fail(ErrorKind::Internal, "the files were not read as two pairs");
-    return lab::drill::DrillCluster{.nodes = nodes->nodes, .site = nodes->site, .notes = deploy::textsOf(nodes->notes)};
+    return drill::DrillCluster{.nodes = nodes->nodes, .site = nodes->site, .notes = convert::textsOf(nodes->notes)};
 }
 
 /// Simulates twenty minutes in which a target and then an Alertmanager are killed.
-Status simulateOneRun(const lab::drill::DrillCluster& cluster)
+Status simulateOneRun(const drill::DrillCluster& cluster)
 {
     lab::HeadlessCluster stage(cluster.nodes, cluster.site);
     HALAB_TRY(stage.start());
@@ -159,11 +159,11 @@ Status measureDrill(const char* label, const DeploymentSize& size, int failures)
     const auto cluster = makeDrillCluster(size);
     HALAB_TRY(cluster);
     const auto self = benchmark::usageNow(), children = benchmark::usageNow(RUSAGE_CHILDREN);
-    lab::drill::Drill drill(*cluster, {.simultaneousFailures = failures, .cores = cores});
+    drill::Drill drill(*cluster, {.simultaneousFailures = failures, .cores = cores});
     drill.finish();
     const auto selfAfter = benchmark::usageNow(), childrenAfter = benchmark::usageNow(RUSAGE_CHILDREN);
     const auto report = drill.report();
-    if (!report.isComplete || report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated)
+    if (!report.isComplete || report.outcome == drill::DrillReport::Outcome::NotEvaluated)
         return fail(ErrorKind::Internal, report.headline);
     std::printf("%s: %zu runs in %.1f s, %.1f s of processor time\n", label, report.runs, selfAfter.wall - self.wall,
         selfAfter.cpu - self.cpu + childrenAfter.cpu - children.cpu);
@@ -173,10 +173,10 @@ Status measureDrill(const char* label, const DeploymentSize& size, int failures)
 /// Drills the builder's default pair as the window does: on a worker thread, so that no run can fork, and with causes.
 Status measureBuilderDrill()
 {
-    auto input = deploy::loadLabDrillInput(deploy::buildCluster({.machines = 2}).files);
+    auto input = rootcause::loadLabDrillInput(convert::buildCluster({.machines = 2}).files);
     HALAB_TRY(input);
     const auto before = benchmark::usageNow();
-    deploy::DeploymentDrill drill(std::move(*input), {.cores = cores});
+    rootcause::DeploymentDrill drill(std::move(*input), {.cores = cores});
     std::thread([&] { drill.finish(); }).join();
     const auto after = benchmark::usageNow();
     std::printf("the builder's pair, as in the window: %zu runs in %.1f s, %.1f s of processor time\n",

@@ -23,29 +23,29 @@ using namespace std::chrono_literals;
 
 namespace deploy_clusters {
 
-Result<deploy::ClusterFiles> clusterFrom(const std::string& folder)
+Result<convert::ClusterFiles> clusterFrom(const std::string& folder)
 {
     const auto machine = makeMachineHost();
     auto files = deploy::collectFiles(machine->host().disk(), {folder});
     HALAB_TRY(files);
-    return deploy::makeClusterFiles(deploy::readDeployment(std::move(*files)).deployment, "Mine");
+    return convert::makeClusterFiles(deploy::readDeployment(std::move(*files)).deployment, "Mine");
 }
 
 /// Returns the cluster's notes and lab.yaml, for failure messages.
-std::string describeCluster(const deploy::ClusterFiles& cluster)
+std::string describeCluster(const convert::ClusterFiles& cluster)
 {
     std::string out;
-    for (const auto& note : deploy::textsOf(cluster.notes))
+    for (const auto& note : convert::textsOf(cluster.notes))
         out += note + "\n";
     return out + cluster.files.at("lab.yaml");
 }
 
 /// Writes a cluster to a temporary folder, runs it in the simulated world, and counts its notifications.
 struct SimulatedCluster {
-    explicit SimulatedCluster(const deploy::ClusterFiles& cluster, const std::string& timing = {})
+    explicit SimulatedCluster(const convert::ClusterFiles& cluster, const std::string& timing = {})
     {
         const auto machine = makeMachineHost();
-        const auto written = deploy::writeCluster(machine->host().disk(), path(), cluster);
+        const auto written = convert::writeCluster(machine->host().disk(), path(), cluster);
         auto opened = written
             ? lab::Session::open({.labFolder = path(),
                   .runtime = "simulated",
@@ -185,7 +185,7 @@ private Q_SLOTS:
         QFETCH(const QString, nodes);
         const auto input =
             deploy::readDeployment(std::map<std::string, std::string>{{name.toStdString(), text.toStdString()}});
-        const auto cluster = deploy::makeClusterFiles(input.deployment, name.toStdString());
+        const auto cluster = convert::makeClusterFiles(input.deployment, name.toStdString());
         QVERIFY2(cluster, cluster ? "" : cluster.error().toString().c_str());
         const SimulatedCluster running(*cluster);
         QVERIFY2(running.session, (running.error + "\n" + describeCluster(*cluster)).c_str());
@@ -200,7 +200,7 @@ private Q_SLOTS:
     {
         const auto input = deploy::readDeployment(std::map<std::string, std::string>{
             {"conf/alertmanager.yml", "route:\n  receiver: nobody\nreceivers:\n- name: team\n"}});
-        const auto cluster = deploy::makeClusterFiles(input.deployment, "Mine");
+        const auto cluster = convert::makeClusterFiles(input.deployment, "Mine");
         QVERIFY(!cluster);
         QVERIFY2(cluster.error().toString().starts_with("conf/alertmanager.yml"), cluster.error().toString().c_str());
     }
@@ -221,7 +221,7 @@ private Q_SLOTS:
         QFETCH(const int, alertmanagers);
         QFETCH(const int, targets);
         const auto cluster =
-            deploy::buildCluster({.prometheus = prometheis, .alertmanagers = alertmanagers, .targets = targets});
+            convert::buildCluster({.prometheus = prometheis, .alertmanagers = alertmanagers, .targets = targets});
         SimulatedCluster running(cluster, "classroom");
         QVERIFY2(running.session, (running.error + "\n" + describeCluster(cluster)).c_str());
         QCOMPARE(int(running.session->exercise().nodes.size()), prometheis + alertmanagers + targets + 1);
@@ -236,20 +236,20 @@ private Q_SLOTS:
 
     void builtClusterPassesCheckAndExports()
     {
-        const auto cluster = deploy::buildCluster({});
+        const auto cluster = convert::buildCluster({});
         const QTemporaryDir folder;
         const auto machine = makeMachineHost();
         const auto path = folder.path().toStdString();
-        QVERIFY(deploy::writeCluster(machine->host().disk(), path, cluster));
-        auto deployment = deploy::readLabFolder(machine->host().disk(), path);
+        QVERIFY(convert::writeCluster(machine->host().disk(), path, cluster));
+        auto deployment = convert::readLabFolder(machine->host().disk(), path);
         QVERIFY(deployment.has_value());
-        const auto* target = deploy::findExportTarget("compose");
-        const auto exported = deploy::exportDeployment(*deployment, *target, {});
+        const auto* target = exports::findExportTarget("compose");
+        const auto exported = exports::exportDeployment(*deployment, *target, {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         deploy::DeploymentInput input;
         input.deployment = std::move(*deployment);
-        for (const auto& finding : deploy::lint::checkDeployment(input))
-            QVERIFY2(finding.severity != deploy::lint::Severity::Error, finding.message.c_str());
+        for (const auto& finding : lint::checkDeployment(input))
+            QVERIFY2(finding.severity != lint::Severity::Error, finding.message.c_str());
     }
 };
 

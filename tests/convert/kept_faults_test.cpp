@@ -152,9 +152,9 @@ void injectRandomFault(DeploymentBuilder& builder, std::mt19937& random)
     }
 }
 
-Result<deploy::ClusterFiles> clusterFrom(const Texts& texts)
+Result<convert::ClusterFiles> clusterFrom(const Texts& texts)
 {
-    return deploy::makeClusterFiles(deploy::readDeployment(texts).deployment, "Harbour");
+    return convert::makeClusterFiles(deploy::readDeployment(texts).deployment, "Harbour");
 }
 
 /// Returns a HelmRelease of kube-prometheus-stack with these `values`.
@@ -189,12 +189,12 @@ private Q_SLOTS:
                 kept_faults::injectRandomFault(builder, random);
             const auto input = deploy::readDeployment(builder.texts());
             std::set<std::string> found;
-            for (const auto& finding : deploy::lint::checkDeployment(input))
+            for (const auto& finding : lint::checkDeployment(input))
                 found.insert(finding.rule);
             const auto reportsAny = [&](std::initializer_list<const char*> rules) {
                 return std::ranges::any_of(rules, [&](const char* rule) { return found.contains(rule); });
             };
-            OpenedCluster cluster(deploy::makeClusterFiles(input.deployment, "Harbour"));
+            OpenedCluster cluster(convert::makeClusterFiles(input.deployment, "Harbour"));
             cluster.runFor(55s);
             bool isFullyMeshed = true, allReceiveAlerts = true, losesUdp = false;
             for (std::size_t k = 0; k < builder.alertmanagerCount; ++k) {
@@ -231,7 +231,7 @@ private Q_SLOTS:
             DeploymentBuilder{.isKubernetes = true, .extraPolicyPorts = " "}.connectAll().texts()));
         QVERIFY2(QByteArray(cluster.labYaml()).split('\n').at(2).contains("cannot reach the gossip port"),
             cluster.labYaml());
-        OpenedCluster saved(deploy::ClusterFiles{.files = cluster.session().asLabFiles(), .notes = {}});
+        OpenedCluster saved(convert::ClusterFiles{.files = cluster.session().asLabFiles(), .notes = {}});
         saved.runFor(20s);
         QCOMPARE(saved.memberCount("horn-0"), 1);
         QVERIFY(
@@ -352,7 +352,7 @@ private Q_SLOTS:
         replaceAll(cluster.files.at("lab.yaml"), "{horn-1: all}", "{horn-9: tcp}");
         const QTemporaryDir folder;
         const auto machine = makeMachineHost();
-        QVERIFY(deploy::writeCluster(machine->host().disk(), folder.path().toStdString(), cluster));
+        QVERIFY(convert::writeCluster(machine->host().disk(), folder.path().toStdString(), cluster));
         const auto opened = lab::Session::open({.labFolder = folder.path().toStdString(), .runtime = "simulated"});
         const auto message = QString::fromStdString(opened ? "" : opened.error().toString());
         QVERIFY2(message.contains("another node of this lab") && message.contains("all or udp"), qPrintable(message));

@@ -53,7 +53,7 @@ receivers:
 )"}}).deployment;
     }
 
-    static std::string concatenateFiles(const deploy::ExportResult& exported)
+    static std::string concatenateFiles(const exports::ExportResult& exported)
     {
         std::string out;
         for (const auto& [name, text] : textsOf(exported))
@@ -66,7 +66,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<bool>("isSaved");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             for (const bool isSaved : {false, true})
                 QTest::addRow("%s%s", target.name.data(), isSaved ? ", from a saved cluster" : "")
                     << target.name.data() << isSaved;
@@ -78,16 +78,17 @@ private Q_SLOTS:
         auto deployment = userDeployment();
         if (isSaved) {
             const QTemporaryDir folder;
-            const auto cluster = deploy::makeClusterFiles(deployment, "compose.yaml");
+            const auto cluster = convert::makeClusterFiles(deployment, "compose.yaml");
             QVERIFY2(cluster, cluster ? "" : cluster.error().toString().c_str());
             const auto machine = makeMachineHost();
             auto& disk = machine->host().disk();
-            QVERIFY(deploy::writeCluster(disk, folder.path().toStdString(), *cluster));
-            const auto reloaded = deploy::readLabFolder(disk, folder.path().toStdString());
+            QVERIFY(convert::writeCluster(disk, folder.path().toStdString(), *cluster));
+            const auto reloaded = convert::readLabFolder(disk, folder.path().toStdString());
             QVERIFY2(reloaded, reloaded ? "" : reloaded.error().toString().c_str());
             deployment = *reloaded;
         }
-        const auto exported = deploy::exportDeployment(deployment, *deploy::findExportTarget(target.toStdString()), {});
+        const auto exported =
+            exports::exportDeployment(deployment, *exports::findExportTarget(target.toStdString()), {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         const auto text = concatenateFiles(*exported);
         const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
@@ -103,14 +104,14 @@ private Q_SLOTS:
     /// A node emulates the closest supported release, and a note reports the difference.
     void usesClosestSupportedRelease()
     {
-        const auto cluster = deploy::makeClusterFiles(userDeployment(), "compose.yaml");
+        const auto cluster = convert::makeClusterFiles(userDeployment(), "compose.yaml");
         QVERIFY(cluster);
         const auto& lab = cluster->files.at("lab.yaml");
         QVERIFY2(
             lab.find("like: 0.28") != std::string::npos && lab.find("like: 2.53") != std::string::npos, lab.c_str());
         const auto hasNote = [&](const char* part) {
             return std::ranges::any_of(cluster->notes,
-                [&](const deploy::ClusterNote& note) { return note.text.find(part) != std::string::npos; });
+                [&](const convert::ClusterNote& note) { return note.text.find(part) != std::string::npos; });
         };
         QVERIFY(hasNote("You run Alertmanager 0.27. Here it runs as 0.28"));
         QVERIFY(hasNote("You run Prometheus 2.45. Here it runs as 2.53"));

@@ -38,20 +38,20 @@ std::string formatPlacement(const Nodes& nodes, const lab::Site& site, bool with
     return joined(placement, "; ", [](const auto& entry) { return entry.first + ":" + entry.second; });
 }
 
-Result<lab::Exercise> saveAndLoadLab(const deploy::ClusterFiles& files)
+Result<lab::Exercise> saveAndLoadLab(const convert::ClusterFiles& files)
 {
     const auto world = makeSimulatedWorld();
     auto& disk = world->addHost({.name = "reader"}).disk();
-    HALAB_TRY(deploy::writeCluster(disk, "/lab", files));
+    HALAB_TRY(convert::writeCluster(disk, "/lab", files));
     return lab::loadExercise(disk, "/lab");
 }
 
 /// Converts the deployment to a lab, saves it and loads it again.
 Result<lab::Exercise> loadAsLab(const FileTextsByPath& texts)
 {
-    const auto cluster = deploy::makeClusterNodes(deploy::readDeployment(texts).deployment);
+    const auto cluster = convert::makeClusterNodes(deploy::readDeployment(texts).deployment);
     HALAB_TRY(cluster);
-    return saveAndLoadLab(deploy::toLabFolder(*cluster, "Mine"));
+    return saveAndLoadLab(convert::toLabFolder(*cluster, "Mine"));
 }
 
 std::string statefulSetYaml(
@@ -103,9 +103,9 @@ FileTextsByPath twoMachinePackageFiles(const std::string& jobs)
 
 /// Builds a cluster with `counts`, applies `changes`, and returns it as a deployment.
 deploy::Deployment designedDeployment(
-    const deploy::ClusterCounts& counts, const std::vector<lab::DesignEdit>& changes = {})
+    const convert::ClusterCounts& counts, const std::vector<lab::DesignEdit>& changes = {})
 {
-    auto exercise = *saveAndLoadLab(deploy::buildCluster(counts));
+    auto exercise = *saveAndLoadLab(convert::buildCluster(counts));
     for (const auto& change : changes)
         if (const auto done = lab::applySiteEdit(exercise.site, exercise.nodes, change); !done)
             qFatal("%s", done.error().message.c_str());
@@ -232,12 +232,12 @@ private Q_SLOTS:
             "scrape_configs:\n"
             "- {job_name: near, static_configs: [{targets: ['localhost:9100']}]}\n"
             "- {job_name: disk, static_configs: [{targets: ['192.0.2.1:9633', '192.0.2.9:9633']}]}\n");
-        const auto cluster = deploy::makeClusterNodes(deploy::readDeployment(texts).deployment);
+        const auto cluster = convert::makeClusterNodes(deploy::readDeployment(texts).deployment);
         QVERIFY(cluster);
         QCOMPARE(formatPlacement(cluster->nodes, cluster->site, true),
             std::string("-: disk; mon1: alertmanager-on-mon1 prometheus-on-mon1 disk-2 near; "
                         "mon2: alertmanager-on-mon2 prometheus-on-mon2 webhook near-2"));
-        test::OpenedCluster running(deploy::toLabFolder(*cluster, "Mine"));
+        test::OpenedCluster running(convert::toLabFolder(*cluster, "Mine"));
         running.runFor(std::chrono::seconds{70});
         QVERIFY2(running.count(kind::targetUp, {{"node", "mon2"}, {"to", "near-2"}}) == 1, running.labYaml());
         QCOMPARE(running.count(kind::targetUp, {{"node", "mon1"}, {"to", "near-2"}}), 0);
@@ -252,7 +252,7 @@ private Q_SLOTS:
                 for (const auto& [prometheus, alertmanagers] : {std::pair{2, 2}, {2, 3}, {8, 9}}) {
                     if (prometheus == 8 && zones != 3)
                         continue;
-                    const auto exercise = saveAndLoadLab(deploy::buildCluster({.prometheus = prometheus,
+                    const auto exercise = saveAndLoadLab(convert::buildCluster({.prometheus = prometheus,
                         .alertmanagers = alertmanagers,
                         .machines = machines,
                         .zones = zones}));
@@ -280,7 +280,7 @@ private Q_SLOTS:
             deploy::DeploymentInput input;
             input.deployment = designedDeployment({.machines = 4, .zones = 2}, changes);
             std::string out;
-            for (const auto& finding : deploy::lint::checkDeployment(input))
+            for (const auto& finding : lint::checkDeployment(input))
                 if (finding.rule.starts_with("one-"))
                     out += finding.rule + ": " + finding.message.substr(0, finding.message.find('.'));
             return out;
@@ -300,7 +300,7 @@ private Q_SLOTS:
             int machines;
             const char* placement; ///< the expected servers per machine: "a" for Alertmanager, "p" for Prometheus
         };
-        deploy::ExportOptions answers;
+        exports::ExportOptions answers;
         answers.notificationUrl = "https://pager.example.org/";
         answers.heartbeatUrl = "https://beat.example.org/";
         const char* pairs = "zone-a: ap; zone-b: ap";
@@ -310,12 +310,12 @@ private Q_SLOTS:
                  {"kubernetes", 2, pairs}, {"operator", 2, "zone-a: a; zone-a: ap; zone-b: ap"},
                  {"helm", 2, "zone-a: a; zone-a: ap; zone-b: ap"}}) {
             const auto design = designedDeployment({.machines = testCase.machines, .zones = 2});
-            QCOMPARE(int(deploy::exportedMachineNames(design).size()), testCase.machines);
+            QCOMPARE(int(exports::exportedMachineNames(design).size()), testCase.machines);
             const auto exported =
-                deploy::exportWithDiagram(design, *deploy::findExportTarget(testCase.target), answers);
+                convert::exportWithDiagram(design, *exports::findExportTarget(testCase.target), answers);
             QVERIFY2(exported, testCase.target);
             for (const auto& finding : exported->findings)
-                QVERIFY2(finding.severity != deploy::lint::Severity::Error, finding.message.c_str());
+                QVERIFY2(finding.severity != lint::Severity::Error, finding.message.c_str());
             const FileTextsByPath texts = test::textsOf(*exported);
             const auto reloaded = loadAsLab(texts);
             QVERIFY2(reloaded, testCase.target);
@@ -346,7 +346,7 @@ private Q_SLOTS:
     void exportReportsPlacementChanges()
     {
         const auto design = placement_test::designedDeployment({.machines = 1});
-        const auto exported = deploy::exportDeployment(design, *deploy::findExportTarget("debian"), {});
+        const auto exported = exports::exportDeployment(design, *exports::findExportTarget("debian"), {});
         QVERIFY(exported && exported->file("machine-2/etc/default/prometheus-alertmanager") != nullptr);
         QVERIFY(
             joined(exported->changeNotes).find("`alertmanager-2` shares the machine `machine-1`") != std::string::npos);

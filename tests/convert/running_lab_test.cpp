@@ -84,7 +84,7 @@ private Q_SLOTS:
         QFETCH(const QString, currentText);
         QFETCH(const QString, expected);
         const auto text =
-            halab::deploy::revertTiming(currentText.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
+            halab::convert::revertTiming(currentText.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
         QCOMPARE(QString::fromStdString(text), expected);
     }
 
@@ -103,10 +103,10 @@ private:
     {
         const auto machine = makeMachineHost();
         const auto& exercise = session.exercise();
-        const auto deployment = halab::deploy::readRunningLab(
+        const auto deployment = halab::convert::readRunningLab(
             machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
         const auto exported = deployment
-            ? halab::deploy::exportDeployment(*deployment, *halab::deploy::findExportTarget("compose"), {})
+            ? halab::exports::exportDeployment(*deployment, *halab::exports::findExportTarget("compose"), {})
             : tl::unexpected(deployment.error());
         if (!exported)
             qWarning("%s", exported.error().toString().c_str());

@@ -10,6 +10,7 @@
 
 using namespace halab;
 using namespace halab::deploy;
+using namespace halab::convert;
 
 namespace variants_test {
 

@@ -12,6 +12,8 @@
 
 using namespace halab;
 using namespace halab::deploy;
+using namespace halab::convert;
+using namespace halab::exports;
 
 namespace alertmanager_configs_test {
 

@@ -133,13 +133,11 @@ inline ComposeFileTexts withReplacement(
 inline std::string formatLintReport(const deploy::DeploymentInput& input)
 {
     std::string out;
-    for (const auto& finding : deploy::lint::checkDeployment(input))
+    for (const auto& finding : lint::checkDeployment(input))
         out += finding.location.file + ":" + std::to_string(finding.location.line) + ": " +
-            std::string(deploy::lint::severityName(finding.severity)) + ": " + finding.message + " [" + finding.rule +
-            "]\n";
-    for (const auto& gap : deploy::lint::coverageOf(input).gaps)
-        out +=
-            "gap: " + deploy::formatGapLine(gap.listed) + " " + deploy::lint::describeIncompleteRules(gap.rules) + "\n";
+            std::string(lint::severityName(finding.severity)) + ": " + finding.message + " [" + finding.rule + "]\n";
+    for (const auto& gap : lint::coverageOf(input).gaps)
+        out += "gap: " + deploy::formatGapLine(gap.listed) + " " + lint::describeIncompleteRules(gap.rules) + "\n";
     return out;
 }
 

@@ -30,7 +30,7 @@ private Q_SLOTS:
                 "alerting: {alertmanagers: [{static_configs: [{targets: ['alertmanager:9093']}]}]}\n";
         }
         halab::test::OpenedCluster cluster(
-            halab::deploy::makeClusterFiles(halab::deploy::readDeployment(texts).deployment, "Two machines"));
+            halab::convert::makeClusterFiles(halab::deploy::readDeployment(texts).deployment, "Two machines"));
         cluster.runFor(3min);
         for (const char* from : {"left", "right"})
             for (const char* to : {"left", "right"}) {

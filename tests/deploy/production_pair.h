@@ -69,19 +69,19 @@ receivers:
     return files;
 }
 
-inline Result<deploy::ExportResult> exportFiles(
-    const FileTextsByPath& files, const std::string& target, const deploy::ExportOptions& options = {})
+inline Result<exports::ExportResult> exportFiles(
+    const FileTextsByPath& files, const std::string& target, const exports::ExportOptions& options = {})
 {
-    return deploy::exportDeployment(
-        deploy::readDeployment(files).deployment, *deploy::findExportTarget(target), options);
+    return exports::exportDeployment(
+        deploy::readDeployment(files).deployment, *exports::findExportTarget(target), options);
 }
 
 /// Returns the paths of the secret files that the README asks for.
-inline std::vector<std::string> requestedSecretFiles(const deploy::ExportResult& exported)
+inline std::vector<std::string> requestedSecretFiles(const exports::ExportResult& exported)
 {
     std::vector<std::string> out;
-    for (const deploy::MissingValue& value : exported.missingValues)
-        if (value.kind == deploy::MissingValue::Kind::SecretFile)
+    for (const exports::MissingValue& value : exported.missingValues)
+        if (value.kind == exports::MissingValue::Kind::SecretFile)
             out.push_back(value.name);
     return out;
 }

@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 class DrillJudgesTest : public QObject {
     Q_OBJECT
 
-    using RunResult = halab::lab::drill::RunResult;
+    using RunResult = halab::drill::RunResult;
 
     /// Builds a RunResult from notifications written as "SECONDS SENDER RECEIVER ALERT; …", for example "515 am-2 pager
     /// 1". ALERT is the index of a test alert, or the name of any other alert. ALERT may have a prefix: "-" for
@@ -160,7 +160,7 @@ private Q_SLOTS:
     /// 300 s to 1300 s. In the failure-free run, alert 0 arrives at 200 s and alert 1 at 500 s.
     void judgesPromise()
     {
-        namespace drill = halab::lab::drill;
+        namespace drill = halab::drill;
         using Part = drill::DrillTestAlert::Role;
         QFETCH(QString, promise);
         QFETCH(QString, failures);

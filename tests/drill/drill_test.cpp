@@ -12,10 +12,10 @@ using namespace std::chrono_literals;
 class DrillTest : public QObject {
     Q_OBJECT
 
-    using Drill = halab::lab::drill::Drill;
-    using FailureKind = halab::lab::drill::DrillFailure::Kind;
-    using DrillOptions = halab::lab::drill::DrillOptions;
-    using DrillReport = halab::lab::drill::DrillReport;
+    using Drill = halab::drill::Drill;
+    using FailureKind = halab::drill::DrillFailure::Kind;
+    using DrillOptions = halab::drill::DrillOptions;
+    using DrillReport = halab::drill::DrillReport;
 
     /// A change for pairWithChanges() that removes the DiskFull rule from prom-2.
     static constexpr char missingRuleChange[] = "rules-2 | - {alert: DiskFull | # ";
@@ -122,7 +122,7 @@ private Q_SLOTS:
 
     void reportsOneFindingPerCause()
     {
-        using halab::lab::drill::DrillPromise;
+        using halab::drill::DrillPromise;
         const DrillReport report = runDrill(missingRuleChange,
             {.promises = {DrillPromise::Notified},
                 .kinds = {FailureKind::Kill, FailureKind::MachineOff},
@@ -136,15 +136,15 @@ private Q_SLOTS:
         QCOMPARE(finding.story.front().at, 0s);
         QCOMPARE(finding.story.back().text, "pager has not been notified");
         QCOMPARE(report.rows[3].cells[0].findingIndex, 0U);
-        QCOMPARE(report.rows[2].cells[0].verdict, halab::lab::drill::DrillCell::Verdict::Kept);
-        QCOMPARE(report.rows[2].cells[1].verdict, halab::lab::drill::DrillCell::Verdict::NotEvaluated);
+        QCOMPARE(report.rows[2].cells[0].verdict, halab::drill::DrillCell::Verdict::Kept);
+        QCOMPARE(report.rows[2].cells[1].verdict, halab::drill::DrillCell::Verdict::NotEvaluated);
     }
 
     void separatesMachineThatHoldsBothPrometheusServers()
     {
         const DrillReport report = runDrill(
             "prom | ['am-1:9093', 'am-2:9093'] | ['am-1:9093']\nlab | prometheus, machine: b | prometheus, machine: a",
-            {.promises = {halab::lab::drill::DrillPromise::Notified},
+            {.promises = {halab::drill::DrillPromise::Notified},
                 .kinds = {FailureKind::Kill, FailureKind::MachineOff},
                 .targetNames = {"am-1", "a"},
                 .isBrief = true});
@@ -185,7 +185,7 @@ private Q_SLOTS:
     {
         const DrillReport report = runDrill(missingRuleChange,
             {.simultaneousFailures = 2,
-                .promises = {halab::lab::drill::DrillPromise::Notified},
+                .promises = {halab::drill::DrillPromise::Notified},
                 .kinds = {FailureKind::Kill, FailureKind::MachineOff},
                 .targetNames = {"prom-1", "prom-2", "am-1", "b"},
                 .isBrief = true});
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(avoidableFindingIds(report), "notified:nothing");
         QCOMPARE(report.rows.size(), 1U);
         for (const auto& cell : report.rows.front().cells)
-            QVERIFY(cell.verdict != halab::lab::drill::DrillCell::Verdict::Kept);
+            QVERIFY(cell.verdict != halab::drill::DrillCell::Verdict::Kept);
     }
 
     void explainsWhyClusterCannotBeJudged_data()
@@ -240,7 +240,7 @@ private Q_SLOTS:
         runner.finish({}, [&] { return runner.runsDone() >= 2; });
         const DrillReport report = runner.report();
         QVERIFY(!report.isComplete && report.runsDone >= 2 && report.runsDone < report.runs);
-        QCOMPARE(report.rows.back().cells[0].verdict, halab::lab::drill::DrillCell::Verdict::Waiting);
+        QCOMPARE(report.rows.back().cells[0].verdict, halab::drill::DrillCell::Verdict::Waiting);
         QVERIFY2(reportText(report).startsWith("So far") && reportText(report).contains("ended early"),
             qPrintable(reportText(report)));
         QCOMPARE(runDrill({}, {.timeBudget = 1ns}).outcome, DrillReport::Outcome::NotEvaluated);
@@ -260,11 +260,10 @@ private Q_SLOTS:
             if (event.kind == halab::kind::notificationReceived && event.node == "pager")
                 times.push_back(event.at - halab::SimulatedOptions().start);
         };
-        QVERIFY(lab::drill::replayRun(
-            *runner.scenario(), run, [&](const halab::Event& event) { collectArrival(event, repeated); }));
+        QVERIFY(
+            replayRun(*runner.scenario(), run, [&](const halab::Event& event) { collectArrival(event, repeated); }));
         QCOMPARE(std::ranges::count(repeated, finding.violationAt), 1);
-        const auto recording =
-            lab::drill::recordRun(*runner.scenario(), run, "Slow pager").and_then(lab::readRecording);
+        const auto recording = lab::recordRun(*runner.scenario(), run, "Slow pager").and_then(lab::readRecording);
         QVERIFY2(recording, recording ? "" : recording.error().toString().c_str());
         QVERIFY(lab::exerciseOf(recording->lab));
         for (const auto& entry : recording->entries)

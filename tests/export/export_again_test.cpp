@@ -30,7 +30,7 @@ private Q_SLOTS:
         auto input = deploy::readDeployment(texts);
         QVERIFY2(input.errors.empty(), input.errors.empty() ? "" : input.errors.front().toString().c_str());
         const auto second =
-            deploy::exportDeployment(input.deployment, *deploy::findExportTarget(target.toStdString()), {});
+            exports::exportDeployment(input.deployment, *exports::findExportTarget(target.toStdString()), {});
         QVERIFY2(second, second ? "" : second.error().toString().c_str());
         const auto secondTexts = textsOf(*second);
         QCOMPARE(joined(second->changeNotes), std::string());

@@ -21,7 +21,7 @@ class ExportChecksTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        for (const auto& target : deploy::exportTargets()) {
+        for (const auto& target : exports::exportTargets()) {
             const auto exported = exportLab("lose-one-prometheus", target.name.data());
             QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
             writeTexts(textsOf(*exported), tempPath(target.name.data()));
@@ -30,12 +30,12 @@ private Q_SLOTS:
         }
         const auto machine = makeMachineHost();
         auto& disk = machine->host().disk();
-        QVERIFY(deploy::writeCluster(
-            disk, tempPath("zones").toStdString(), deploy::buildCluster({.machines = 2, .zones = 2})));
-        const auto inZones = deploy::readLabFolder(disk, tempPath("zones").toStdString());
+        QVERIFY(convert::writeCluster(
+            disk, tempPath("zones").toStdString(), convert::buildCluster({.machines = 2, .zones = 2})));
+        const auto inZones = convert::readLabFolder(disk, tempPath("zones").toStdString());
         QVERIFY(inZones);
         for (const char* target : {"kubernetes", "operator"}) {
-            const auto exported = deploy::exportDeployment(*inZones, *deploy::findExportTarget(target), {});
+            const auto exported = exports::exportDeployment(*inZones, *exports::findExportTarget(target), {});
             QVERIFY(exported && std::ranges::any_of(textsOf(*exported), [](const auto& file) {
                 return file.first.ends_with(".yaml") && file.second.find("kubernetes.io/zone") != std::string::npos;
             }));

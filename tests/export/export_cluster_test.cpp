@@ -33,7 +33,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         for (const QString target : {"kubernetes", "operator", "helm"}) {
-            deploy::ExportOptions options;
+            exports::ExportOptions options;
             options.name = "quay-" + target.toStdString();
             options.nameSpace = "harbour";
             const auto own = exportFiles(productionPairFiles(), target.toStdString(), options).value();

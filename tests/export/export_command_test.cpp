@@ -47,7 +47,7 @@ private Q_SLOTS:
     {
         const auto result = runExport({"--list"});
         QCOMPARE(result.code, 0);
-        for (const auto& target : halab::deploy::exportTargets())
+        for (const auto& target : halab::exports::exportTargets())
             QVERIFY(result.out.contains(QByteArray(target.name.data()) + "  "));
     }
 

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void exportMatchesExample_data()
     {
         QTest::addColumn<std::string>("target");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << std::string(target.name);
     }
     void exportMatchesExample()
@@ -42,8 +42,8 @@ private Q_SLOTS:
         expectedFiles.erase("namespace.yaml");
         expectedFiles[".gitignore"] = "secrets/\n";
         for (auto& [name, expected] : expectedFiles) {
-            replaceAll(expected, "v3.13.2", deploy::versions::prometheus);
-            replaceAll(expected, "v0.34.0", deploy::versions::alertmanager);
+            replaceAll(expected, "v3.13.2", exports::versions::prometheus);
+            replaceAll(expected, "v0.34.0", exports::versions::alertmanager);
             QVERIFY2(texts.contains(name), (name + " is not written").c_str());
             const auto mismatch = firstDifference(withoutComments(expected), withoutComments(texts[name]));
             QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());

@@ -9,12 +9,12 @@
 
 using namespace halab;
 using namespace halab::test;
-using deploy::AlertFate;
+using exports::AlertFate;
 
 class ExportLossesTest : public QObject {
     Q_OBJECT
 
-    static QString textOf(const deploy::ExportResult& exported, const char* path)
+    static QString textOf(const exports::ExportResult& exported, const char* path)
     {
         return textsOf(exported).at(path).c_str();
     }
@@ -103,12 +103,12 @@ private Q_SLOTS:
         const auto exported = exportFiles(files, target).value();
         const QString report = textOf(exported, "REPORT.md");
         QCOMPARE(exported.alertVerdicts.alerts.size(), 1U);
-        const deploy::AlertVerdict& verdict = exported.alertVerdicts.alerts.front();
+        const exports::AlertVerdict& verdict = exported.alertVerdicts.alerts.front();
         QVERIFY2(verdict.fate == fate && QString(verdict.reason.c_str()).contains(reason), qPrintable(report));
         QVERIFY(report.contains("`CraneDown`"));
         QCOMPARE(joined(exported.newErrors), std::string());
         if (fate >= AlertFate::MaybeLost) {
-            const std::string firstLine = deploy::summarizeExport(exported).front().text;
+            const std::string firstLine = exports::summarizeExport(exported).front().text;
             QVERIFY2(firstLine.find("1 of 1 alerts") != std::string::npos, firstLine.c_str());
             QVERIFY(textOf(exported, "README.md").left(200).contains(firstLine.c_str()));
         }
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QFETCH(const FileTextsByPath, files);
         QFETCH(const std::string, target);
         const auto exported = exportFiles(files, target).value();
-        const auto readBack = deploy::readExportBack(exported).deployment;
+        const auto readBack = exports::readExportBack(exported).deployment;
         const deploy::PrometheusSetup& setup =
             *readBack.serversOfKind(deploy::ServerKind::Prometheus).front()->prometheus;
         const auto nameOf = [](const auto& item) { return item.name.value; };
@@ -260,8 +260,8 @@ private Q_SLOTS:
 
         auto files = textsOf(exported);
         replaceAll(files["values.yaml"], "discord_configs: [{webhook_url:", "discord_configs: [{webhook_url_file:");
-        const auto findings = deploy::lint::checkDeployment(deploy::readDeployment(files));
-        QCOMPARE(std::ranges::count(findings, "operator-refuses-key", &deploy::lint::CheckFinding::rule), 1);
+        const auto findings = lint::checkDeployment(deploy::readDeployment(files));
+        QCOMPARE(std::ranges::count(findings, "operator-refuses-key", &lint::CheckFinding::rule), 1);
         QVERIFY(
             textOf(exportFiles(everyReceiverFiles(), "operator").value(), "alertmanager.yaml").contains("name: storm"));
     }
@@ -272,7 +272,7 @@ private Q_SLOTS:
         QCOMPARE(joined(exported.newErrors), std::string());
         QCOMPARE(exported.alertVerdicts.count(AlertFate::Lost), 0U);
         for (const QString& resource : textOf(exported, "prometheus.yaml").split("\n---\n"))
-            QVERIFY(static_cast<std::size_t>(resource.size()) < deploy::ruleResourceSizeMax);
+            QVERIFY(static_cast<std::size_t>(resource.size()) < exports::ruleResourceSizeMax);
         const QString readme = textOf(exported, "README.md");
         QCOMPARE(readme.count("kubectl apply --server-side"), readme.count("kubectl apply"));
         QVERIFY(joined(exportFiles(thousandRulesFiles(1), "helm")->newErrors).find("berths-0") != std::string::npos);

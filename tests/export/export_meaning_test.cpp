@@ -22,26 +22,26 @@ class ExportMeaningTest : public QObject {
     static void addRowPerTarget()
     {
         QTest::addColumn<std::string>("target");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << std::string(target.name);
     }
 
-    static QString readmeOf(const deploy::ExportResult& exported) { return textsOf(exported).at("README.md").c_str(); }
-    static QString changesOf(const deploy::ExportResult& exported)
+    static QString readmeOf(const exports::ExportResult& exported) { return textsOf(exported).at("README.md").c_str(); }
+    static QString changesOf(const exports::ExportResult& exported)
     {
         return joined(exported.changeNotes, "\n").c_str();
     }
-    static QString contentOf(const deploy::ExportResult& exported)
+    static QString contentOf(const exports::ExportResult& exported)
     {
         auto texts = textsOf(exported);
         texts.erase("README.md");
         texts.erase("REPORT.md");
         return joined(texts, "\n", [](const auto& file) { return file.first + "\n" + file.second; }).c_str();
     }
-    static deploy::ExportResult exportTo(
-        const char* target, const Result<deploy::Deployment>& deployment, const deploy::ExportOptions& options = {})
+    static exports::ExportResult exportTo(
+        const char* target, const Result<deploy::Deployment>& deployment, const exports::ExportOptions& options = {})
     {
-        return deploy::exportDeployment(deployment.value(), *deploy::findExportTarget(target), options).value();
+        return exports::exportDeployment(deployment.value(), *exports::findExportTarget(target), options).value();
     }
 
 private Q_SLOTS:
@@ -121,7 +121,7 @@ private Q_SLOTS:
 
     void reportsOnlyNewErrors()
     {
-        deploy::ExportOptions options;
+        exports::ExportOptions options;
         options.machineAddresses = {"127.0.0.2", "127.0.0.3"}; // no other container reaches these
         const auto broken = exportLab("lose-one-prometheus", "compose-two-machines", options).value();
         QVERIFY(!broken.newErrors.empty() && readmeOf(broken).contains("Do not apply"));
@@ -138,14 +138,15 @@ private Q_SLOTS:
         QCOMPARE(readme.count(" stop prometheus"), readme.count(" start prometheus"));
         QVERIFY(textsOf(exported).at(".gitignore").ends_with("\nsecrets/\n"));
         const QString paths =
-            (joined(exported.files, " ", &deploy::ExportedFile::path) + joined(requestedSecretFiles(exported))).c_str();
+            (joined(exported.files, " ", &exports::ExportedFile::path) + joined(requestedSecretFiles(exported)))
+                .c_str();
         for (const auto& name : QRegularExpression("[\\w-]+\\.(ya?ml|env|sh)\\b").globalMatch(readme))
             QVERIFY2(paths.contains(name.captured()), qPrintable(name.captured()));
     }
 
     void usersTextStaysText()
     {
-        QCOMPARE(deploy::escapeMarkdownLine("`<a>` <b> [c](d) `e"), std::string("`<a>` \\<b> \\[c](d) \\`e"));
+        QCOMPARE(exports::escapeMarkdownLine("`<a>` <b> [c](d) `e"), std::string("`<a>` \\<b> \\[c](d) \\`e"));
         const auto readme = readmeOf(exportFiles(
             composePairFiles({.prometheusConfig = "rule_files: [rules.yml]\n",
                 .rules = "groups: [{name: a, rules: [{alert: \"Down\\e[2J\\n```\\nreboot\", expr: up == 0}]}]"}),
@@ -156,7 +157,7 @@ private Q_SLOTS:
 
     void usesNameAndNamespace()
     {
-        deploy::ExportOptions options;
+        exports::ExportOptions options;
         options.name = "quay";
         QCOMPARE(joined(exportLab("lose-one-prometheus", "docker", options)->newErrors), std::string());
         QVERIFY(!exportLab("lose-one-prometheus", "debian", options));
@@ -171,25 +172,25 @@ private Q_SLOTS:
                 QVERIFY2(selector.captured().contains("quay"), qPrintable(selector.captured()));
         }
         for (const char* name : {"Quay", "a b", "a-", "7", "no", "a-name-that-is-too-long"})
-            QVERIFY2(!deploy::validateExportName(name), name);
+            QVERIFY2(!exports::validateExportName(name), name);
     }
 
     void keepsMachineNamesAndTakesIpv6()
     {
-        auto files = deploy::buildCluster({.machines = 2}).files;
+        auto files = convert::buildCluster({.machines = 2}).files;
         replaceAll(files["lab.yaml"], "machine-1", "north");
         replaceAll(files["lab.yaml"], "machine-2", "south");
-        for (const auto& target : deploy::exportTargets()) {
-            deploy::ExportOptions options;
+        for (const auto& target : exports::exportTargets()) {
+            exports::ExportOptions options;
             if (target.needsMachineAddresses)
                 options.machineAddresses = {"2001:db8::1", "2001:db8::2"};
-            const auto exported = exportTo(target.name.data(), deploy::readLabFiles(files), options);
+            const auto exported = exportTo(target.name.data(), convert::readLabFiles(files), options);
             QCOMPARE(joined(exported.newErrors), std::string());
             QVERIFY(readmeOf(exported).contains("`south`") && !readmeOf(exported).contains("machine-"));
             QCOMPARE(contentOf(exported).contains("\nsouth") && contentOf(exported).contains("=[2001:db8::2]"),
                 target.needsMachineAddresses);
         }
-        QVERIFY(deploy::validateMachineAddress("2001:db8::1") && !deploy::validateMachineAddress("2001:db8::1%$x"));
+        QVERIFY(exports::validateMachineAddress("2001:db8::1") && !exports::validateMachineAddress("2001:db8::1%$x"));
     }
 
     void savingDoesNotChangeTheExport()
@@ -198,22 +199,22 @@ private Q_SLOTS:
         const auto machine = makeMachineHost();
         Disk& disk = machine->host().disk();
         const auto built = folder.filePath("built").toStdString(), saved = folder.filePath("saved").toStdString();
-        QVERIFY(deploy::writeCluster(disk, built, deploy::buildCluster({.alertmanagers = 3, .machines = 3})));
+        QVERIFY(convert::writeCluster(disk, built, convert::buildCluster({.alertmanagers = 3, .machines = 3})));
         const auto run = [&](const std::string& lab) {
             const auto exercise = lab::loadExercise(disk, lab, "classroom").value();
             return lab::generateLabFiles(
                 {.title = exercise.title, .timingsYaml = {}, .site = exercise.site}, exercise.nodes);
         };
-        writeTexts(deploy::labFilesToSave(disk, built, "classroom", run(built)), QString::fromStdString(saved));
+        writeTexts(convert::labFilesToSave(disk, built, "classroom", run(built)), QString::fromStdString(saved));
         QVERIFY(run(saved) == run(built));
-        deploy::ExportOptions options;
+        exports::ExportOptions options;
         for (const bool keepsTimings : {false, true}) {
             options.keepLabTimings = keepsTimings;
-            QVERIFY(textsOf(exportTo("debian", deploy::readLabFolder(disk, saved), options)) ==
-                textsOf(exportTo("debian", deploy::readRunningLab(disk, built, "classroom", run(built)), options)));
+            QVERIFY(textsOf(exportTo("debian", convert::readLabFolder(disk, saved), options)) ==
+                textsOf(exportTo("debian", convert::readRunningLab(disk, built, "classroom", run(built)), options)));
             // 1.1 saved the classroom's values into the files.
-            QCOMPARE(
-                contentOf(exportTo("debian", deploy::readLabFiles(run(built)), options)).contains("scrape_timeout: 1s"),
+            QCOMPARE(contentOf(exportTo("debian", convert::readLabFiles(run(built)), options))
+                         .contains("scrape_timeout: 1s"),
                 keepsTimings);
         }
     }
@@ -223,12 +224,12 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const auto machine = makeMachineHost();
         const auto source = deploy::readDeployment(productionPairFiles()).deployment;
-        auto cluster = deploy::makeClusterFiles(source, "Harbour").value().files;
+        auto cluster = convert::makeClusterFiles(source, "Harbour").value().files;
         const auto restore = [&] {
-            return deploy::restoreImportedSettings(
-                machine->host().disk(), folder.path().toStdString(), deploy::readLabFiles(cluster).value());
+            return convert::restoreImportedSettings(
+                machine->host().disk(), folder.path().toStdString(), convert::readLabFiles(cluster).value());
         };
-        writeTexts({{deploy::importedFromFileName, folder.filePath("own").toStdString()}}, folder.path());
+        writeTexts({{convert::importedFromFileName, folder.filePath("own").toStdString()}}, folder.path());
         QVERIFY(!restore());
         writeTexts(productionPairFiles(), folder.filePath("own"));
         QCOMPARE(contentOf(exportTo("kubernetes", restore())), contentOf(exportTo("kubernetes", source)));
@@ -242,11 +243,12 @@ private Q_SLOTS:
     void trialDoesNotVouchForTls()
     {
         for (const char* target : {"debian", "helm"}) {
-            const auto outcomes = deploy::runExportTrial(exportFiles(productionPairFiles(), target).value()).outcomes;
+            const auto outcomes =
+                export_trial::runExportTrial(exportFiles(productionPairFiles(), target).value()).outcomes;
             QVERIFY(outcomes.size() >= 7);
             for (const auto& outcome : outcomes)
-                QVERIFY2(outcome.verdict == deploy::PromiseOutcome::Verdict::NotTried && !outcome.detail.empty(),
-                    deploy::describeOutcome(outcome).c_str());
+                QVERIFY2(outcome.verdict == exports::PromiseOutcome::Verdict::NotTried && !outcome.detail.empty(),
+                    exports::describeOutcome(outcome).c_str());
         }
     }
 
@@ -254,9 +256,9 @@ private Q_SLOTS:
     {
         auto exported = exportLab("lose-one-prometheus", "helm").value();
         exported.trialPlan.unreachableReceivers.clear();
-        exported.trialPlan.promises = {deploy::ExportPromise::PrometheusStops};
-        const auto outcome = deploy::runExportTrial(exported).outcomes.at(0);
-        QVERIFY2(outcome.verdict == deploy::PromiseOutcome::Verdict::Held && outcome.elapsed > std::chrono::minutes{5},
+        exported.trialPlan.promises = {exports::ExportPromise::PrometheusStops};
+        const auto outcome = export_trial::runExportTrial(exported).outcomes.at(0);
+        QVERIFY2(outcome.verdict == exports::PromiseOutcome::Verdict::Held && outcome.elapsed > std::chrono::minutes{5},
             outcome.detail.c_str());
     }
 };

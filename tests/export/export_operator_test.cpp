@@ -19,7 +19,7 @@ class ExportOperatorTest : public QObject {
 
     struct Installation {
         deploy::Deployment input; ///< After withoutOperator().
-        deploy::ExportResult exported;
+        exports::ExportResult exported;
         QString folder;
     };
 
@@ -33,19 +33,19 @@ class ExportOperatorTest : public QObject {
     {
         QVERIFY2(deployment, qPrintable(name + ": " + (deployment ? "" : deployment.error().toString().c_str())));
         for (const char* target : targets) {
-            deploy::ExportOptions options;
+            exports::ExportOptions options;
             options.nameSpace = "export-" + std::to_string(m_installations.size());
-            const auto exported = deploy::exportDeployment(*deployment, *deploy::findExportTarget(target), options);
+            const auto exported = exports::exportDeployment(*deployment, *exports::findExportTarget(target), options);
             QVERIFY2(exported, qPrintable(name + ": " + (exported ? "" : exported.error().toString().c_str())));
             auto files = textsOf(*exported);
             for (const std::string& path : requestedSecretFiles(*exported))
                 files[path] = "https://made-up.example/";
-            for (const deploy::MissingValue& value : exported->missingValues)
+            for (const exports::MissingValue& value : exported->missingValues)
                 if (value.name.starts_with("${") && files.contains("selected-resources.yaml"))
                     replaceAll(files["selected-resources.yaml"], value.name, "made-up");
             const QString folder = m_folder.filePath(options.nameSpace.c_str());
             writeTexts(files, folder);
-            m_installations[name + " " + target] = {deploy::withoutOperator(*deployment).value(), *exported, folder};
+            m_installations[name + " " + target] = {exports::withoutOperator(*deployment).value(), *exported, folder};
         }
     }
 
@@ -53,7 +53,7 @@ class ExportOperatorTest : public QObject {
     {
         auto files = deploy::collectFiles(makeMachineHost()->host().disk(), {folder.toStdString()});
         HALAB_TRY(files);
-        auto selected = deploy::selectDeployment(deploy::readDeployment(std::move(*files)));
+        auto selected = convert::selectDeployment(deploy::readDeployment(std::move(*files)));
         HALAB_TRY(selected);
         return std::move(selected->deployment);
     }
@@ -68,8 +68,8 @@ class ExportOperatorTest : public QObject {
     {
         for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file, "groups")))
             for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&group, "rules")))
-                out.insert(deploy::memberText(&rule, "alert") + deploy::memberText(&rule, "record") + ": " +
-                    trimSpace(deploy::memberText(&rule, "expr")) + " " +
+                out.insert(exports::memberText(&rule, "alert") + exports::memberText(&rule, "record") + ": " +
+                    trimSpace(exports::memberText(&rule, "expr")) + " " +
                     joined(deploy::stringMapOf(deploy::memberOf(&rule, "labels")), ",",
                         [](const auto& label) { return label.first + "=" + label.second; }));
     }
@@ -95,13 +95,13 @@ class ExportOperatorTest : public QObject {
     static void compareRules(const Installation& installation, const deploy::DeployedServer& server)
     {
         std::set<std::string> expected, actual;
-        for (const deploy::ServerFile* file : deploy::filesReferencedBy(server, *deploy::mainConfigFile(server)))
+        for (const deploy::ServerFile* file : exports::filesReferencedBy(server, *exports::mainConfigFile(server)))
             addRuleTexts(file->document.root.get(), expected);
         const json::Value maps = json::parse(generated(installation, "rules.json")).value();
         for (const json::Value& map : *maps["items"].array())
             for (const auto& [name, text] :
                 map["data"].object() != nullptr ? *map["data"].object() : json::Value::Object()) {
-                const yaml::Node file = deploy::parseResolvedYaml(text.text());
+                const yaml::Node file = exports::parseResolvedYaml(text.text());
                 addRuleTexts(&file, actual);
             }
         for (const std::string& rule : expected)
@@ -114,10 +114,10 @@ class ExportOperatorTest : public QObject {
         if (time == nullptr && server.flag("storage.tsdb.retention.size") != nullptr)
             return;
         const std::string value = time != nullptr ? time->value : "15d";
-        const yaml::Node configuration = deploy::parseResolvedYaml(generated(installation, "prometheus.yml"));
+        const yaml::Node configuration = exports::parseResolvedYaml(generated(installation, "prometheus.yml"));
         QVERIFY2(
             generated(installation, "statefulsets.json").find("retention.time=" + value + "\"") != std::string::npos ||
-                deploy::memberText(deploy::memberAt(&configuration, "storage.tsdb.retention"), "time") == value,
+                exports::memberText(exports::memberAt(&configuration, "storage.tsdb.retention"), "time") == value,
             value.c_str());
     }
 
@@ -198,7 +198,7 @@ private Q_SLOTS:
             compareJobs(installation, *servers.front());
         }
         if (const auto servers = installation.input.serversOfKind(deploy::ServerKind::Alertmanager); !servers.empty()) {
-            const auto expected = deploy::readAlertmanagerSetup(deploy::mainConfigFile(*servers.front())->document);
+            const auto expected = deploy::readAlertmanagerSetup(exports::mainConfigFile(*servers.front())->document);
             const auto actual =
                 deploy::readAlertmanagerSetup(deploy::makeDocument(generated(installation, "alertmanager.yml"), {}));
             QVERIFY(generated(installation, "alertmanager.yml").find(".invalid/") == std::string::npos);

@@ -24,17 +24,17 @@ FileTextsByPath deploymentWith(const std::string& alertmanager, const std::strin
 const std::string bridgeRouteYaml = "route: {receiver: crew}\nreceivers:\n- name: crew\n"
                                     "  webhook_configs: [{url: 'http://bridge:9095/'}]\n";
 
-deploy::ExportResult exportOrAbort(const FileTextsByPath& texts, const std::string& target)
+exports::ExportResult exportOrAbort(const FileTextsByPath& texts, const std::string& target)
 {
     auto result =
-        deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target), {});
+        exports::exportDeployment(deploy::readDeployment(texts).deployment, *exports::findExportTarget(target), {});
     if (!result)
         qFatal("%s", result.error().toString().c_str());
     return std::move(*result);
 }
 
 /// Concatenates all exported files, each preceded by its name.
-std::string concatenateExport(const deploy::ExportResult& result)
+std::string concatenateExport(const exports::ExportResult& result)
 {
     std::string out;
     for (const auto& [name, text] : textsOf(result))
@@ -50,7 +50,7 @@ class ExportPracticeTest : public QObject {
     static void addRowPerTarget()
     {
         QTest::addColumn<QString>("target");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
 
@@ -67,7 +67,7 @@ private Q_SLOTS:
         const auto allText = concatenateExport(result);
         QVERIFY2(allText.find("- targets: ['198.51.100.7:9100']") != std::string::npos, allText.c_str());
         QVERIFY2(allText.find("# the north side") != std::string::npos, allText.c_str());
-        QVERIFY(deploy::findValueAt(result.missingValues, "/srv/boats.json"));
+        QVERIFY(exports::findValueAt(result.missingValues, "/srv/boats.json"));
         if (target == "operator" || target == "helm") {
             const std::string name = target == "helm" ? "prometheus-monitoring-targets" : "prometheus-ha-targets";
             QVERIFY2(allText.find("- " + name + "\n") != std::string::npos, allText.c_str());
@@ -108,7 +108,7 @@ private Q_SLOTS:
         const auto allText = concatenateExport(result);
         QVERIFY2(allText.find("http://bridge:9095/") != std::string::npos, allText.c_str());
         QVERIFY2(allText.find("\n  bridge:\n") == std::string::npos, allText.c_str());
-        QVERIFY(deploy::findValueAt(result.missingValues, "bridge:9095"));
+        QVERIFY(exports::findValueAt(result.missingValues, "bridge:9095"));
     }
 
     /// Checks that every export target replaces DNS discovery of the exported servers. Names such as "tasks.horn"
@@ -163,7 +163,7 @@ private Q_SLOTS:
     void addsWebhookStandInOnlyIfUsed()
     {
         const std::string prometheus = "scrape_configs: []\n";
-        const auto readmeOf = [](const deploy::ExportResult& result) { return textsOf(result).at("README.md"); };
+        const auto readmeOf = [](const exports::ExportResult& result) { return textsOf(result).at("README.md"); };
         const auto withHeartbeat = exportOrAbort(deploymentWith(bridgeRouteYaml, prometheus), "compose");
         QVERIFY(concatenateExport(withHeartbeat).find("\n  webhook:\n") != std::string::npos);
         QVERIFY(readmeOf(withHeartbeat).find("Notifications go to your own receivers") != std::string::npos);
@@ -222,7 +222,7 @@ private Q_SLOTS:
                 "rule_files: [own.yml]\n");
             texts["eye/own.yml"] =
                 "groups:\n- name: own\n  rules:\n  - {alert: StillHere, expr: vector(1), labels: {kind: pulse}}\n";
-            for (const auto& target : deploy::exportTargets()) {
+            for (const auto& target : exports::exportTargets()) {
                 const auto allText =
                     QString::fromStdString(concatenateExport(exportOrAbort(texts, std::string(target.name))));
                 QVERIFY(allText.contains("alert: StillHere") && !allText.contains("alert: Watchdog") &&
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QFETCH(QString, expectedText);
         const auto texts = deploymentWith(
             bridgeRouteYaml, "scrape_configs:\n- job_name: piers\n" + line.toStdString() + "\n  scheme: https\n");
-        for (const auto& target : deploy::exportTargets()) {
+        for (const auto& target : exports::exportTargets()) {
             const auto allText = concatenateExport(exportOrAbort(texts, std::string(target.name)));
             QVERIFY2(allText.find("SECRET") == std::string::npos, allText.c_str());
         }

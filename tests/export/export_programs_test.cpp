@@ -194,8 +194,8 @@ private Q_SLOTS:
 private:
     void writeAllExports(const QString& name, const deploy::Deployment& deployment)
     {
-        for (const auto& target : deploy::exportTargets()) {
-            const auto exported = deploy::exportDeployment(deployment, target, {});
+        for (const auto& target : exports::exportTargets()) {
+            const auto exported = exports::exportDeployment(deployment, target, {});
             QVERIFY2(exported, exported ? "" : (name.toStdString() + ": " + exported.error().toString()).c_str());
             writeTexts(textsOf(*exported), m_folder.filePath(name + "/" + QString::fromUtf8(target.name.data())));
         }

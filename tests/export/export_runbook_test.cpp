@@ -10,7 +10,7 @@
 
 using namespace halab;
 using namespace halab::test;
-using deploy::ExportPromise;
+using exports::ExportPromise;
 
 class ExportRunbookTest : public QObject {
     Q_OBJECT
@@ -20,19 +20,19 @@ class ExportRunbookTest : public QObject {
     static void addRowPerTarget()
     {
         QTest::addColumn<std::string>("target");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << std::string(target.name);
     }
 
-    static deploy::ExportOptions withUrls(std::string notifications, std::string heartbeat)
+    static exports::ExportOptions withUrls(std::string notifications, std::string heartbeat)
     {
-        deploy::ExportOptions out;
+        exports::ExportOptions out;
         out.notificationUrl = std::move(notifications);
         out.heartbeatUrl = std::move(heartbeat);
         return out;
     }
 
-    static QString readmeOf(const deploy::ExportResult& exported) { return textsOf(exported).at("README.md").c_str(); }
+    static QString readmeOf(const exports::ExportResult& exported) { return textsOf(exported).at("README.md").c_str(); }
 
 private Q_SLOTS:
     /// Replacing the listed values at the listed lines leaves none of them anywhere.
@@ -55,12 +55,12 @@ private Q_SLOTS:
             QVERIFY2(section.contains(part), qPrintable(part + readme));
         QVERIFY(!section.contains("`crane.example"));
         QCOMPARE(
-            section.contains("`192.0.2.12` is an example"), deploy::findExportTarget(target)->needsMachineAddresses);
-        for (const deploy::MissingValue& value : exported.missingValues)
+            section.contains("`192.0.2.12` is an example"), exports::findExportTarget(target)->needsMachineAddresses);
+        for (const exports::MissingValue& value : exported.missingValues)
             for (const auto& [path, number] : value.places) {
                 QVERIFY(section.contains(
                     QRegularExpression(QString("`%1` lines? [\\d, ]*\\b%2\\b").arg(path.c_str()).arg(number))));
-                auto& lines = std::ranges::find(exported.files, path, &deploy::ExportedFile::path)->lines;
+                auto& lines = std::ranges::find(exported.files, path, &exports::ExportedFile::path)->lines;
                 replaceAll(lines.at(static_cast<std::size_t>(number - 1)).text,
                     value.text.find("REPLACE-ME") == std::string::npos ? value.text : "REPLACE-ME", "done");
             }
@@ -88,8 +88,8 @@ private Q_SLOTS:
     {
         auto exported = exportLab("lose-one-prometheus", "debian", {}).value();
         exported.trialPlan.promises = {ExportPromise::TestAlert};
-        exported.outcomes = deploy::runExportTrial(exported).outcomes;
-        deploy::writeExportDocuments(exported);
+        exported.outcomes = export_trial::runExportTrial(exported).outcomes;
+        exports::writeExportDocuments(exported);
         const QString readme = readmeOf(exported);
         QVERIFY2(readme.contains(QRegularExpression("TryIt.* sent it after \\d.* Its delivery was not tried")),
             qPrintable(readme));
@@ -98,12 +98,13 @@ private Q_SLOTS:
     void machineGetsOnlyItsOwnPrograms()
     {
         const auto cluster =
-            deploy::readLabFiles(deploy::buildCluster({.alertmanagers = 3, .machines = 3}).files).value();
-        const auto runbook = deploy::exportDeployment(cluster, *deploy::findExportTarget("debian"), {}).value().runbook;
+            convert::readLabFiles(convert::buildCluster({.alertmanagers = 3, .machines = 3}).files).value();
+        const auto runbook =
+            exports::exportDeployment(cluster, *exports::findExportTarget("debian"), {}).value().runbook;
         const QRegularExpression prometheus("(install|restart|reload|now|stop|start) prometheus( |$)|promtool");
         std::size_t count = 0;
         for (const auto* steps : {&runbook.installation, &runbook.verification, &runbook.reload, &runbook.removal})
-            for (const deploy::RunbookStep& step : *steps) {
+            for (const exports::RunbookStep& step : *steps) {
                 QVERIFY2(!step.machines.empty(), step.command.c_str());
                 if (std::ranges::count(step.machines, "machine-3") == 0)
                     continue;
@@ -145,8 +146,8 @@ private Q_SLOTS:
         QFETCH(const QString, untried);
         auto exported = exportLab("lose-one-prometheus", target.c_str(), withUrls(notifications, heartbeat)).value();
         exported.trialPlan.promises = {ExportPromise::TestAlert, ExportPromise::HeartbeatArrives};
-        const QString actual = joined(deploy::runExportTrial(exported).outcomes, "|", [](const auto& outcome) {
-            return outcome.verdict == deploy::PromiseOutcome::Verdict::Held ? "" : deploy::describeOutcome(outcome);
+        const QString actual = joined(export_trial::runExportTrial(exported).outcomes, "|", [](const auto& outcome) {
+            return outcome.verdict == exports::PromiseOutcome::Verdict::Held ? "" : exports::describeOutcome(outcome);
         }).c_str();
         QVERIFY2(actual.contains(QRegularExpression(untried)) && !actual.contains("NOT HOLD"), qPrintable(actual));
     }
@@ -190,7 +191,7 @@ private Q_SLOTS:
         QVERIFY(
             rest.contains(target == "debian" ? "URL=$(cat secrets/alertmanager/notification-url) perl" : "url_file: "));
         QVERIFY(std::ranges::all_of(exported.missingValues,
-            [](const auto& value) { return value.kind == deploy::MissingValue::Kind::MachineAddress; }));
+            [](const auto& value) { return value.kind == exports::MissingValue::Kind::MachineAddress; }));
         QCOMPARE(joined(exported.newErrors), std::string());
     }
 

@@ -26,21 +26,21 @@ inline QString schemaFolder() { return qEnvironmentVariable("HALAB_SCHEMAS", sou
 inline Result<deploy::Deployment> readLabDeployment(const std::string& name)
 {
     const auto machine = makeMachineHost();
-    return deploy::readLabFolder(machine->host().disk(), sourceFolder().toStdString() + "/labs/" + name);
+    return convert::readLabFolder(machine->host().disk(), sourceFolder().toStdString() + "/labs/" + name);
 }
 
-inline Result<deploy::ExportResult> exportLab(
-    const std::string& name, const char* target, const deploy::ExportOptions& answers = {})
+inline Result<exports::ExportResult> exportLab(
+    const std::string& name, const char* target, const exports::ExportOptions& answers = {})
 {
     const auto deployment = readLabDeployment(name);
     HALAB_TRY(deployment);
-    return deploy::exportDeployment(*deployment, *deploy::findExportTarget(target), answers);
+    return exports::exportDeployment(*deployment, *exports::findExportTarget(target), answers);
 }
 
 /// File contents by relative path.
 using FileTextsByPath = std::map<std::string, std::string>;
 
-inline FileTextsByPath textsOf(const deploy::ExportResult& exported)
+inline FileTextsByPath textsOf(const exports::ExportResult& exported)
 {
     FileTextsByPath out;
     for (const auto& file : exported.files)

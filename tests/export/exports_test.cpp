@@ -48,7 +48,7 @@ private Q_SLOTS:
     void exportsEveryLabToEveryTarget()
     {
         QFETCH(QString, lab);
-        for (const auto& target : deploy::exportTargets()) {
+        for (const auto& target : exports::exportTargets()) {
             const auto exported = exportLab(lab.toStdString(), target.name.data());
             QVERIFY2(exported, exported ? "" : (std::string(target.name) + ": " + exported.error().toString()).c_str());
             const auto again = exportLab(lab.toStdString(), target.name.data());
@@ -67,14 +67,14 @@ private Q_SLOTS:
                     (name.ends_with(".yaml") && target.name != "kubernetes" && target.name != "operator"))
                     QVERIFY2(yaml::load(text, name, yaml::Dialect::GoV2), location.c_str());
             }
-            QVERIFY(exported->file("README.md")->lines.front().text == deploy::exportReadmeMarker);
+            QVERIFY(exported->file("README.md")->lines.front().text == exports::exportReadmeMarker);
         }
     }
 
     void omitsSecrets_data()
     {
         QTest::addColumn<QString>("target");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
     void omitsSecrets()
@@ -108,7 +108,8 @@ receivers:
 remote_write:
 - url: https://user:SECRET-11@example.org/write
 )");
-        const auto exported = deploy::exportDeployment(deployment, *deploy::findExportTarget(target.toStdString()), {});
+        const auto exported =
+            exports::exportDeployment(deployment, *exports::findExportTarget(target.toStdString()), {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         for (const auto& [name, text] : textsOf(*exported))
             QVERIFY2(text.find("SECRET") == std::string::npos, (name + ":\n" + text).c_str());
@@ -125,7 +126,7 @@ remote_write:
 
     void usesGivenAddressesAndUrls()
     {
-        deploy::ExportOptions answers;
+        exports::ExportOptions answers;
         answers.machineAddresses = {"10.0.0.1", "10.0.0.2"};
         answers.notificationUrl = "https://pager.example/";
         answers.heartbeatUrl = "https://beat.example/";
@@ -169,7 +170,7 @@ remote_write:
 
         const auto separateFiles = exportLab("tell-every-one", "docker");
         QVERIFY(separateFiles);
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QVERIFY(exportLab("tell-every-one", target.name.data()));
     }
 

@@ -55,11 +55,11 @@ class SecretOutputsTest : public QObject {
             });
         return text;
     }
-    static Result<deploy::ExportResult> exportTo(const FileContents& files, std::string_view target)
+    static Result<exports::ExportResult> exportTo(const FileContents& files, std::string_view target)
     {
-        return exportDeployment(deploy::readDeployment(files).deployment, *deploy::findExportTarget(target), {});
+        return exportDeployment(deploy::readDeployment(files).deployment, *exports::findExportTarget(target), {});
     }
-    static std::string concatenateFiles(const deploy::ExportResult& exported)
+    static std::string concatenateFiles(const exports::ExportResult& exported)
     {
         return joined(exported.files, "", [](const auto& file) { return textOf(file.lines); });
     }
@@ -87,7 +87,7 @@ private Q_SLOTS:
     void exportsHaveNoSecrets_data() { addYamlStyleRows(); }
     void exportsHaveNoSecrets()
     {
-        for (const auto& target : deploy::exportTargets()) {
+        for (const auto& target : exports::exportTargets()) {
             const auto exported = exportTo(test::secret_table::deployment(currentYamlStyle()), target.name);
             QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
             QCOMPARE(findLeak(concatenateFiles(*exported)), "");
@@ -99,10 +99,10 @@ private Q_SLOTS:
     void linksHaveNoSecrets_data() { addYamlStyleRows(); }
     void linksHaveNoSecrets()
     {
-        const auto cluster = makeClusterFiles(
+        const auto cluster = convert::makeClusterFiles(
             deploy::readDeployment(test::secret_table::deployment(currentYamlStyle())).deployment, "pair");
         QVERIFY(cluster);
-        const auto files = test::makeLinkOrAbort(links::makeClusterDraft("pair", cluster->files, 1)).link.files;
+        const auto files = test::makeLinkOrAbort(share::makeClusterDraft("pair", cluster->files, 1)).link.files;
         QCOMPARE(files.size(), cluster->files.size());
         QCOMPARE(findLeak(joined(files, "", &FileContents::value_type::second)), "");
     }

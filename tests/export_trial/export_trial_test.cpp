@@ -10,10 +10,10 @@ using namespace halab;
 using namespace halab::test;
 using namespace std::chrono_literals;
 
-namespace export_trial {
+namespace trial_cases {
 
-using deploy::ExportPromise;
-using Verdict = deploy::PromiseOutcome::Verdict;
+using exports::ExportPromise;
+using Verdict = exports::PromiseOutcome::Verdict;
 
 FileTextsByPath samplePairFiles()
 {
@@ -33,66 +33,67 @@ FileTextsByPath samplePairFiles()
 }
 
 /// Exports samplePairFiles() for `target`, after replacing `before` with `after` in every file.
-deploy::ExportResult exportSamplePair(const char* target, const std::string& before = {}, const std::string& after = {})
+exports::ExportResult exportSamplePair(
+    const char* target, const std::string& before = {}, const std::string& after = {})
 {
     auto texts = samplePairFiles();
     for (auto& [name, text] : texts)
         if (!before.empty())
             replaceAll(text, before, after);
     auto exported =
-        deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target), {});
+        exports::exportDeployment(deploy::readDeployment(texts).deployment, *exports::findExportTarget(target), {});
     if (!exported)
         qFatal("%s", exported.error().toString().c_str());
     exported->trialPlan.unreachableReceivers.clear(); // as if the user had filled in their addresses
     return std::move(*exported);
 }
 
-deploy::ExportResult runTrialFor(deploy::ExportResult exported, ExportPromise promise)
+exports::ExportResult runTrialFor(exports::ExportResult exported, ExportPromise promise)
 {
     exported.trialPlan.promises = {promise};
     if (promise == ExportPromise::PrometheusReturns)
         exported.trialPlan.promises.insert(ExportPromise::PrometheusStops);
-    return deploy::runExportTrial(std::move(exported));
+    return export_trial::runExportTrial(std::move(exported));
 }
 
-void replaceInExport(deploy::ExportResult& exported, const std::string& before, const std::string& after)
+void replaceInExport(exports::ExportResult& exported, const std::string& before, const std::string& after)
 {
     for (auto& file : exported.files)
         for (auto& line : file.lines)
             replaceAll(line.text, before, after);
 }
 
-std::string joinExportedFiles(const deploy::ExportResult& exported)
+std::string joinExportedFiles(const exports::ExportResult& exported)
 {
     return joined(textsOf(exported), "\n", [](const auto& file) { return file.second; });
 }
 
-} // namespace export_trial
+} // namespace trial_cases
 
 class ExportTrialTest : public QObject {
     Q_OBJECT
 
-    using Promise = deploy::ExportPromise;
-    using Verdict = deploy::PromiseOutcome::Verdict;
+    using Promise = exports::ExportPromise;
+    using Verdict = exports::PromiseOutcome::Verdict;
 
 private Q_SLOTS:
     void allPromisesHold_data()
     {
         QTest::addColumn<QString>("target");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
     void allPromisesHold()
     {
         QFETCH(const QString, target);
-        const auto untried = export_trial::exportSamplePair(qPrintable(target));
+        const auto untried = trial_cases::exportSamplePair(qPrintable(target));
         QVERIFY(textsOf(untried).at("REPORT.md").find("Nobody has seen these files work") != std::string::npos);
-        const auto exported = deploy::runExportTrial(untried);
+        const auto exported = export_trial::runExportTrial(untried);
         const auto report = textsOf(exported).at("REPORT.md");
         QVERIFY2(exported.outcomes.size() >= 7, report.c_str());
-        for (const deploy::PromiseOutcome& outcome : exported.outcomes) {
+        for (const exports::PromiseOutcome& outcome : exported.outcomes) {
             QVERIFY2(outcome.verdict == Verdict::Held, report.c_str());
-            QVERIFY(report.find(deploy::describeOutcome(outcome)) != std::string::npos);
+            QVERIFY(report.find(exports::describeOutcome(outcome)) != std::string::npos);
             if (outcome.promise == Promise::TestAlert) // group_wait
                 QVERIFY2(outcome.elapsed >= 30s && outcome.elapsed <= 35s, report.c_str());
             if (outcome.promise == Promise::PrometheusStops) // the rule's `for`, and group_wait
@@ -134,9 +135,9 @@ private Q_SLOTS:
         QFETCH(const QString, after);
         QFETCH(const int, promise);
         QFETCH(const QString, expectedText);
-        auto exported = export_trial::exportSamplePair(qPrintable(target));
-        export_trial::replaceInExport(exported, before.toStdString(), after.toStdString());
-        exported = export_trial::runTrialFor(std::move(exported), Promise(promise));
+        auto exported = trial_cases::exportSamplePair(qPrintable(target));
+        trial_cases::replaceInExport(exported, before.toStdString(), after.toStdString());
+        exported = trial_cases::runTrialFor(std::move(exported), Promise(promise));
         const auto report = QString::fromStdString(textsOf(exported).at("REPORT.md"));
         QVERIFY2(exported.outcomes.back().verdict == Verdict::Failed, qPrintable(report));
         QVERIFY2(
@@ -145,13 +146,13 @@ private Q_SLOTS:
 
     void reportsUntriedPromises()
     {
-        auto invalid = export_trial::exportSamplePair("compose");
-        export_trial::replaceInExport(invalid, "group_by:", "groups_by:");
-        const auto outcome = deploy::runExportTrial(invalid).outcomes.at(0);
+        auto invalid = trial_cases::exportSamplePair("compose");
+        trial_cases::replaceInExport(invalid, "group_by:", "groups_by:");
+        const auto outcome = export_trial::runExportTrial(invalid).outcomes.at(0);
         QVERIFY2(outcome.verdict == Verdict::NotTried && outcome.detail.find("groups_by") != std::string::npos,
             outcome.detail.c_str());
-        const auto cancelled = deploy::runExportTrial(export_trial::exportSamplePair("compose"),
-            [](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
+        const auto cancelled = export_trial::runExportTrial(
+            trial_cases::exportSamplePair("compose"), [](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
                 return current < Promise::AllServersScraped;
             });
         QVERIFY(cancelled.outcomes.at(1).verdict == Verdict::Held &&
@@ -161,29 +162,29 @@ private Q_SLOTS:
     void loopbackAddressesWorkOnlyWithoutContainers()
     {
         for (const char* target : {"debian", "compose-two-machines"}) {
-            deploy::ExportOptions answers;
+            exports::ExportOptions answers;
             answers.machineAddresses = {"127.0.0.2", "127.0.0.3"};
-            auto exported = deploy::exportDeployment(deploy::readDeployment(export_trial::samplePairFiles()).deployment,
-                *deploy::findExportTarget(target), answers)
+            auto exported = exports::exportDeployment(deploy::readDeployment(trial_cases::samplePairFiles()).deployment,
+                *exports::findExportTarget(target), answers)
                                 .value();
             exported.trialPlan.unreachableReceivers.clear();
             exported.trialPlan.promises = {Promise::ClusterForms, Promise::AllServersScraped, Promise::TestAlert};
             // In a container, a loopback address refers to the container itself.
             const bool holds = target == std::string_view("debian");
-            const auto outcomes = deploy::runExportTrial(exported).outcomes;
+            const auto outcomes = export_trial::runExportTrial(exported).outcomes;
             QVERIFY2(std::ranges::all_of(
                          outcomes, [&](const auto& outcome) { return (outcome.verdict == Verdict::Held) == holds; }),
-                joined(outcomes, "\n", [](const auto& outcome) { return deploy::describeOutcome(outcome); }).c_str());
+                joined(outcomes, "\n", [](const auto& outcome) { return exports::describeOutcome(outcome); }).c_str());
         }
     }
 
     void triesOnePromisePerStep()
     {
-        auto exported = export_trial::exportSamplePair("compose");
+        auto exported = trial_cases::exportSamplePair("compose");
         exported.trialPlan.promises = {Promise::ServersStart, Promise::ClusterForms, Promise::AllServersScraped};
         Promise next = Promise::ServersStart;
         const auto step =
-            deploy::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
+            export_trial::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
                 next = current;
                 return true;
             });
@@ -195,11 +196,11 @@ private Q_SLOTS:
 
     void addsNoTargetsToRelabeledJob()
     {
-        const auto exported = export_trial::runTrialFor(
-            export_trial::exportSamplePair("debian", "- job_name: eyes\n",
+        const auto exported = trial_cases::runTrialFor(
+            trial_cases::exportSamplePair("debian", "- job_name: eyes\n",
                 "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"),
             Promise::PrometheusStops);
-        const auto allText = export_trial::joinExportedFiles(exported);
+        const auto allText = trial_cases::joinExportedFiles(exported);
         QVERIFY2(allText.find("targets: [eye-east:9090]") != std::string::npos, allText.c_str());
         QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Held, allText.c_str());
     }
@@ -246,8 +247,8 @@ private Q_SLOTS:
         QFETCH(const QString, after);
         QFETCH(const QString, expectedText);
         QFETCH(const QString, forbiddenText);
-        const auto allText = QString::fromStdString(export_trial::joinExportedFiles(
-            export_trial::exportSamplePair(qPrintable(target), before.toStdString(), after.toStdString())));
+        const auto allText = QString::fromStdString(trial_cases::joinExportedFiles(
+            trial_cases::exportSamplePair(qPrintable(target), before.toStdString(), after.toStdString())));
         QVERIFY2(allText.contains(expectedText) && !allText.contains(forbiddenText), qPrintable(allText));
     }
 };

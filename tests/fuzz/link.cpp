@@ -12,19 +12,19 @@ using namespace halab;
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const auto bytes = fuzz::bytesOf(data, size);
-    const auto link = links::decodeLink(bytes.starts_with('{') ? links::encodePayload(bytes) : std::string(bytes));
+    const auto link = share::decodeLink(bytes.starts_with('{') ? share::encodePayload(bytes) : std::string(bytes));
     if (!link) {
         fuzz::require(!link.error().message.empty());
         return 0;
     }
-    const auto fragment = links::encodeLink(*link);
-    fuzz::require(links::containsLink(fragment) && links::decodeLink(fragment).has_value());
-    fuzz::require(!links::describeLink(*link).empty());
+    const auto fragment = share::encodeLink(*link);
+    fuzz::require(share::containsLink(fragment) && share::decodeLink(fragment).has_value());
+    fuzz::require(!share::describeLink(*link).empty());
     redact::Redactor redactor({.comments = redact::CommentHandling::KeepProse});
     for (const auto& [path, text] : link->files) {
         fuzz::require(!path.starts_with('/'));
         (void)redactor.redactFile(path, text);
     }
-    (void)runToCompletion(links::LinkPlayer(*link, {}, Duration::zero()));
+    (void)runToCompletion(share::LinkPlayer(*link, {}, Duration::zero()));
     return 0;
 }

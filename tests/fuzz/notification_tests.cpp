@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
                 "receivers: [{name: mail, webhook_configs: [{url: 'http://hook'}]}, {name: pager}]\n"}}});
     const auto ignore = [](std::string_view) {};
     const prometheus::Options options(prometheus::newestVerifiedRelease());
-    const auto suites = deploy::routetest::runTests(host, {"/t/tests.yml"}, {.out = ignore, .error = ignore},
+    const auto suites = routetest::runTests(host, {"/t/tests.yml"}, {.out = ignore, .error = ignore},
         {.configFile = "/t/alertmanager.yml",
             .casePatterns = {},
             .alertmanagerTraits = alertmanager::newestVerifiedRelease(),

@@ -74,7 +74,7 @@ topology:
 /// validPairFiles() and applies `changes`. Each line of `changes` has the form "PREFIX | OLD | NEW", and replaces OLD
 /// with NEW in every file whose name starts with PREFIX. A backslash followed by n stands for a line break. Aborts if a
 /// line changes no file or the result does not load.
-inline halab::lab::drill::DrillCluster pairWithChanges(const QString& changes = {})
+inline halab::drill::DrillCluster pairWithChanges(const QString& changes = {})
 {
     auto files = validPairFiles();
     for (const QString& line : changes.split(u'\n', Qt::SkipEmptyParts)) {
@@ -94,12 +94,12 @@ inline halab::lab::drill::DrillCluster pairWithChanges(const QString& changes = 
 }
 
 /// Parses failures such as "kill prom-1 + slow-receiver pager 20". A number is a duration in seconds.
-inline std::vector<halab::lab::drill::DrillFailure> parseFailures(const QString& text)
+inline std::vector<halab::drill::DrillFailure> parseFailures(const QString& text)
 {
-    std::vector<halab::lab::drill::DrillFailure> out;
+    std::vector<halab::drill::DrillFailure> out;
     for (const QString& entry : text.split(u'+', Qt::SkipEmptyParts)) {
         const QStringList words = entry.split(u' ', Qt::SkipEmptyParts);
-        out.push_back({.kind = halab::lab::drill::parseFailureKind(words[0].toStdString()).value(), .names = {}});
+        out.push_back({.kind = halab::drill::parseFailureKind(words[0].toStdString()).value(), .names = {}});
         for (const QString& word : words.mid(1)) {
             if (word.front().isDigit())
                 out.back().delay = std::chrono::seconds{word.toInt()};
@@ -111,7 +111,7 @@ inline std::vector<halab::lab::drill::DrillFailure> parseFailures(const QString&
 }
 
 /// Formats the report's summary, rows, findings and caveats as text, for comparisons and failure messages.
-inline QString formatDrillReport(const halab::lab::drill::DrillReport& report)
+inline QString formatDrillReport(const halab::drill::DrillReport& report)
 {
     std::string out = report.headline + "\n" + report.summary + "\n";
     for (const auto& row : report.rows) {

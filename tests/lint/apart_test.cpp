@@ -169,7 +169,7 @@ class ApartTest : public QObject {
     static std::string triggeredRules(const FileTextsByPath& texts)
     {
         std::set<std::string> rules;
-        for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(texts)))
+        for (const auto& finding : lint::checkDeployment(deploy::readDeployment(texts)))
             rules.insert(finding.rule);
         std::string out;
         for (const auto& rule : rules)
@@ -210,7 +210,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<bool>("isUnequal");
-        for (const auto& target : deploy::exportTargets())
+        for (const auto& target : exports::exportTargets())
             for (const bool isUnequal : {false, true})
                 QTest::addRow("%s, %s", target.name.data(), isUnequal ? "two and three" : "two and two")
                     << target.name.data() << isUnequal;
@@ -221,8 +221,8 @@ private Q_SLOTS:
         QFETCH(const bool, isUnequal);
         const FileTextsByPath texts = isUnequal ? unequalReplicaFiles() : twoMachineFiles("podman");
         QCOMPARE(triggeredRules(texts), std::string(isUnequal ? "one-machine" : ""));
-        const auto exported = deploy::exportDeployment(
-            deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target.toStdString()), {});
+        const auto exported = exports::exportDeployment(
+            deploy::readDeployment(texts).deployment, *exports::findExportTarget(target.toStdString()), {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         const FileTextsByPath written = test::textsOf(*exported);
         const bool isOneMachine = target == "docker" || target == "compose";
@@ -248,8 +248,8 @@ private Q_SLOTS:
                 text = QString::fromStdString(text)
                            .replace(QRegularExpression("(10\\.7\\.0\\.1.*)"), "\\1" + remark)
                            .toStdString();
-        const auto exported = deploy::exportDeployment(
-            deploy::readDeployment(texts).deployment, *deploy::findExportTarget("compose"), {});
+        const auto exported = exports::exportDeployment(
+            deploy::readDeployment(texts).deployment, *exports::findExportTarget("compose"), {});
         QVERIFY(exported);
         const FileTextsByPath written = test::textsOf(*exported);
         const auto report = QString::fromStdString(written.at("REPORT.md")).simplified();

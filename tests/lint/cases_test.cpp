@@ -20,7 +20,7 @@ class CasesTest : public QObject {
     static std::pair<QStringList, QString> lint(const examples::ExampleFiles& files)
     {
         std::pair<QStringList, QString> out;
-        for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(files))) {
+        for (const auto& finding : lint::checkDeployment(deploy::readDeployment(files))) {
             if (finding.rule == "down-without-alert")
                 continue;
             out.first << QString::fromStdString(finding.rule);
@@ -127,8 +127,8 @@ private Q_SLOTS:
         QVERIFY(text.find(before) != std::string::npos);
         text.replace(text.find(before), before.size(), change[2].toStdString());
 
-        const auto findings = deploy::lint::checkDeployment(deploy::readDeployment(files));
-        const auto found = std::ranges::find(findings, rule.toStdString(), &deploy::lint::CheckFinding::rule);
+        const auto findings = lint::checkDeployment(deploy::readDeployment(files));
+        const auto found = std::ranges::find(findings, rule.toStdString(), &lint::CheckFinding::rule);
         QVERIFY(found != findings.end() && found->repair);
         const auto& repair = *found->repair;
         auto& repairedText = files[repair.location.file];

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY2(!input.deployment.servers.empty(), "no server was found");
         QStringList found;
         QString messages;
-        for (const auto& finding : deploy::lint::checkDeployment(input)) {
+        for (const auto& finding : lint::checkDeployment(input)) {
             found << QString::fromStdString(finding.rule);
             messages += QString::fromStdString("\n  " + finding.location.file.substr(folder.size() + 1) + ":" +
                 std::to_string(finding.location.line) + ": " + finding.message + " [" + finding.rule + "]");

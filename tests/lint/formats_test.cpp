@@ -12,10 +12,10 @@ using namespace halab;
 class FormatsTest : public QObject {
     Q_OBJECT
 
-    static std::vector<deploy::lint::CheckFinding> sampleFindings()
+    static std::vector<lint::CheckFinding> sampleFindings()
     {
         return {{.rule = "single",
-                    .severity = deploy::lint::Severity::Warning,
+                    .severity = lint::Severity::Warning,
                     .location = {.file = "a,b: c.yaml", .line = 3, .column = 5},
                     .message = "\x1b[31mred\n::error::gone <b> 100%",
                     .fix = "Mend it.",
@@ -23,7 +23,7 @@ class FormatsTest : public QObject {
                         edit::TextEdit{
                             .location = {.file = "a,b: c.yaml", .line = 3, .column = 7}, .before = "x", .after = "yy"}},
             {.rule = "same-node",
-                .severity = deploy::lint::Severity::Error,
+                .severity = lint::Severity::Error,
                 .location = {.file = "d.yaml"},
                 .message = "m",
                 .fix = "f",
@@ -33,7 +33,7 @@ class FormatsTest : public QObject {
 private Q_SLOTS:
     void textFormatIsCompilerStyle()
     {
-        QCOMPARE(deploy::lint::formatAsText(sampleFindings(), {}),
+        QCOMPARE(lint::formatAsText(sampleFindings(), {}),
             std::string("a,b: c.yaml:3:5: warning: \\x1b[31mred\\n::error::gone <b> 100% [single]\n    Mend it.\n"
                         "d.yaml: error: m [same-node]\n    f\n"));
     }
@@ -44,20 +44,20 @@ private Q_SLOTS:
             .aspect = deploy::ServerAspect::Flags,
             .location = {.file = "start.sh", .line = 4},
             .text = "The loop <a> was not followed.\n::error::\x1b"};
-        const deploy::lint::CheckCoverage coverage{
+        const lint::CheckCoverage coverage{
             .groups = {{.kind = deploy::ServerKind::Alertmanager, .servers = {"horn-1", "horn-2"}}},
             .gaps = {{.listed = {.gap = gap, .servers = {"horn-1"}}, .rules = {"cluster-not-connected"}}}};
-        for (const auto& format : deploy::lint::outputFormats) {
+        for (const auto& format : lint::outputFormats) {
             const auto text = QByteArray::fromStdString(format.print({}, coverage));
             for (const char* part : {"horn-2", "start.sh", "was not followed", "cluster-not-connected"})
                 QVERIFY2(text.contains(part), text.constData());
             QVERIFY2(
                 !text.contains('\x1b') && (format.name == "junit" || !text.contains("\n::error")), text.constData());
         }
-        QVERIFY(json::parse(deploy::lint::formatAsSarif({}, coverage)).has_value());
-        QVERIFY(deploy::lint::formatAsJson({}, coverage).find("\"complete\":false") != std::string::npos);
-        QVERIFY(deploy::lint::formatAsJson({}, {}).find("\"complete\":true") != std::string::npos);
-        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::formatAsJunit({}, coverage)));
+        QVERIFY(json::parse(lint::formatAsSarif({}, coverage)).has_value());
+        QVERIFY(lint::formatAsJson({}, coverage).find("\"complete\":false") != std::string::npos);
+        QVERIFY(lint::formatAsJson({}, {}).find("\"complete\":true") != std::string::npos);
+        QXmlStreamReader xml(QByteArray::fromStdString(lint::formatAsJunit({}, coverage)));
         while (!xml.atEnd())
             xml.readNext();
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
@@ -65,7 +65,7 @@ private Q_SLOTS:
 
     void githubFormatHasOneCommandPerFinding()
     {
-        const auto text = deploy::lint::formatAsGithub(sampleFindings(), {});
+        const auto text = lint::formatAsGithub(sampleFindings(), {});
         QCOMPARE(std::ranges::count(text, '\n'), 2);
         QVERIFY2(
             text.starts_with(
@@ -75,7 +75,7 @@ private Q_SLOTS:
 
     void jsonIncludesRepair()
     {
-        const auto document = json::parse(deploy::lint::formatAsJson(sampleFindings(), {}));
+        const auto document = json::parse(lint::formatAsJson(sampleFindings(), {}));
         QVERIFY(document.has_value());
         const auto& first = (*document)["findings"].at(0);
         QCOMPARE(first["message"].text(), sampleFindings().front().message);
@@ -89,14 +89,14 @@ private Q_SLOTS:
         finding.message = "up{0}";
         finding.fix = "Use {}.";
         finding.repair.emplace().after = "{a: b}";
-        const auto sarif = QString::fromStdString(deploy::lint::formatAsSarif({finding}, {}));
+        const auto sarif = QString::fromStdString(lint::formatAsSarif({finding}, {}));
         for (const char* text : {R"("up{{0}} Use {{}}.")", R"("Use {{}}.")", R"("{a: b}")"})
             QVERIFY2(sarif.contains(text), text);
     }
 
     void sarifIncludesRuleLocationAndFix()
     {
-        const auto document = json::parse(deploy::lint::formatAsSarif(sampleFindings(), {}));
+        const auto document = json::parse(lint::formatAsSarif(sampleFindings(), {}));
         QVERIFY(document.has_value());
         const auto& run = (*document)["runs"].at(0);
         const auto& result = run["results"].at(0);
@@ -113,7 +113,7 @@ private Q_SLOTS:
 
     void junitFailsOnlyForErrors()
     {
-        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::formatAsJunit(sampleFindings(), {})));
+        QXmlStreamReader xml(QByteArray::fromStdString(lint::formatAsJunit(sampleFindings(), {})));
         int failures = 0;
         int skipped = 0;
         while (!xml.atEnd()) {

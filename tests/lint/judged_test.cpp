@@ -364,10 +364,10 @@ private Q_SLOTS:
     {
         auto input = deploy::readDeployment(
             judged::withReplacement(judged::makePairFiles(), "compose.yaml", "horn-2:/data", "horn-1:/data"));
-        QCOMPARE(deploy::lint::checkDeployment(input).size(), std::size_t{3});
+        QCOMPARE(lint::checkDeployment(input).size(), std::size_t{3});
         const auto severity = [&] {
-            const auto findings = deploy::lint::checkDeployment(input);
-            return std::ranges::find(findings, "shared-data-folder", &deploy::lint::CheckFinding::rule)->severity;
+            const auto findings = lint::checkDeployment(input);
+            return std::ranges::find(findings, "shared-data-folder", &lint::CheckFinding::rule)->severity;
         };
         const deploy::Gap guess{
             .reason = deploy::Gap::Reason::Assumed, .aspect = deploy::ServerAspect::Storage, .text = "A guess."};
@@ -375,9 +375,9 @@ private Q_SLOTS:
             std::ranges::find(input.deployment.servers, name, &deploy::DeployedServer::name)->gaps.push_back(guess);
         };
         guessAbout("eye-1");
-        QVERIFY(severity() == deploy::lint::Severity::Error);
+        QVERIFY(severity() == lint::Severity::Error);
         guessAbout("horn-2");
-        QVERIFY(severity() == deploy::lint::Severity::Warning);
+        QVERIFY(severity() == lint::Severity::Warning);
     }
 };
 

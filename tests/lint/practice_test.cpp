@@ -76,7 +76,7 @@ ContentsByPath wrongPeerPortUnits(const std::string& folder)
 std::string triggeredRuleNames(const ContentsByPath& texts)
 {
     std::set<std::string> rules;
-    for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(texts)))
+    for (const auto& finding : lint::checkDeployment(deploy::readDeployment(texts)))
         rules.insert(finding.rule);
     std::string out;
     for (const auto& rule : rules)
@@ -304,8 +304,8 @@ class PracticeTest : public QObject {
 
     static std::string suggestedFix(const FileTextsByPath& texts, std::string_view rule)
     {
-        const auto findings = deploy::lint::checkDeployment(deploy::readDeployment(texts));
-        const auto found = std::ranges::find(findings, rule, &deploy::lint::CheckFinding::rule);
+        const auto findings = lint::checkDeployment(deploy::readDeployment(texts));
+        const auto found = std::ranges::find(findings, rule, &lint::CheckFinding::rule);
         return found == findings.end() ? std::string() : found->fix;
     }
 
@@ -332,15 +332,15 @@ private Q_SLOTS:
             const std::string values = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: eye}\n"
                                        "spec:\n  source:\n    chart: kube-prometheus-stack\n    targetRevision: '" +
                 version + "'\n    helm: {valuesObject: {prometheus: {prometheusSpec: {replicas: 2}}}}\n";
-            for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment({{"eye.yaml", values}})))
+            for (const auto& finding : lint::checkDeployment(deploy::readDeployment({{"eye.yaml", values}})))
                 if (finding.rule == "same-node")
                     return finding.severity;
-            return deploy::lint::Severity::Error;
+            return lint::Severity::Error;
         };
         for (const char* version : {"59.1.0", "~65.5.0", "59.x", "v12.0.3"})
-            QVERIFY2(severityIn(version) == deploy::lint::Severity::Warning, version);
+            QVERIFY2(severityIn(version) == lint::Severity::Warning, version);
         for (const char* version : {"65.5.1", "88.5.3", ">=59.0.0", "*", ""})
-            QVERIFY2(severityIn(version) == deploy::lint::Severity::Hint, version);
+            QVERIFY2(severityIn(version) == lint::Severity::Hint, version);
     }
 
     /// The finding "forgetful" must say when the data is lost, which depends on the platform. The finding
@@ -383,9 +383,9 @@ private Q_SLOTS:
         QFETCH(const QString, text);
         QFETCH(const QString, rule);
         QFETCH(const QString, expectedText);
-        const auto findings = deploy::lint::checkDeployment(
-            deploy::readDeployment(FileTextsByPath{{file.toStdString(), text.toStdString()}}));
-        const auto found = std::ranges::find(findings, rule.toStdString(), &deploy::lint::CheckFinding::rule);
+        const auto findings =
+            lint::checkDeployment(deploy::readDeployment(FileTextsByPath{{file.toStdString(), text.toStdString()}}));
+        const auto found = std::ranges::find(findings, rule.toStdString(), &lint::CheckFinding::rule);
         QVERIFY(found != findings.end());
         const auto findingText = QString::fromStdString(found->message + "\n" + found->fix);
         QVERIFY2(findingText.contains(expectedText), qPrintable(findingText));

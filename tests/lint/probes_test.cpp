@@ -71,7 +71,7 @@ private Q_SLOTS:
         const auto input = halab::test::deployed::readManifestFiles({{"values.yaml", text.toStdString()}});
         QVERIFY(!input.deployment.servers.empty());
         QStringList reported;
-        for (const auto& finding : halab::deploy::lint::checkDeployment(input)) {
+        for (const auto& finding : halab::lint::checkDeployment(input)) {
             const auto words = QString::fromStdString(finding.message).remove(u'.').split(u' ');
             if (finding.rule == "killed-while-replaying")
                 reported

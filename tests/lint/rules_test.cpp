@@ -42,7 +42,7 @@ private Q_SLOTS:
         const auto& ruleCase = pair::ruleCases()[static_cast<std::size_t>(number)];
         for (const auto& finding : pair::lintWithChanges(ruleCase.textChanges, ruleCase.modelChange))
             for (const char* server : {"am-1", "am-2", "prom-1", "prom-2"})
-                QVERIFY2(deploy::lint::isAmongSubjects(server, finding.subjects) ==
+                QVERIFY2(lint::isAmongSubjects(server, finding.subjects) ==
                         (finding.message.find(server) != std::string::npos),
                     (server + (" in " + finding.message)).c_str());
     }
@@ -53,7 +53,7 @@ private Q_SLOTS:
         for (const auto& ruleCase : pair::ruleCases())
             testedRules.insert(ruleCase.expectedRule);
         std::set<std::string_view> ruleIds;
-        for (const deploy::lint::LintRule& rule : deploy::lint::rules()) {
+        for (const lint::LintRule& rule : lint::rules()) {
             QVERIFY2(testedRules.contains(rule.id), std::string(rule.id).c_str());
             QVERIFY(
                 !rule.description.empty() && !rule.consequence.empty() && !rule.fix.empty() && rule.check != nullptr);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         const auto findings = pair::lintWithChanges({},
             pair::withSeparateAlertmanagerConfig("am-2", {{"receiver: pager", "group_wait: 10s\n  receiver: pager"}}));
         QCOMPARE(findings.size(), std::size_t{1});
-        QVERIFY(findings.front().severity == deploy::lint::Severity::Warning);
+        QVERIFY(findings.front().severity == lint::Severity::Warning);
         QCOMPARE(findings.front().location.file, std::string("other.yml"));
         QCOMPARE(findings.front().location.line, 2);
         QCOMPARE(findings.front().message,
@@ -80,10 +80,10 @@ private Q_SLOTS:
 
     void evidenceLinksAreHttpsUrls()
     {
-        for (const deploy::lint::LintRule& rule : deploy::lint::rules())
-            for (const auto& link : deploy::lint::evidenceUrls(rule))
+        for (const lint::LintRule& rule : lint::rules())
+            for (const auto& link : lint::evidenceUrls(rule))
                 QVERIFY2(link.starts_with("https://"), link.c_str());
-        QCOMPARE(deploy::lint::evidenceUrls(*deploy::lint::findRule("gossip-half-open")).front(),
+        QCOMPARE(lint::evidenceUrls(*lint::findRule("gossip-half-open")).front(),
             std::string("https://github.com/prometheus/alertmanager/issues/1909"));
     }
 
@@ -101,7 +101,7 @@ private Q_SLOTS:
     void allowCommentSuppressesNamedRule()
     {
         QFETCH(const QString, line);
-        QTEST(deploy::lint::lineSuppressesRule(line.toStdString(), "single"), "isAllowed");
+        QTEST(lint::lineSuppressesRule(line.toStdString(), "single"), "isAllowed");
     }
 };
 

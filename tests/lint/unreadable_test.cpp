@@ -29,14 +29,14 @@ class UnreadableTest : public QObject {
     {
         const auto input = deploy::readDeployment(files);
         LintSummary out;
-        for (const auto& finding : deploy::lint::checkDeployment(input)) {
+        for (const auto& finding : lint::checkDeployment(input)) {
             // Skip hints from the config loader, because they only report the unreadable input.
-            if (!deploy::lint::isLoaderFinding(finding) || finding.severity != deploy::lint::Severity::Hint)
+            if (!lint::isLoaderFinding(finding) || finding.severity != lint::Severity::Hint)
                 out.findings.insert(finding.rule);
-            if (finding.severity == deploy::lint::Severity::Error)
+            if (finding.severity == lint::Severity::Error)
                 out.errors.insert(finding.rule);
         }
-        const auto coverage = deploy::lint::coverageOf(input);
+        const auto coverage = lint::coverageOf(input);
         for (const auto& gap : coverage.gaps)
             out.gaps.insert(deploy::formatGapLine(gap.listed));
         out.hasServers = !coverage.groups.empty();

@@ -271,7 +271,7 @@ private Q_SLOTS:
         QVERIFY(!input.deployment.servers.empty());
         bool isReported = false;
         std::string messages;
-        for (const auto& finding : deploy::lint::checkDeployment(input)) {
+        for (const auto& finding : lint::checkDeployment(input)) {
             isReported = isReported || finding.rule == testCase.rule;
             messages += "\n" + finding.message + " [" + finding.rule + "]";
         }
@@ -282,9 +282,9 @@ private Q_SLOTS:
     void sameLabelsAreOnlyHintUnlessFederated()
     {
         const auto severityWhenFederating = [](const std::string& source) {
-            for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(federationFiles(source))))
+            for (const auto& finding : lint::checkDeployment(deploy::readDeployment(federationFiles(source))))
                 if (finding.rule == "same-external-labels")
-                    return QString::fromStdString(std::string(deploy::lint::severityName(finding.severity)));
+                    return QString::fromStdString(std::string(lint::severityName(finding.severity)));
             return QString();
         };
         QCOMPARE(severityWhenFederating("'eye-1:9090', 'eye-2:9090'"), QString("warning"));

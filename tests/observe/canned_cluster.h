@@ -43,13 +43,13 @@ public:
     Alertmanager a1{.name = "alertmanager-1", .peerName = "01A"}, a2{.name = "alertmanager-2", .peerName = "01B"};
     std::string rateLimitedPath = {}; ///< All servers respond to this path with status 429.
     /// The reason reported for each server that has a non-empty `error`.
-    running::UnavailableReason absence = running::UnavailableReason::Down;
+    observe::UnavailableReason absence = observe::UnavailableReason::Down;
 
     /// Passes the current state to `watcher` as a poll made `seconds` after 10:00 UTC.
-    void feedPoll(running::ClusterWatcher& watcher, int seconds) const
+    void feedPoll(observe::ClusterWatcher& watcher, int seconds) const
     {
         const Time at = Time(std::chrono::seconds(1797588000 + seconds));
-        running::ClusterObservation observation{.startedAt = at,
+        observe::ClusterObservation observation{.startedAt = at,
             .servers = {toObservedServer(p1), toObservedServer(p2), toObservedServer(a1), toObservedServer(a2)}};
         for (auto& server : observation.servers) {
             server.unavailableReason = absence;
@@ -60,12 +60,12 @@ public:
     }
 
 private:
-    static running::ObservedServer makeObservedServer(const std::string& name, const std::string& port,
+    static observe::ObservedServer makeObservedServer(const std::string& name, const std::string& port,
         deploy::ServerKind kind, const std::string& error, const std::map<std::string, std::string>& bodies)
     {
-        running::ObservedServer out;
+        observe::ObservedServer out;
         out.name = name;
-        out.address = *running::parseServerAddress("http://" + name + ":" + port);
+        out.address = *observe::parseServerAddress("http://" + name + ":" + port);
         out.kind = kind;
         out.release = "1.2.3";
         out.error = error;
@@ -88,7 +88,7 @@ private:
         return R"({"alertname":")" + alert.name + R"(","instance":"app-1:8080"})";
     }
 
-    static running::ObservedServer toObservedServer(const Prometheus& state)
+    static observe::ObservedServer toObservedServer(const Prometheus& state)
     {
         const auto alerts = toJsonArray(state.alerts, [](const Alert& alert) {
             return R"({"labels":)" + labelsJson(alert) + R"(,"state":")" + alert.state +
@@ -112,7 +112,7 @@ private:
                         "\nprometheus_notifications_dropped_total 0\n"}});
     }
 
-    static running::ObservedServer toObservedServer(const Alertmanager& state)
+    static observe::ObservedServer toObservedServer(const Alertmanager& state)
     {
         const auto alerts = toJsonArray(state.alerts, [&](const Alert& alert) {
             return R"({"labels":)" + labelsJson(alert) + R"(,"fingerprint":")" + alert.name + R"(","status":)" +

@@ -37,7 +37,7 @@ ResponsesByServer healthyCluster()
     return out;
 }
 
-std::vector<deploy::lint::CheckFinding> checkCluster(
+std::vector<lint::CheckFinding> checkCluster(
     const ResponsesByServer& servers, const std::vector<std::string>& extraAddresses = {})
 {
     RunningCluster cluster;
@@ -49,7 +49,7 @@ std::vector<deploy::lint::CheckFinding> checkCluster(
     }
     addresses.insert(addresses.end(), extraAddresses.begin(), extraAddresses.end());
     const auto observation = cluster.observe(addresses);
-    return running::checkRunningCluster(observation, running::toDeploymentInput(observation));
+    return observe::checkRunningCluster(observation, observe::toDeploymentInput(observation));
 }
 
 } // namespace
@@ -58,7 +58,7 @@ class RunningCheckTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { running::registerLiveRules(); }
+    void initTestCase() { observe::registerLiveRules(); }
 
     /// Each row replaces `before` with `after` in one response of one server.
     void reportsEachFault_data()
@@ -118,7 +118,7 @@ private Q_SLOTS:
     void healthyClusterHasNoLiveFinding()
     {
         for (const auto& finding : checkCluster(healthyCluster())) {
-            const auto* rule = deploy::lint::findRule(finding.rule);
+            const auto* rule = lint::findRule(finding.rule);
             QVERIFY2(rule != nullptr && rule->check != nullptr, finding.message.c_str());
         }
     }
@@ -135,11 +135,11 @@ private Q_SLOTS:
     /// entry must not be reported as stale then.
     void liveRulesCanBeAccepted()
     {
-        const auto entries = deploy::lint::parseAcceptEntries(
+        const auto entries = lint::parseAcceptEntries(
             "accept: [{rule: releases-differ, reason: the upgrade ends on Friday}]", ".halab.yaml");
         QVERIFY(entries.has_value());
         const deploy::DeploymentInput files;
-        const auto judged = deploy::lint::applyAcceptEntries(*entries, {},
+        const auto judged = lint::applyAcceptEntries(*entries, {},
             {.input = files,
                 .relativePathOf = [](const std::string& name) { return name; },
                 .coversWholeFolder = true});

@@ -111,7 +111,7 @@ public:
                 "\nalertmanager_cluster_pings_seconds_count{peer=\"two\"} " + std::to_string(pings) + "\n";
         };
         servers["alertmanager-1"]["/metrics"] = page(metrics.pings, 0, metrics.received);
-        servers["alertmanager-1"][running::followUpMetricsPath] =
+        servers["alertmanager-1"][observe::followUpMetricsPath] =
             page(metrics.laterPings, metrics.laterHealth, metrics.received + metrics.receivedMeanwhile);
     }
 
@@ -129,7 +129,7 @@ public:
     }
 
     /// Starts the servers and polls them once. With `isBehindProxy`, they are served under /proxy on port 80.
-    running::ClusterObservation observe(const running::ClusterApiClientOptions& options = {})
+    observe::ClusterObservation observe(const observe::ClusterApiClientOptions& options = {})
     {
         std::vector<std::string> addresses;
         for (const auto& [name, pages] : servers) {
@@ -139,7 +139,7 @@ public:
             cluster.serve(name, port, pages, path);
             addresses.push_back("http://" + name + ":" + std::to_string(port) + path);
         }
-        return running::withoutDuplicateServers(cluster.observe(addresses, options));
+        return observe::withoutDuplicateServers(cluster.observe(addresses, options));
     }
 
     /// Polls and checks the pair. Returns each finding as "severity rule: message fix".
@@ -147,7 +147,7 @@ public:
     {
         const auto observation = observe();
         std::vector<std::string> out;
-        for (const auto& finding : running::checkRunningCluster(observation, running::toDeploymentInput(observation)))
+        for (const auto& finding : observe::checkRunningCluster(observation, observe::toDeploymentInput(observation)))
             out.push_back(std::string(severityName(finding.severity)) + " " + finding.rule + ": " + finding.message +
                 " " + finding.fix);
         return out;

@@ -15,7 +15,7 @@
 #include <set>
 
 using namespace halab;
-using namespace halab::running;
+using namespace halab::observe;
 using halab::test::alertmanagerResponses;
 using halab::test::peerJson;
 using halab::test::prometheusResponses;

@@ -88,7 +88,7 @@ class OnCallTest : public QObject {
             pair.setNotificationCounters(1, 6, 6);
         });
         addCase(rule, "a Prometheus has recorded it", "warning", "About 6 attempts of am:9093", [](EditablePair& pair) {
-            pair.servers["prometheus-2"][running::recentFailuresPath] =
+            pair.servers["prometheus-2"][observe::recentFailuresPath] =
                 "{\"data\":{\"result\":[{\"metric\":{\"instance\":\"am:9093\",\"integration\":\"slack\"},"
                 "\"value\":[0,\"6.2\"]}]}}";
         });
@@ -241,18 +241,17 @@ class OnCallTest : public QObject {
 
     /// Returns one line for each piece of information that the check could not obtain. Each line ends with the affected
     /// lint rules in brackets.
-    static std::string formatCoverageGaps(const running::ClusterObservation& observation)
+    static std::string formatCoverageGaps(const observe::ClusterObservation& observation)
     {
         std::string out;
         for (const auto& gap :
-            deploy::lint::coverageOf(running::toDeploymentInput(observation, running::discoverServers(observation)))
-                .gaps)
+            lint::coverageOf(observe::toDeploymentInput(observation, observe::discoverServers(observation))).gaps)
             out += deploy::formatGapLine(gap.listed) + " [" + joined(gap.rules) + "]\n";
         return out;
     }
 
 private Q_SLOTS:
-    static void initTestCase() { running::registerLiveRules(); }
+    static void initTestCase() { observe::registerLiveRules(); }
 
     static void reportsOnlyRealProblems_data()
     {

@@ -97,17 +97,17 @@ public:
     }
 
     /// Polls the servers at `addresses` once and returns the result.
-    running::ClusterObservation observe(
-        const std::vector<std::string>& addresses, const running::ClusterApiClientOptions& options = {})
+    observe::ClusterObservation observe(
+        const std::vector<std::string>& addresses, const observe::ClusterApiClientOptions& options = {})
     {
-        running::ClusterApiClient fetcher(clientHost, options);
-        running::ClusterObserver observer(clientHost, fetcher);
+        observe::ClusterApiClient fetcher(clientHost, options);
+        observe::ClusterObserver observer(clientHost, fetcher);
         for (const auto& address : addresses)
-            observer.add(running::parseServerAddress(address).value());
-        std::optional<running::ClusterObservation> out;
-        observer.poll([&](running::ClusterObservation observation) { out = std::move(observation); });
+            observer.add(observe::parseServerAddress(address).value());
+        std::optional<observe::ClusterObservation> out;
+        observer.poll([&](observe::ClusterObservation observation) { out = std::move(observation); });
         world->runUntil([&] { return out.has_value(); }, std::chrono::minutes{5});
-        return out.value_or(running::ClusterObservation{});
+        return out.value_or(observe::ClusterObservation{});
     }
 
     std::unique_ptr<World> world;

@@ -23,7 +23,7 @@ using halab::test::RunningCluster;
 
 namespace {
 
-running::ClusterObservation observePairWithFiringAlert()
+observe::ClusterObservation observePairWithFiringAlert()
 {
     RunningCluster cluster;
     const auto peers = peerJson("one", "10.0.0.1:9094") + "," + peerJson("two", "10.0.0.2:9094");
@@ -114,7 +114,7 @@ test::ResponsesByPath healthyAlertmanagerResponses(const std::string& name)
 
 /// Builds the canned responses of a healthy pair, applies `edits` to them, and returns the lab files that copy this
 /// cluster. The Prometheus servers are called eye-N, and the Alertmanagers horn-N.
-Result<deploy::ClusterFiles> copyEditedPair(
+Result<convert::ClusterFiles> copyEditedPair(
     const std::vector<ResponseEdit>& edits, const std::string& alertmanagerPathPrefix = {})
 {
     RunningCluster cluster;
@@ -132,7 +132,7 @@ Result<deploy::ClusterFiles> copyEditedPair(
         cluster.serve(name, isPrometheus ? 9090 : 9093, pages, isPrometheus ? "" : alertmanagerPathPrefix);
         addresses.push_back("http://" + name + (isPrometheus ? ":9090" : ":9093" + alertmanagerPathPrefix));
     }
-    return running::copyClusterAsLab(cluster.observe(addresses), "Twin");
+    return observe::copyClusterAsLab(cluster.observe(addresses), "Twin");
 }
 
 } // namespace twin_test
@@ -150,7 +150,7 @@ private Q_SLOTS:
         cluster.serve("alertmanager-1", 9093, alertmanagerResponses("one", peers));
         cluster.serve("alertmanager-2", 9093, alertmanagerResponses("two", peers));
         cluster.serve("alertmanager-2", 9090, prometheusResponses());
-        OpenedCluster copy(running::copyClusterAsLab(
+        OpenedCluster copy(observe::copyClusterAsLab(
             cluster.observe({"http://alertmanager-1:9093", "http://alertmanager-2:9093", "http://alertmanager-2:9090"}),
             "Twin"));
         std::multiset<std::string> machines;
@@ -271,12 +271,12 @@ private Q_SLOTS:
 
     void notifiesOnceForCopiedAlert()
     {
-        const auto copy = running::copyClusterAsLab(observePairWithFiringAlert(), "Twin");
+        const auto copy = observe::copyClusterAsLab(observePairWithFiringAlert(), "Twin");
         QVERIFY2(copy.has_value(), copy ? "" : copy.error().toString().c_str());
         const QTemporaryDir folder;
         const auto path = folder.path().toStdString();
         const auto machine = makeMachineHost();
-        QVERIFY(deploy::writeCluster(machine->host().disk(), path, *copy).has_value());
+        QVERIFY(convert::writeCluster(machine->host().disk(), path, *copy).has_value());
         const auto& text = copy->files.at("lab.yaml");
         int firing = 0, resolved = 0, silences = 0;
         const auto session = lab::Session::open(

@@ -9,7 +9,7 @@
 #include "support/registry.h"
 
 using namespace halab;
-using namespace halab::running;
+using namespace halab::observe;
 using halab::test::CannedCluster;
 
 class WatchUnknownTest : public QObject {

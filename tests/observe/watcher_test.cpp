@@ -10,7 +10,7 @@
 #include "support/registry.h"
 
 using namespace halab;
-using namespace halab::running;
+using namespace halab::observe;
 using halab::test::CannedCluster;
 
 using ClusterMutation = void (*)(CannedCluster& cluster);

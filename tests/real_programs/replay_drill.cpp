@@ -45,7 +45,6 @@ namespace {
 
 using namespace halab;
 using namespace std::chrono_literals;
-namespace drill = lab::drill;
 
 /// Converts between drill time and the accelerated wall-clock time of the real programs.
 struct ReplayTimeScale {
@@ -109,7 +108,7 @@ void scaleNodeTiming(lab::NodeSpec& node, const ReplayTimeScale& timeScale)
         const Duration at = Time(std::chrono::seconds{std::stoll(seconds)}) - SimulatedOptions().start;
         return std::to_string(unixMilliseconds(timeScale.toWallClock(at)) / 1000);
     };
-    const auto configuration = deploy::flagValues(node, "config.file");
+    const auto configuration = convert::flagValues(node, "config.file");
     for (auto& [path, text] : node.files) {
         if (!configuration.empty() && path == configuration.back())
             text = withExplicitDefaults(text, node.kind);
@@ -124,8 +123,8 @@ void scaleNodeTiming(lab::NodeSpec& node, const ReplayTimeScale& timeScale)
         {"cluster.reconnect-interval", 10s}, {"cluster.gossip-interval", 200ms}, {"data.maintenance-interval", 15min}};
     for (const auto& [flag, defaultValue] :
         node.kind == lab::NodeKind::Prometheus ? prometheusDefaults : alertmanagerDefaults) {
-        const auto given = deploy::flagValues(node, flag);
-        deploy::setFlag(node, flag,
+        const auto given = convert::flagValues(node, flag);
+        convert::setFlag(node, flag,
             {timeScale.formatScaled(
                 given.empty() ? defaultValue : parseGoDuration(given.back()).value_or(defaultValue))});
     }
@@ -142,7 +141,7 @@ void replaceAliasesWithNodeNames(std::vector<lab::NodeSpec>& nodes)
 {
     for (const lab::NodeSpec& target : std::vector(nodes))
         for (const HostAlias& alias : lab::aliasesOf(target)) {
-            if (alias.name == "localhost" || (alias.port == 0 && !deploy::lint::isIpLiteral(alias.name)))
+            if (alias.name == "localhost" || (alias.port == 0 && !lint::isIpLiteral(alias.name)))
                 continue;
             const auto port = [](std::uint16_t number) { return ":" + (number == 0 ? "" : std::to_string(number)); };
             const std::string before = alias.name + port(alias.port);
@@ -284,12 +283,12 @@ Result<drill::DrillCluster> loadDrillCluster(const std::string& folder)
     const auto machine = makeMachineHost();
     auto files = deploy::collectFiles(machine->host().disk(), {folder});
     HALAB_TRY(files);
-    auto input = deploy::makeDrillInput(deploy::readDeployment(std::move(*files)));
+    auto input = rootcause::makeDrillInput(deploy::readDeployment(std::move(*files)));
     HALAB_TRY(input);
     for (lab::NodeSpec& node : input->cluster.nodes) {
         node.publish.clear();
         if (isServer(node))
-            deploy::setFlag(node, "like", {node.kind == lab::NodeKind::Prometheus ? "3.5" : "0.33"});
+            convert::setFlag(node, "like", {node.kind == lab::NodeKind::Prometheus ? "3.5" : "0.33"});
     }
     return std::move(input->cluster);
 }

@@ -17,7 +17,6 @@ using namespace std::chrono_literals;
 
 namespace causes_test {
 
-namespace drill = lab::drill;
 using FailureKind = drill::DrillFailure::Kind;
 using drill::DrillPromise;
 
@@ -160,13 +159,14 @@ std::vector<Flaw> flaws()
     };
 }
 
-deploy::DrillInput drillInputWith(const Flaw& flaw)
+rootcause::DrillInput drillInputWith(const Flaw& flaw)
 {
     auto texts = flaw.isLab ? labTexts() : pairTexts();
     for (auto& [name, text] : texts)
         if (name.starts_with(flaw.filePrefix) && !flaw.before.empty())
             replaceAll(text, flaw.before, flaw.after);
-    auto out = flaw.isLab ? deploy::loadLabDrillInput(texts) : deploy::makeDrillInput(deploy::readDeployment(texts));
+    auto out =
+        flaw.isLab ? rootcause::loadLabDrillInput(texts) : rootcause::makeDrillInput(deploy::readDeployment(texts));
     if (!out)
         qFatal("%s", out.error().toString().c_str());
     return std::move(*out);
@@ -180,12 +180,12 @@ drill::DrillOptions optionsFor(const Flaw& flaw)
     return out;
 }
 
-std::string formatCause(const deploy::RootCause& cause)
+std::string formatCause(const rootcause::RootCause& cause)
 {
     std::string out = cause.keyword + "\n" + cause.explanation.text + "\n" + cause.advice + "\n";
     for (const auto& [location, line] : cause.locations)
         out += "@" + location.file + ": " + line + "\n";
-    for (const auto& lines : cause.repair.value_or(deploy::DrillRepair{}).changedLines)
+    for (const auto& lines : cause.repair.value_or(rootcause::DrillRepair{}).changedLines)
         out += joined(lines.before, "", [](const auto& line) { return "-" + line + "\n"; }) +
             joined(lines.after, "", [](const auto& line) { return line + "\n"; });
     return out + (cause.repair ? cause.repair->resultText : "");
@@ -204,7 +204,7 @@ explain::NotificationStory storyOf(const explain::DiagnosisReport& report, const
 }
 
 void verifyExplanationMatchesFinding(
-    const drill::Scenario& scenario, const drill::DrillFinding& finding, const deploy::RootCause& cause)
+    const drill::Scenario& scenario, const drill::DrillFinding& finding, const rootcause::RootCause& cause)
 {
     std::vector<Event> events;
     QVERIFY(drill::replayRun(scenario, finding.run, [&](const Event& event) { events.push_back(event); }));
@@ -241,7 +241,7 @@ std::string causeOfDuplicate(const edit::FileTexts& texts, const std::vector<dri
         .simultaneousFailures = 0, .promises = {DrillPromise::Once, DrillPromise::Noticed}, .cores = 1};
     if (!failures.empty())
         options.explicitFailures = {failures};
-    deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(texts)).value(), options);
+    rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(), options);
     while (!drill.advance()) { }
     const auto result = drill.result();
     return result.causes.empty() ? result.report.headline : result.causes.front().keyword;
@@ -264,11 +264,11 @@ private Q_SLOTS:
     {
         QFETCH(const int, number);
         const auto flaw = causes_test::flaws().at(std::size_t(number));
-        deploy::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        rootcause::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         while (!drill.advance()) { }
         const auto drilled = drill.result();
         QVERIFY2(drilled.causes.size() == 1 && drilled.causeOf(0) != nullptr, drilled.report.headline.c_str());
-        const deploy::RootCause& cause = drilled.causes.front();
+        const rootcause::RootCause& cause = drilled.causes.front();
         const std::string causeText = causes_test::formatCause(cause);
         QVERIFY2(explain::findCause(cause.keyword), cause.keyword.c_str());
         QVERIFY2(cause.keyword == flaw.keyword && causeText.find("@" + flaw.location) != std::string::npos,
@@ -276,8 +276,8 @@ private Q_SLOTS:
         const auto beforeLabels = cause.explanation.text.substr(0, cause.explanation.text.find('{'));
         for (const lab::NodeSpec& node : drill.scenario()->cluster.nodes) // the window highlights the subjects
             if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
-                QVERIFY2(deploy::lint::isAmongSubjects(node.name, cause.explanation.subjects) ==
-                        deploy::lint::isAmongSubjects(node.name, {beforeLabels}),
+                QVERIFY2(lint::isAmongSubjects(node.name, cause.explanation.subjects) ==
+                        lint::isAmongSubjects(node.name, {beforeLabels}),
                     (node.name + ": " + causeText).c_str());
         QVERIFY2(causeText.find("s3cret") == std::string::npos, causeText.c_str());
         QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), causeText.c_str());
@@ -293,12 +293,12 @@ private Q_SLOTS:
     void marksInsufficientRepairAsNotWorking()
     {
         const auto flaws = causes_test::flaws();
-        const auto withTwoFlaws = deploy::withRepairApplied(causes_test::drillInputWith(flaws.at(2)),
+        const auto withTwoFlaws = rootcause::withRepairApplied(causes_test::drillInputWith(flaws.at(2)),
             {{.location = {.file = "west/prometheus.yml", .line = 17, .column = 1},
                 .before = "- mill.yml\n",
                 .after = {}}});
         QVERIFY2(withTwoFlaws, withTwoFlaws ? "" : withTwoFlaws.error().message.c_str());
-        deploy::DeploymentDrill drill(*withTwoFlaws, causes_test::optionsFor(flaws.front()));
+        rootcause::DeploymentDrill drill(*withTwoFlaws, causes_test::optionsFor(flaws.front()));
         drill.finish();
         const auto cause = drill.result().causes.at(0);
         QVERIFY2(cause.repair && !cause.repair->isEffective, causes_test::formatCause(cause).c_str());
@@ -332,7 +332,7 @@ private Q_SLOTS:
                 "  eye-" + side +
                     ":\n    command: [--config.file=/etc/prometheus/prometheus.yml, --rules.alert.resend-delay=10m]\n");
         }
-        deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(texts)).value(),
+        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
             {.promises = {causes_test::DrillPromise::Noticed},
                 .explicitFailures = {{causes_test::killFailure("eye-east"), causes_test::killFailure("eye-west")}},
                 .isBrief = true,
@@ -349,7 +349,7 @@ private Q_SLOTS:
     void reportsSkippedCauseAnalysis()
     {
         const auto flaw = causes_test::flaws().front();
-        deploy::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        rootcause::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         drill.finish({}, [&] { return drill.runCount() > 1 && drill.completedRunCount() == drill.runCount(); });
         const auto drilled = drill.result();
         QVERIFY(!drilled.report.findings.empty() && drilled.causeOf(0) == nullptr);
@@ -361,7 +361,7 @@ private Q_SLOTS:
         auto texts = causes_test::pairTexts();
         replaceAll(texts["east/prometheus.yml"], "- own.yml", "- /elsewhere/own.yml");
         replaceAll(texts["compose.yaml"], "'/srv/eye-east:/prometheus'", "'/srv/rules:/elsewhere'");
-        deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(texts)).value(),
+        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
             {.explicitFailures = {{causes_test::killFailure("horn-west")}}, .isBrief = true, .cores = 1});
         drill.finish();
         const auto report = drill.result().report;
@@ -375,7 +375,7 @@ private Q_SLOTS:
     {
         auto texts = causes_test::pairTexts();
         replaceAll(texts["compose.yaml"], ", '/srv/horn-east:/alertmanager'", "");
-        const auto input = deploy::makeDrillInput(deploy::readDeployment(texts)).value();
+        const auto input = rootcause::makeDrillInput(deploy::readDeployment(texts)).value();
         QVERIFY(std::ranges::all_of(input.cluster.nodes, &lab::NodeSpec::hasVolume));
         QVERIFY(joined(input.untestedNotes).find("the data of horn-east are gone") != std::string::npos);
     }
@@ -384,9 +384,9 @@ private Q_SLOTS:
     {
         auto texts = causes_test::pairTexts();
         texts.erase("west/horn.yml");
-        const auto input = deploy::makeDrillInput(deploy::readDeployment(texts));
+        const auto input = rootcause::makeDrillInput(deploy::readDeployment(texts));
         QVERIFY(!input && input.error().message.find("horn-west was not read") != std::string::npos);
-        QVERIFY(!deploy::withRepairApplied(causes_test::drillInputWith(causes_test::flaws().front()),
+        QVERIFY(!rootcause::withRepairApplied(causes_test::drillInputWith(causes_test::flaws().front()),
             {{.location = {.file = "west/own.yml", .line = 1, .column = 1}, .before = "other", .after = {}}}));
     }
 

@@ -10,20 +10,20 @@
 namespace drill_fidelity {
 
 using namespace halab;
-using namespace halab::lab::drill;
+using namespace halab::drill;
 using namespace halab::test::ferry;
 using namespace std::chrono_literals;
 
-deploy::DeploymentDrillResult runDrill(const edit::FileTexts& files, DrillOptions options)
+rootcause::DeploymentDrillResult runDrill(const edit::FileTexts& files, DrillOptions options)
 {
     options.simultaneousFailures = 0;
     options.cores = 1;
-    deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(files)).value(), options);
+    rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(files)).value(), options);
     drill.finish();
     return drill.result();
 }
 
-QString describeResult(const deploy::DeploymentDrillResult& result)
+QString describeResult(const rootcause::DeploymentDrillResult& result)
 {
     std::string out = result.report.headline + "\n" + joined(result.report.caveats) + "\n";
     for (const DeliveryRow& row : result.report.deliveries)
@@ -142,16 +142,16 @@ private Q_SLOTS:
         const auto result = drill_fidelity::runDrill(entry.files,
             {.promises = {entry.promise},
                 .explicitFailures = entry.failures,
-                .isBrief = entry.promise != halab::lab::drill::DrillPromise::Truthful});
+                .isBrief = entry.promise != halab::drill::DrillPromise::Truthful});
         const QString text = drill_fidelity::describeResult(result);
-        const std::string causes = halab::joined(result.causes, " ", &halab::deploy::RootCause::keyword);
+        const std::string causes = halab::joined(result.causes, " ", &halab::rootcause::RootCause::keyword);
         QVERIFY2(result.report.isComplete && causes == entry.causes && text.contains(entry.text),
             qPrintable(causes.c_str() + (": " + text)));
     }
 
     void findsRulesWithoutMetrics()
     {
-        halab::lab::drill::ServerInventory::Prometheus server;
+        halab::drill::ServerInventory::Prometheus server;
         server.metricNames = {"up"};
         auto& rules = server.groups.emplace_back().rules;
         for (const auto& [name, expression] : std::map<std::string, std::string>{{"a", "z > 0"}, {"b", "absent(no)"},
@@ -165,7 +165,8 @@ private Q_SLOTS:
 
     void repairKeepsClassroomTiming()
     {
-        QCOMPARE(halab::deploy::reapplyTiming("wait: 30s\nto: [a, b]\n", "wait: 30s\nto: [a]\n", "wait: 2s\nto: [a]\n"),
+        QCOMPARE(
+            halab::convert::reapplyTiming("wait: 30s\nto: [a, b]\n", "wait: 30s\nto: [a]\n", "wait: 2s\nto: [a]\n"),
             "wait: 2s\nto: [a, b]\n");
     }
 };

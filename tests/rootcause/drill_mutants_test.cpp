@@ -15,7 +15,7 @@
 class DrillMutantsTest : public QObject {
     Q_OBJECT
 
-    using Outcome = halab::lab::drill::DrillReport::Outcome;
+    using Outcome = halab::drill::DrillReport::Outcome;
     enum class Base { Both, Compose, Operator };
 
     /// In `after`, "@" stands for a machine's address. Without `after`, the word between "<" and ">" is mistyped.
@@ -93,20 +93,19 @@ class DrillMutantsTest : public QObject {
     }
 
     /// Drills the loss of each machine, and stops at the first lost notification.
-    static halab::lab::drill::DrillReport drillUntilLoss(const halab::edit::FileTexts& files)
+    static halab::drill::DrillReport drillUntilLoss(const halab::edit::FileTexts& files)
     {
-        namespace drill = halab::lab::drill;
-        auto input = halab::deploy::makeDrillInput(halab::deploy::readDeployment(files));
+        namespace drill = halab::drill;
+        auto input = halab::rootcause::makeDrillInput(halab::deploy::readDeployment(files));
         if (!input)
             return {.headline = input.error().toString()};
         // A drill starts with this review and reports all of its losses, so the long baseline run can be skipped.
         if (const auto deliveries = drill::surveyDeliveries(input->cluster, drill::DrillOptions().seed)) {
-            const auto review =
-                reviewBaseline(*input, halab::deploy::lint::checkDeployment(input->source), *deliveries);
+            const auto review = reviewBaseline(*input, halab::lint::checkDeployment(input->source), *deliveries);
             if (!review.losses.empty())
                 return {.outcome = Outcome::Broken, .headline = review.losses.front().finding.headline};
         }
-        halab::deploy::DeploymentDrill runner(std::move(*input),
+        halab::rootcause::DeploymentDrill runner(std::move(*input),
             {.promises = {drill::DrillPromise::Notified},
                 .kinds = {drill::DrillFailure::Kind::MachineOff},
                 .isBrief = true,

@@ -15,6 +15,8 @@
 
 using namespace halab;
 using namespace halab::deploy;
+using namespace halab::convert;
+using namespace halab::rootcause;
 
 class RepositoriesTest : public QObject {
     Q_OBJECT
@@ -200,7 +202,7 @@ private Q_SLOTS:
         const auto input = makeDrillInput(readDeployment(files));
         if (!input)
             return verifyContainsExpected("refused: " + input.error().toString());
-        const auto scenario = lab::drill::buildScenario(input->cluster, 1);
+        const auto scenario = drill::buildScenario(input->cluster, 1);
         QVERIFY2(scenario, scenario ? "" : scenario.error().message.c_str());
         std::set<std::string> alerts;
         for (const auto& alert : scenario->alerts)

@@ -33,7 +33,7 @@ class RouteTestsTest : public QObject {
         std::string out;
         const auto print = [&out](std::string_view text) { out += text; };
         const prometheus::Options options(prometheus::newestVerifiedRelease());
-        (void)deploy::routetest::runTests(world->addHost({.name = "tester", .mountedFiles = files}), {"/t.yml"},
+        (void)routetest::runTests(world->addHost({.name = "tester", .mountedFiles = files}), {"/t.yml"},
             {.out = print, .error = print},
             {.configFile = "/alertmanager.yml",
                 .casePatterns = {},

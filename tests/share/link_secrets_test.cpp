@@ -116,7 +116,7 @@ private Q_SLOTS:
         const auto labs = lab::listExercises(machine->host().disk(), test::sampleLinkLabsDir());
         QVERIFY(labs.size() > 30);
         for (const auto& exercise : labs) {
-            const auto files = links::loadLabFromFolder(exercise.folder, {}).value().files;
+            const auto files = share::loadLabFromFolder(exercise.folder, {}).value().files;
             for (const auto& [path, text] : files) {
                 QVERIFY2(redact::findLinesWithSecrets(path, text).empty(), (exercise.id + "/" + path).c_str());
                 Redactor redactor({.comments = redact::CommentHandling::KeepProse, .publishedText = text});

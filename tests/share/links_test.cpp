@@ -24,10 +24,10 @@ class LinksTest : public QObject {
     using Place = lab::journal::JournalPosition;
 
     // Parses the link in `text` and replays its run to the end, within `workBudget`.
-    static Result<links::LinkReplayResult> openLink(const std::string& text, Duration workBudget = 10min)
+    static Result<share::LinkReplayResult> openLink(const std::string& text, Duration workBudget = 10min)
     {
-        return links::decodeLink(text).and_then([&](const links::ShareLink& link) {
-            return runToCompletion(links::LinkPlayer(link, test::sampleLinkLabsDir(), workBudget));
+        return share::decodeLink(text).and_then([&](const share::ShareLink& link) {
+            return runToCompletion(share::LinkPlayer(link, test::sampleLinkLabsDir(), workBudget));
         });
     }
     /// Returns the error from opening the link in `text`, or "it opens".
@@ -37,9 +37,9 @@ class LinksTest : public QObject {
         return replayed ? "it opens" : replayed.error().toString();
     }
     // Returns a link to a lab with one Alertmanager and one receiver. `extraYaml` is appended to its lab.yaml.
-    static links::ShareLink minimalLink(const std::string& extraYaml = {})
+    static share::ShareLink minimalLink(const std::string& extraYaml = {})
     {
-        return links::makeClusterDraft("one",
+        return share::makeClusterDraft("one",
             {{"lab.yaml",
                  "halab: 2\nid: one\ntitle: One\ntopology:\n  nodes:\n    hook: {kind: receiver}\n"
                  "    am: {kind: alertmanager, files: {/am.yml: am.yml}, args: {config.file: /am.yml}}\n" +
@@ -60,7 +60,7 @@ private Q_SLOTS:
     void extractsLinkFromMangledText_data()
     {
         QTest::addColumn<QString>("text");
-        const auto bare = QString::fromStdString(links::encodeLink(minimalLink()));
+        const auto bare = QString::fromStdString(share::encodeLink(minimalLink()));
         const QString fullLink = "https://halab1-2-x.example/halab2/?language=de#" + bare;
         const auto wrapped = [&](int width, const char* separator) {
             QStringList lines;
@@ -88,30 +88,30 @@ private Q_SLOTS:
     void extractsLinkFromMangledText()
     {
         QFETCH(const QString, text);
-        QVERIFY(links::containsLink(text.toStdString()));
-        QCOMPARE(links::extractFragment(text.toStdString()).value_or(""), links::encodeLink(minimalLink()));
+        QVERIFY(share::containsLink(text.toStdString()));
+        QCOMPARE(share::extractFragment(text.toStdString()).value_or(""), share::encodeLink(minimalLink()));
     }
 
     void rejectsTextsThatAreNotLinks()
     {
         for (const char* text :
             {"", "halab", "silence-sync", "http://halab1-2-x.example:9093/#/alerts", "#halab", "#halab2go"})
-            QVERIFY2(!links::containsLink(text) && openError(text).starts_with("This is not a link"), text);
+            QVERIFY2(!share::containsLink(text) && openError(text).starts_with("This is not a link"), text);
     }
 
     void rejectsTruncatedOrCorruptedLink()
     {
-        const auto fullLink = "#" + links::encodeLink(minimalLink());
+        const auto fullLink = "#" + share::encodeLink(minimalLink());
         for (auto length = std::string("#halab1").size(); length < fullLink.size(); ++length)
             for (const auto& suffix : {std::string(), ". " + std::string(fullLink.size(), 'x')})
-                QVERIFY2(!links::decodeLink(fullLink.substr(0, length) + suffix), std::to_string(length).c_str());
+                QVERIFY2(!share::decodeLink(fullLink.substr(0, length) + suffix), std::to_string(length).c_str());
         for (const auto length : {std::size_t{7}, std::size_t{10}, fullLink.size() / 2, fullLink.size() - 1})
             QVERIFY(openError(fullLink.substr(0, length)).starts_with("The link is incomplete"));
         for (auto at = fullLink.rfind('-') + 1; at < fullLink.size(); ++at) {
             auto changed = fullLink;
             changed[at] = changed[at] == 'x' ? 'y' : 'x';
-            const auto parsed = links::decodeLink(changed); // some gzip bits do not affect the content
-            QVERIFY(parsed ? "#" + links::encodeLink(*parsed) == fullLink
+            const auto parsed = share::decodeLink(changed); // some gzip bits do not affect the content
+            QVERIFY(parsed ? "#" + share::encodeLink(*parsed) == fullLink
                            : parsed.error().message.starts_with("The link is incomplete"));
         }
         QVERIFY(openError("#halab2-4-abcd").starts_with("This link was made by a later version"));
@@ -129,7 +129,7 @@ private Q_SLOTS:
                 return out;
             };
             auto link = minimalLink();
-            link.kind = links::ShareLinkKind::Finding;
+            link.kind = share::ShareLinkKind::Finding;
             link.files["conf/" + std::to_string(seed)] = text();
             link.traceDigest = random.below(std::numeric_limits<std::uint64_t>::max()) >> random.below(64);
             link.journal.seed = random.below(lab::seedMax);
@@ -137,11 +137,11 @@ private Q_SLOTS:
             link.journal.entries.push_back({link.until, lab::journal::AnswerInput{text(), text()}});
             link.finding = {
                 .headline = text(), .story = {{.at = 2s, .text = text(), .isViolation = true}}, .storyStart = 3s};
-            const auto fragment = links::encodeLink(link);
-            const auto parsed = links::decodeLink(fragment);
+            const auto fragment = share::encodeLink(link);
+            const auto parsed = share::decodeLink(fragment);
             QVERIFY2(parsed && parsed->files == link.files && parsed->traceDigest == link.traceDigest &&
                     parsed->until == link.until && toJson(parsed->journal) == toJson(link.journal) &&
-                    links::describeLink(*parsed) == links::describeLink(link),
+                    share::describeLink(*parsed) == share::describeLink(link),
                 std::to_string(seed).c_str());
             QVERIFY(std::ranges::all_of(fragment, [](char c) { return c == '-' || QChar(c).isLetterOrNumber(); }));
         }
@@ -154,16 +154,16 @@ private Q_SLOTS:
         const auto raw = [](const char* name, const std::string& text, const char* error) {
             QTest::newRow(name) << QByteArray::fromStdString(text) << error;
         };
-        const auto row = [&](const char* name, const std::function<void(links::ShareLink&)>& change,
+        const auto row = [&](const char* name, const std::function<void(share::ShareLink&)>& change,
                              const char* error) {
             auto link = minimalLink();
             change(link);
-            raw(name, links::encodeLink(link), error);
+            raw(name, share::encodeLink(link), error);
         };
         raw("long", "#halab1-99999999-H4sI", "more than 500000 characters");
-        raw("a bomb", links::encodePayload(std::string(links::unpackedBytesMax + 1, ' ')), "more than 8 MiB");
-        raw("no JSON", links::encodePayload("hello"), "cannot use the contents");
-        raw("another kind", links::encodePayload("{\"kind\":\"x\"}\n" + toJson(minimalLink().journal)),
+        raw("a bomb", share::encodePayload(std::string(share::unpackedBytesMax + 1, ' ')), "more than 8 MiB");
+        raw("no JSON", share::encodePayload("hello"), "cannot use the contents");
+        raw("another kind", share::encodePayload("{\"kind\":\"x\"}\n" + toJson(minimalLink().journal)),
             "its first line");
         for (const char* path :
             {"/etc/passwd", "../other/lab.yaml", "../../../x", "../../conf/../.profile", "a\nb", ""})
@@ -186,23 +186,23 @@ private Q_SLOTS:
             "after the end", [](auto& link) { link.journal.entries.push_back(configChangeEntry(1h, "")); },
             "not in order");
         row(
-            "actions", [](auto& link) { link.journal.entries.resize(links::journalEntriesMax + 1); }, "50000 actions");
+            "actions", [](auto& link) { link.journal.entries.resize(share::journalEntriesMax + 1); }, "50000 actions");
         raw("a timer of 1 ns",
-            links::encodeLink(minimalLink("    b: {kind: alertmanager, files: {/am.yml: am.yml}, "
+            share::encodeLink(minimalLink("    b: {kind: alertmanager, files: {/am.yml: am.yml}, "
                                           "args: {config.file: /am.yml, cluster.gossip-interval: 1ns}}\n")),
             "never rest");
         auto many = minimalLink();
-        for (std::size_t i = 0; i < links::filesMax; ++i) {
+        for (std::size_t i = 0; i < share::filesMax; ++i) {
             many.files["f" + std::to_string(i)] = "";
             many.files["lab.yaml"] += "    n" + std::to_string(i) + ": {kind: receiver}\n";
         }
-        raw("files", links::encodeLink(many), "more than 200 files");
+        raw("files", share::encodeLink(many), "more than 200 files");
         raw("nodes",
-            links::encodeLink(minimalLink(many.files["lab.yaml"].substr(minimalLink().files["lab.yaml"].size()))),
+            share::encodeLink(minimalLink(many.files["lab.yaml"].substr(minimalLink().files["lab.yaml"].size()))),
             "60 nodes");
         for (const std::string source : {"/etc/passwd", "../../../../../../../../etc/passwd"})
             raw(("it reads " + source).c_str(),
-                links::encodeLink(minimalLink("    b: {kind: alertmanager, files: {/x: " + source + "}}\n")),
+                share::encodeLink(minimalLink("    b: {kind: alertmanager, files: {/x: " + source + "}}\n")),
                 "cannot run");
     }
     void rejectsInvalidOrOversizedLink()
@@ -216,10 +216,10 @@ private Q_SLOTS:
     void replayStopsWhenBudgetIsExhausted()
     {
         auto link = minimalLink();
-        link.until.at = links::labTimeMax;
+        link.until.at = share::labTimeMax;
         for (int i = 0; i < 50; ++i)
             link.files["lab.yaml"] += "    n" + std::to_string(i) + ": {kind: receiver}\n";
-        const auto replayed = openLink(links::encodeLink(link), 0s);
+        const auto replayed = openLink(share::encodeLink(link), 0s);
         QVERIFY(!replayed && replayed.error().kind == ErrorKind::Limit);
     }
 
@@ -234,13 +234,13 @@ private Q_SLOTS:
         link.until = Place::endOf(1min);
         link.journal.entries.push_back(
             {Place::endOf(20s), lab::journal::FireAlertInput{{.nodes = {"am"}, .labels = {{"alertname", "A"}}}}});
-        const auto replayed = openLink(links::encodeLink(link));
-        QVERIFY2(replayed, openError(links::encodeLink(link)).c_str());
+        const auto replayed = openLink(share::encodeLink(link));
+        QVERIFY2(replayed, openError(share::encodeLink(link)).c_str());
         std::string trace;
         const lab::SessionOptions options{
-            .labFolder = links::writeLinkLab(replayed->lab, folder.path().toStdString()).value(),
+            .labFolder = share::writeLinkLab(replayed->lab, folder.path().toStdString()).value(),
             .listener = [&](const Event& event) { trace += event.fieldText("err") + event.fieldText("error"); }};
-        QVERIFY(links::isFromLink(options) && !links::isFromLink({.labFolder = test::sampleLinkLabsDir() + "/ghost"}));
+        QVERIFY(share::isFromLink(options) && !share::isFromLink({.labFolder = test::sampleLinkLabsDir() + "/ghost"}));
         QCOMPARE(replay(replayed->journal, replayed->position, options).value()->world().trace().digest(),
             replayed->traceDigest);
         QVERIFY2(trace.find("no such file or directory") != std::string::npos, trace.c_str());
@@ -269,11 +269,11 @@ private Q_SLOTS:
 
     static void comparesOnlyDigestsOfKnownVersion()
     {
-        links::ShareLink link{
+        share::ShareLink link{
             .journal = {.lab = "ghost", .runtime = "simulated"}, .stepId = "predict", .traceDigest = 1};
         const auto describeReopened = [&] {
             return QString::fromStdString(
-                links::describeDigestMatch(links::decodeLink(links::encodeLink(link)).value(), 2));
+                share::describeDigestMatch(share::decodeLink(share::encodeLink(link)).value(), 2));
         };
         QVERIFY(describeReopened().startsWith("The run differs"));
         ++link.digestVersion;
@@ -283,29 +283,29 @@ private Q_SLOTS:
     void stepLinkOpensNamedStep()
     {
         auto link =
-            test::makeLinkOrAbort(links::makeStepDraft(test::recordedCourseLab("silence-sync"), 7, "expire")).link;
-        const auto stepOf = [](const links::LinkReplayResult& replayed) {
+            test::makeLinkOrAbort(share::makeStepDraft(test::recordedCourseLab("silence-sync"), 7, "expire")).link;
+        const auto stepOf = [](const share::LinkReplayResult& replayed) {
             const auto run =
                 replay(replayed.journal, replayed.position, {.labFolder = test::sampleLinkLabsDir() + "/silence-sync"});
             return run.value()->runner().step()->id;
         };
-        const auto replayed = openLink(links::encodeLink(link)).value();
+        const auto replayed = openLink(share::encodeLink(link)).value();
         QCOMPARE(stepOf(replayed), "expire");
-        QVERIFY(links::describeDigestMatch(link, replayed.traceDigest).starts_with("The run is the same"));
+        QVERIFY(share::describeDigestMatch(link, replayed.traceDigest).starts_with("The run is the same"));
         link.stepId = "one-that-is-gone";
-        const auto fallback = openLink(links::encodeLink(link)).value();
+        const auto fallback = openLink(share::encodeLink(link)).value();
         QCOMPARE(stepOf(fallback), "create");
-        QVERIFY(links::describeDigestMatch(link, fallback.traceDigest).starts_with("The run differs"));
+        QVERIFY(share::describeDigestMatch(link, fallback.traceDigest).starts_with("The run differs"));
     }
 
     void linkToCustomLabIncludesFiles()
     {
         auto lab = test::recordedCourseLab("silence-sync");
         replaceAll(lab.files["lab.yaml"], "title: One silence for all", "title: My silence for all");
-        const auto created = test::makeLinkOrAbort(links::makeStepDraft(lab, 0, "look"));
+        const auto created = test::makeLinkOrAbort(share::makeStepDraft(lab, 0, "look"));
         QCOMPARE(created.link.files.size(), lab.files.size());
         const auto replayed =
-            runToCompletion(links::LinkPlayer(links::decodeLink(created.fragment).value(), {})).value();
+            runToCompletion(share::LinkPlayer(share::decodeLink(created.fragment).value(), {})).value();
         QVERIFY(replayed.lab.title.starts_with("My silence") && replayed.traceDigest == created.link.traceDigest);
     }
 
@@ -314,7 +314,7 @@ private Q_SLOTS:
         auto link = test::makeLinkOrAbort(test::solvedExerciseLinkDraft("silence-sync")).link;
         link.files = test::recordedCourseLab("silence-sync").files;
         replaceAll(link.files["lab.yaml"], "gossip-interval: 50ms", "gossip-interval: 40ms");
-        const auto replayed = openLink(links::encodeLink(link)).value();
+        const auto replayed = openLink(share::encodeLink(link)).value();
         QVERIFY(replayed.traceDigest != link.traceDigest && replayed.position.at == link.until.at);
         QVERIFY(std::ranges::equal(replayed.journal.entries, link.journal.entries, [](const auto& a, const auto& b) {
             return a.position.at == b.position.at && a.input.index() == b.input.index();
@@ -346,11 +346,11 @@ private Q_SLOTS:
                     .path = "global.smtp_auth_password",
                     .text = "hush"}}}};
         const auto created = test::makeLinkOrAbort(draft);
-        const auto parsed = links::decodeLink(created.fragment).value();
+        const auto parsed = share::decodeLink(created.fragment).value();
         const auto allText = toJson(parsed.journal) + parsed.files.at("am.yml") + joined(created.removals);
         QVERIFY2(allText.find("hush") == std::string::npos, allText.c_str());
         QCOMPARE(created.removals.size(), 8U);
-        QVERIFY(links::describeLink(parsed).find("smtp_auth_password: removed") != std::string::npos);
+        QVERIFY(share::describeLink(parsed).find("smtp_auth_password: removed") != std::string::npos);
         QCOMPARE(openLink(created.fragment).value().traceDigest, parsed.traceDigest);
     }
 
@@ -363,16 +363,16 @@ private Q_SLOTS:
         draft.journal.entries = {{Place::endOf(500ms), lab::journal::HttpRequestInput{"am", request, 1s}}};
         const auto created = test::makeLinkOrAbort(draft);
         QVERIFY(created.link.journal.entries.empty());
-        QCOMPARE(created.link.traceDigest, openLink(links::encodeLink(draft)).value().traceDigest);
+        QCOMPARE(created.link.traceDigest, openLink(share::encodeLink(draft)).value().traceDigest);
     }
 
     void findingLinkYieldsStoryAndRecording()
     {
         const auto created = test::makeLinkOrAbort(test::flawedPairFindingDraft());
-        const auto link = links::decodeLink(created.fragment).value();
+        const auto link = share::decodeLink(created.fragment).value();
         QVERIFY2(link.finding.headline.starts_with("When alertmanager-1 is killed: "), link.finding.headline.c_str());
         QVERIFY(!link.finding.story.empty() && !created.removals.empty());
-        QVERIFY(joined(link.files, "", &links::LinkFiles::value_type::second).find("s3cr3t") == std::string::npos);
+        QVERIFY(joined(link.files, "", &share::LinkFiles::value_type::second).find("s3cr3t") == std::string::npos);
         const auto replayed = openLink(created.fragment).value();
         QCOMPARE(replayed.traceDigest, link.traceDigest);
         QCOMPARE(lab::readRecording(replayed.recording).value().length(), link.until.at);
@@ -385,10 +385,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("expectedText");
-        QTest::newRow("step") << int(links::ShareLinkKind::Step) << "up to the step expire";
-        QTest::newRow("cluster") << int(links::ShareLinkKind::Cluster) << "with its files";
-        QTest::newRow("moment") << int(links::ShareLinkKind::Moment) << "solve";
-        QTest::newRow("finding") << int(links::ShareLinkKind::Finding) << "kill  by=lab  node=alertmanager-1";
+        QTest::newRow("step") << int(share::ShareLinkKind::Step) << "up to the step expire";
+        QTest::newRow("cluster") << int(share::ShareLinkKind::Cluster) << "with its files";
+        QTest::newRow("moment") << int(share::ShareLinkKind::Moment) << "solve";
+        QTest::newRow("finding") << int(share::ShareLinkKind::Finding) << "kill  by=lab  node=alertmanager-1";
     }
     void opensVersion1Links()
     {
@@ -400,12 +400,12 @@ private Q_SLOTS:
         const auto text = file.readAll().toStdString();
         const auto replayed = openLink(text);
         QVERIFY2(replayed, replayed ? "" : replayed.error().message.c_str());
-        const auto link = links::decodeLink(text).value();
+        const auto link = share::decodeLink(text).value();
         if (!link.files.empty()) // The other links name an exercise, which may change.
             QCOMPARE(replayed->traceDigest, link.traceDigest);
         QCOMPARE(int(link.kind), kind);
-        QVERIFY2(links::describeLink(link).find(expectedText.toStdString()) != std::string::npos,
-            links::describeLink(link).c_str());
+        QVERIFY2(share::describeLink(link).find(expectedText.toStdString()) != std::string::npos,
+            share::describeLink(link).c_str());
     }
 };
 

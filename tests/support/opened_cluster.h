@@ -20,11 +20,11 @@ namespace halab::test {
 
 class OpenedCluster {
 public:
-    explicit OpenedCluster(const Result<deploy::ClusterFiles>& cluster)
+    explicit OpenedCluster(const Result<convert::ClusterFiles>& cluster)
     {
         if (!cluster)
             qFatal("%s", cluster.error().toString().c_str());
-        for (const std::string& note : deploy::textsOf(cluster->notes))
+        for (const std::string& note : convert::textsOf(cluster->notes))
             m_notes += note + "\n";
         m_labYaml = cluster->files.at("lab.yaml");
         const auto machine = makeMachineHost();
@@ -35,7 +35,7 @@ public:
             if (recordedKinds.contains(event.kind))
                 m_events.push_back(event);
         };
-        auto opened = deploy::writeCluster(machine->host().disk(), path, *cluster)
+        auto opened = convert::writeCluster(machine->host().disk(), path, *cluster)
             ? halab::lab::Session::open(
                   {.labFolder = path, .runtime = "simulated", .headless = true, .listener = listener})
             : fail(ErrorKind::NotFound, "cannot write " + path);

@@ -15,11 +15,11 @@ namespace halab::test {
 inline constexpr std::array editedClusterNames{"empty", "pair", "compose", "debian", "kubernetes"};
 
 /// Returns one of editedClusterNames. The last three are imported deployments.
-inline Result<deploy::ClusterFiles> makeEditedCluster(const std::string& name)
+inline Result<convert::ClusterFiles> makeEditedCluster(const std::string& name)
 {
     if (name == "empty" || name == "pair")
-        return name == "empty" ? deploy::buildEmptyCluster() : deploy::buildCluster({.machines = 2});
-    return deploy::makeClusterFiles(deploy::readDeployment(examples::filesForTarget(name)).deployment, name);
+        return name == "empty" ? convert::buildEmptyCluster() : convert::buildCluster({.machines = 2});
+    return convert::makeClusterFiles(deploy::readDeployment(examples::filesForTarget(name)).deployment, name);
 }
 
 /// Returns an edit that the editor could offer for `cluster`. It may still be refused.

@@ -17,9 +17,9 @@ namespace halab::test {
 inline std::string sampleLinkLabsDir() { return qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs"; }
 
 /// Encodes `draft` as a share link. Aborts the test program on failure.
-inline links::CreatedLink makeLinkOrAbort(links::ShareLink draft)
+inline share::CreatedLink makeLinkOrAbort(share::ShareLink draft)
 {
-    auto made = runToCompletion(links::LinkMaker(std::move(draft), sampleLinkLabsDir()));
+    auto made = runToCompletion(share::LinkMaker(std::move(draft), sampleLinkLabsDir()));
     if (!made)
         qFatal("no link: %s", made.error().toString().c_str());
     return std::move(*made);
@@ -27,12 +27,12 @@ inline links::CreatedLink makeLinkOrAbort(links::ShareLink draft)
 
 inline lab::RecordedLab recordedCourseLab(const std::string& name)
 {
-    return links::loadLabFromFolder(sampleLinkLabsDir() + "/" + name, "classroom").value();
+    return share::loadLabFromFolder(sampleLinkLabsDir() + "/" + name, "classroom").value();
 }
 
 /// Solves the exercise `name` and returns a draft share link to its final state. The draft includes the trace digest of
 /// that state.
-inline links::ShareLink solvedExerciseLinkDraft(const std::string& name)
+inline share::ShareLink solvedExerciseLinkDraft(const std::string& name)
 {
     lab::LessonController::Listener nullListener;
     lab::LessonController controller(nullListener);
@@ -43,26 +43,26 @@ inline links::ShareLink solvedExerciseLinkDraft(const std::string& name)
     if (!controller.run())
         qFatal("%s cannot be solved", name.c_str());
     auto draft =
-        links::makeMomentDraft(recordedCourseLab(name), controller.run()->journal(), controller.run()->position());
+        share::makeMomentDraft(recordedCourseLab(name), controller.run()->journal(), controller.run()->position());
     draft.traceDigest = controller.run()->world().trace().digest();
     return draft;
 }
 
-inline deploy::DrillInput flawedPairDrillInput()
+inline rootcause::DrillInput flawedPairDrillInput()
 {
     deploy::InputFiles files;
     for (const auto& [path, text] : flawedPairFiles())
         files.texts[path] = text;
-    return deploy::makeDrillInput(deploy::readDeployment(files)).value();
+    return rootcause::makeDrillInput(deploy::readDeployment(files)).value();
 }
 
 /// Returns a link draft for the first drill finding in flawedPairFiles().
-inline links::ShareLink flawedPairFindingDraft()
+inline share::ShareLink flawedPairFindingDraft()
 {
-    lab::drill::Drill drill(flawedPairDrillInput().cluster,
-        {.kinds = {lab::drill::DrillFailure::Kind::Kill}, .targetNames = {"alertmanager-1"}, .isBrief = true});
+    drill::Drill drill(flawedPairDrillInput().cluster,
+        {.kinds = {drill::DrillFailure::Kind::Kill}, .targetNames = {"alertmanager-1"}, .isBrief = true});
     while (!drill.advance()) { }
-    return links::makeFindingDraft(*drill.scenario(), drill.report().findings.at(0));
+    return share::makeFindingDraft(*drill.scenario(), drill.report().findings.at(0));
 }
 
 } // namespace halab::test

@@ -47,12 +47,12 @@ class WebLinksTest : public QObject {
         QCOMPARE(std::size_t(displayedTexts.size()), m_links.size());
         for (std::size_t i = 0; i < m_links.size(); ++i) {
             const auto text = displayedTexts[qsizetype(i)].toString();
-            QVERIFY2(text.contains(QString::fromStdString(links::formatDigest(m_links[i].link.traceDigest))),
+            QVERIFY2(text.contains(QString::fromStdString(share::formatDigest(m_links[i].link.traceDigest))),
                 qPrintable(QString::fromStdString(m_links[i].title) + ": " + text));
         }
     }
 
-    std::vector<links::CreatedLink> m_links;
+    std::vector<share::CreatedLink> m_links;
 
 private Q_SLOTS:
     void initTestCase()
@@ -61,10 +61,10 @@ private Q_SLOTS:
             QSKIP(skipReason);
         using lab::journal::CommandInput, lab::journal::JournalPosition;
         using namespace std::chrono_literals;
-        auto cluster = links::makeClusterDraft("cluster", deploy::buildCluster({}).files, 5);
-        m_links = {makeLinkOrAbort(links::makeStepDraft(recordedCourseLab("silence-sync"), 42, "expire")),
+        auto cluster = share::makeClusterDraft("cluster", convert::buildCluster({}).files, 5);
+        m_links = {makeLinkOrAbort(share::makeStepDraft(recordedCourseLab("silence-sync"), 42, "expire")),
             makeLinkOrAbort(cluster), makeLinkOrAbort(solvedExerciseLinkDraft("one-label-too-many"))};
-        cluster.kind = links::ShareLinkKind::Moment; // exercises random jitter, loss and duplication
+        cluster.kind = share::ShareLinkKind::Moment; // exercises random jitter, loss and duplication
         cluster.until = JournalPosition::endOf(90s);
         cluster.journal.entries = {{JournalPosition::endOf(5s),
                                        CommandInput{{.fault = "link",

@@ -47,14 +47,14 @@ constexpr char checkDescription[] =
 
 constexpr std::size_t explanationIndent = 4;
 
-std::string formatRuleExplanation(const deploy::lint::LintRule& rule)
+std::string formatRuleExplanation(const lint::LintRule& rule)
 {
-    std::string out = std::string(rule.id) + " (" + std::string(deploy::lint::severityName(rule.severity)) + ")\n";
+    std::string out = std::string(rule.id) + " (" + std::string(lint::severityName(rule.severity)) + ")\n";
     out += wrapWithPrefix("    ", rule.description);
     out += wrapWithPrefix(rule.isMeasured ? "    What happens, as measured: " : "    What happens: ", rule.consequence,
         explanationIndent);
     out += wrapWithPrefix("    How to fix it: ", rule.fix, explanationIndent);
-    for (const auto& link : deploy::lint::evidenceUrls(rule))
+    for (const auto& link : lint::evidenceUrls(rule))
         out += "    " + link + "\n";
     return out;
 }
@@ -65,7 +65,7 @@ std::string describeCause(std::string_view name)
 {
     if (const auto* cause = halab::explain::findCause(name))
         return std::string(cause->description);
-    return describeExemption(lab::drill::parseExemption(name));
+    return describeExemption(drill::parseExemption(name));
 }
 
 /// Prints the explanation of the named rules and causes, or of all rules if `names` is empty. Returns the exit code.
@@ -74,11 +74,11 @@ int printExplanations(std::vector<std::string> names)
     for (auto& name : names)
         name = std::string(halab::explain::canonicalCauseName(name));
     std::string page;
-    for (const deploy::lint::LintRule& rule : deploy::lint::rules())
+    for (const lint::LintRule& rule : lint::rules())
         if (names.empty() || std::ranges::find(names, rule.id) != names.end())
             page += (page.empty() ? "" : "\n") + formatRuleExplanation(rule);
     for (const auto& name : names) {
-        if (deploy::lint::findRule(name) != nullptr)
+        if (lint::findRule(name) != nullptr)
             continue;
         const auto description = describeCause(name);
         if (description.empty())
@@ -101,7 +101,7 @@ Result<deploy::DeploymentInput> readCheckInput(
         return readDeploymentFiles(disk, names, fileOptions);
     auto files = deploy::collectFiles(disk, {*lab});
     HALAB_TRY(files);
-    auto deployment = deploy::readLabFolder(disk, *lab);
+    auto deployment = convert::readLabFolder(disk, *lab);
     HALAB_TRY(deployment);
     deploy::DeploymentInput out;
     out.files = std::move(files->texts); // Comments in these files may suppress a rule.
@@ -111,13 +111,12 @@ Result<deploy::DeploymentInput> readCheckInput(
 
 /// Removes the findings of rules that a lab breaks on purpose. Returns the IDs of those rules, separated by commas.
 std::string removeIntentionalFindings(
-    const Disk& disk, const std::vector<std::string>& names, std::vector<deploy::lint::CheckFinding>& findings)
+    const Disk& disk, const std::vector<std::string>& names, std::vector<lint::CheckFinding>& findings)
 {
     const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     std::string out;
     for (const auto& rule : lab ? lab::loadExpected(disk, *lab) : std::vector<std::string>()) {
-        if (std::erase_if(findings, [&](const deploy::lint::CheckFinding& finding) { return finding.rule == rule; }) >
-            0)
+        if (std::erase_if(findings, [&](const lint::CheckFinding& finding) { return finding.rule == rule; }) > 0)
             out += (out.empty() ? "" : ", ") + rule;
     }
     return out;
@@ -138,9 +137,9 @@ int checkDeploymentFiles(
     const auto& input = *readResult;
     for (const Error& error : input.errors)
         terminal::error("halab check", error.toString());
-    auto findings = deploy::lint::checkDeployment(input);
+    auto findings = lint::checkDeployment(input);
     if (output.format != "text") // which shows no repairs
-        findings = deploy::lint::keepTriedRepairs(input, std::move(findings));
+        findings = lint::keepTriedRepairs(input, std::move(findings));
     const auto intentional = removeIntentionalFindings(disk, names, findings);
     const bool isLab = names.size() == 1 && findLab(names.front());
     auto suppressed = isLab ? Result<SuppressedRules>() : removeAcceptedFindings(disk, names, input, findings);
@@ -182,7 +181,7 @@ Arguments splitExplainFlag(const Arguments& arguments)
 
 int checkDeployment(const Arguments& arguments)
 {
-    running::registerLiveRules();
+    observe::registerLiveRules();
     std::vector<std::string> names;
     std::string format = "text";
     std::string failOn = "error";
@@ -191,8 +190,8 @@ int checkDeployment(const Arguments& arguments)
     ServerQueryOptions queryOptions;
     Flags flags("halab check", checkDescription);
     std::vector<std::string> choices;
-    choices.reserve(deploy::lint::outputFormats.size());
-    for (const auto& outputFormat : deploy::lint::outputFormats)
+    choices.reserve(lint::outputFormats.size());
+    for (const auto& outputFormat : lint::outputFormats)
         choices.emplace_back(outputFormat.name);
     flags.choice("format", format, choices,
         "Output format: for people, for scripts, for code scanning, for GitHub, or as a test report.");
@@ -211,7 +210,7 @@ int checkDeployment(const Arguments& arguments)
     flags.offer("PATH", [&] {
         std::vector<Flags::Offer> out;
         if (isExplaining)
-            for (const deploy::lint::LintRule& rule : deploy::lint::rules())
+            for (const lint::LintRule& rule : lint::rules())
                 out.push_back({std::string(rule.id),
                     std::string(rule.description.substr(0, rule.description.find_first_of(".:,")))});
         return out;
@@ -222,7 +221,7 @@ int checkDeployment(const Arguments& arguments)
         terminal::page(flags.help());
         return 0;
     }
-    using deploy::lint::Severity;
+    using lint::Severity;
     const Severity severity = failOn == "hint" ? Severity::Hint
         : failOn == "warning"                  ? Severity::Warning
                                                : Severity::Error;

@@ -19,7 +19,7 @@ namespace halab::app {
 namespace {
 
 /// In order of precedence.
-constexpr std::array<const char*, 2> acceptFileNames{deploy::lint::acceptFileName, ".halab.yml"};
+constexpr std::array<const char*, 2> acceptFileNames{lint::acceptFileName, ".halab.yml"};
 
 /// Searches for .halab.yaml from the path `name` upwards, as far as the repository root. Returns its path, or an empty
 /// string.
@@ -52,7 +52,7 @@ std::optional<std::string> resolveInputPath(const Disk& disk, const std::string&
 Result<AcceptedFindingsFile> parseAcceptedFile(
     const std::string& bytes, const std::string& name, const std::string& folder)
 {
-    auto entries = deploy::lint::parseAcceptEntries(decodeTextFile(bytes), name);
+    auto entries = lint::parseAcceptEntries(decodeTextFile(bytes), name);
     HALAB_TRY(entries);
     return AcceptedFindingsFile{
         .folder = folder, .fileName = std::string(fileNameOf(name)), .entries = std::move(*entries)};
@@ -75,26 +75,24 @@ std::string formatServerCounts(const deploy::Deployment& deployment)
 }
 
 /// Returns a text such as "1 error and 2 warnings". Omits severities below `failOn`.
-std::string formatFindingCounts(const std::vector<deploy::lint::CheckFinding>& findings, deploy::lint::Severity failOn)
+std::string formatFindingCounts(const std::vector<lint::CheckFinding>& findings, lint::Severity failOn)
 {
-    using deploy::lint::Severity;
+    using lint::Severity;
     std::vector<std::string> out;
     for (const Severity severity : {Severity::Error, Severity::Warning, Severity::Hint}) {
-        const auto count = std::ranges::count(findings, severity, &deploy::lint::CheckFinding::severity);
-        const std::string name(deploy::lint::severityName(severity));
+        const auto count = std::ranges::count(findings, severity, &lint::CheckFinding::severity);
+        const std::string name(lint::severityName(severity));
         if (count > 0 && severity <= failOn)
             out.push_back(formatCountWithNoun(static_cast<std::size_t>(count), name, name + "s"));
     }
-    return deploy::lint::joinWithAnd(out);
+    return lint::joinWithAnd(out);
 }
 
 /// Prints the findings as text, the most severe first.
-void printTextFindings(
-    std::vector<deploy::lint::CheckFinding> findings, const deploy::lint::CheckCoverage& coverage, bool isVerbose)
+void printTextFindings(std::vector<lint::CheckFinding> findings, const lint::CheckCoverage& coverage, bool isVerbose)
 {
-    std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
-    auto text = isVerbose ? deploy::lint::formatAsText(findings, coverage)
-                          : deploy::lint::formatAsBriefText(findings, coverage);
+    std::ranges::stable_sort(findings, {}, &lint::CheckFinding::severity);
+    auto text = isVerbose ? lint::formatAsText(findings, coverage) : lint::formatAsBriefText(findings, coverage);
     if (!terminal::supportsColour())
         return terminal::page(text);
     // The formatter has escaped all control characters of the user's text.
@@ -130,7 +128,7 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
                     zip->files.at(fileName), name + "/" + fileName, resolveInputPath(disk, name).value_or(name));
     }
     const std::string file = findAcceptedFile(
-        disk, names.empty() || names.front() == "-" || running::hasHttpScheme(names.front()) ? "." : names.front());
+        disk, names.empty() || names.front() == "-" || observe::hasHttpScheme(names.front()) ? "." : names.front());
     if (file.empty())
         return AcceptedFindingsFile();
     const auto workingFolder = disk.follow(".");
@@ -142,7 +140,7 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
 }
 
 Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
-    const deploy::DeploymentInput& input, std::vector<deploy::lint::CheckFinding>& findings)
+    const deploy::DeploymentInput& input, std::vector<lint::CheckFinding>& findings)
 {
     const auto file = readAcceptedFile(disk, names);
     HALAB_TRY(file);
@@ -155,7 +153,7 @@ Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vect
         return resolved && (resolved->path == folder || !deploy::relativeToFolder(resolved->path, folder).empty());
     };
     const bool coversFolder = names.empty() ? containsFolder(".") : std::ranges::any_of(names, containsFolder);
-    auto judged = deploy::lint::applyAcceptEntries(file->entries, std::move(findings),
+    auto judged = lint::applyAcceptEntries(file->entries, std::move(findings),
         {.input = input, .relativePathOf = pathOf, .coversWholeFolder = coversFolder});
     findings = std::move(judged.findings);
     for (const Error& complaint : judged.staleEntries)
@@ -169,14 +167,13 @@ Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vect
     return SuppressedRules{.accepted = out, .acceptFileName = file->fileName};
 }
 
-int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<deploy::lint::CheckFinding>& findings,
+int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<lint::CheckFinding>& findings,
     const SuppressedRules& suppressed, const CheckOutputOptions& output)
 {
     const bool isText = output.format == "text";
     const auto& deployment = input.deployment;
-    const auto* const formatter =
-        std::ranges::find(deploy::lint::outputFormats, output.format, &deploy::lint::CheckOutputFormat::name);
-    const auto coverage = deploy::lint::coverageOf(input);
+    const auto* const formatter = std::ranges::find(lint::outputFormats, output.format, &lint::CheckOutputFormat::name);
+    const auto coverage = lint::coverageOf(input);
     if (findings.empty() && input.errors.empty() && isText)
         terminal::line((suppressed.accepted.empty() ? "No problems found in " : "No other problems found in ") +
             formatServerCounts(deployment) + (coverage.gaps.empty() ? "." : ", but not everything could be checked."));

@@ -13,9 +13,9 @@
 namespace halab::app {
 
 struct CheckOutputOptions {
-    std::string format = "text"; ///< A name from deploy::lint::outputFormats.
+    std::string format = "text"; ///< A name from lint::outputFormats.
     /// Findings of this severity or a higher one give exit code 1.
-    deploy::lint::Severity failOn = deploy::lint::Severity::Error;
+    lint::Severity failOn = lint::Severity::Error;
     bool isVerbose = false; ///< True if the text format lists all gaps.
 };
 
@@ -31,7 +31,7 @@ struct SuppressedRules {
 struct AcceptedFindingsFile {
     std::string folder{}; ///< The folder that contains the file. Empty if no file was found.
     std::string fileName{}; ///< ".halab.yaml" or ".halab.yml".
-    std::vector<deploy::lint::AcceptEntry> entries{};
+    std::vector<lint::AcceptEntry> entries{};
 
     /// Converts the path `name` to the form used in `entries`. A path inside `folder` becomes relative to `folder`. Any
     /// other path is only normalized.
@@ -45,11 +45,11 @@ Result<AcceptedFindingsFile> readAcceptedFile(const Disk& disk, const std::vecto
 /// Removes the findings accepted in .halab.yaml and returns their rules. Reports problems with that file's entries on
 /// standard error.
 Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vector<std::string>& names,
-    const deploy::DeploymentInput& input, std::vector<deploy::lint::CheckFinding>& findings);
+    const deploy::DeploymentInput& input, std::vector<lint::CheckFinding>& findings);
 
 /// Prints the findings and the coverage of the check. Returns exit code 1 if a finding reaches the severity
 /// `output.failOn` or a file could not be read, and prints that reason to standard error. Otherwise returns 0.
-int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<deploy::lint::CheckFinding>& findings,
+int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<lint::CheckFinding>& findings,
     const SuppressedRules& suppressed, const CheckOutputOptions& output);
 
 /// Prints `message` to standard error and returns exit code 2.

@@ -14,13 +14,13 @@ int checkRunningServers(
     if (!cluster)
         return reportCheckError(cluster.error().toString());
     const auto& servers = cluster->observation.servers;
-    if (std::ranges::none_of(servers, &running::ObservedServer::isAvailable)) {
+    if (std::ranges::none_of(servers, &observe::ObservedServer::isAvailable)) {
         for (const auto& server : servers)
             reportCheckError(server.address.text() + ": " + server.error);
         return 2;
     }
-    const auto input = running::toDeploymentInput(cluster->observation, cluster->unqueried);
-    auto findings = running::checkRunningCluster(cluster->observation, input);
+    const auto input = observe::toDeploymentInput(cluster->observation, cluster->unqueried);
+    auto findings = observe::checkRunningCluster(cluster->observation, input);
     const auto machine = makeMachineHost();
     const auto suppressed = removeAcceptedFindings(machine->host().disk(), addresses, input, findings);
     if (!suppressed)

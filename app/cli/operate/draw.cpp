@@ -35,12 +35,12 @@ int reportDrawError(const std::string& message)
 Result<lab::Exercise> loadLabOrDeployment(
     const std::vector<std::string>& paths, const DeploymentFileOptions& fileOptions)
 {
-    deploy::ClusterNotes notes;
+    convert::ClusterNotes notes;
     auto folder = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {});
     if (!folder && (paths.size() > 1 || isReadablePath(paths.front())))
         folder = openAsCluster(paths, &notes, fileOptions);
-    for (const deploy::ClusterNote& note : notes)
-        if (note.kind == deploy::ClusterNote::Kind::OtherDeployment)
+    for (const convert::ClusterNote& note : notes)
+        if (note.kind == convert::ClusterNote::Kind::OtherDeployment)
             terminal::errorPage(note.text + "\n");
     HALAB_TRY(folder);
     return lab::loadExercise(makeMachineHost()->host().disk(), *folder);
@@ -86,7 +86,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     }
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
-    fileOptions.command = "halab draw --output=" + deploy::quotedForShell(outputPath);
+    fileOptions.command = "halab draw --output=" + exports::quotedForShell(outputPath);
     const auto exercise = loadLabOrDeployment(paths, fileOptions);
     if (!exercise)
         return reportDrawError(exercise.error().toString());

@@ -49,7 +49,7 @@ struct DrillArguments {
     std::string format = "text", timing, recordingFolder;
     ServerQueryOptions queryOptions;
     DeploymentFileOptions fileOptions{.command = "halab drill"};
-    lab::drill::DrillOptions options;
+    drill::DrillOptions options;
     bool isVerbose = false;
 };
 
@@ -59,7 +59,7 @@ int reportDrillError(const std::string& message)
     return exitUnknown;
 }
 
-Status parseShardFlag(std::string_view text, lab::drill::DrillOptions& options)
+Status parseShardFlag(std::string_view text, drill::DrillOptions& options)
 {
     constexpr std::size_t shardsMax = 1000;
     const auto parseNumber = [](std::string_view digits, std::size_t& out) {
@@ -74,44 +74,44 @@ Status parseShardFlag(std::string_view text, lab::drill::DrillOptions& options)
     return {};
 }
 
-Result<deploy::DrillInput> readDrillInputFromServers(const DrillArguments& request)
+Result<rootcause::DrillInput> readDrillInputFromServers(const DrillArguments& request)
 {
     const auto cluster = queryServers(request.inputs, request.queryOptions);
     HALAB_TRY(cluster);
     const auto& servers = cluster->observation.servers;
-    if (std::ranges::none_of(servers, &running::ObservedServer::isAvailable))
+    if (std::ranges::none_of(servers, &observe::ObservedServer::isAvailable))
         return fail(ErrorKind::Network,
             joined(servers, "\n", [](const auto& server) { return server.address.text() + ": " + server.error; }));
     if (!cluster->unqueried.empty())
         terminal::errorPage("Not asked, although they belong to the cluster (--follow asks them):\n" +
             formatDiscoveredServers(cluster->unqueried));
-    auto input = running::copyClusterForDrill(cluster->observation);
+    auto input = observe::copyClusterForDrill(cluster->observation);
     HALAB_TRY(input);
     for (const auto& server : cluster->unqueried)
         input->untestedNotes.push_back(server.address.text() + " was not asked, so the drill runs without it.");
     return input;
 }
 
-Result<deploy::DrillInput> readDrillInput(const Disk& disk, const DrillArguments& request)
+Result<rootcause::DrillInput> readDrillInput(const Disk& disk, const DrillArguments& request)
 {
     const auto& names = request.inputs;
     if (const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {}))
-        return deploy::loadLabDrillInput(disk, *lab, request.timing);
+        return rootcause::loadLabDrillInput(disk, *lab, request.timing);
     if (!request.timing.empty())
         return fail(ErrorKind::InvalidInput, "--timing is for labs, and " + names.front() + " is no lab");
     if (std::ranges::any_of(names, looksLikeAddress))
         return readDrillInputFromServers(request);
     const auto source = readDeploymentFiles(disk, names, request.fileOptions);
     HALAB_TRY(source);
-    auto input = deploy::makeDrillInput(*source);
+    auto input = rootcause::makeDrillInput(*source);
     for (const Error& error : source->errors)
         if (input || error.toString() != input.error().toString())
             reportDrillError(error.toString());
     if (input)
         return input;
-    if (const auto selected = deploy::selectDeployment(*source); selected && !selected->otherNames.empty())
+    if (const auto selected = convert::selectDeployment(*source); selected && !selected->otherNames.empty())
         input.error().message += "\nThis concerns " + selected->name +
-            ". For another deployment: " + deploy::commandForDeployment(source->options, selected->otherNames.front());
+            ". For another deployment: " + convert::commandForDeployment(source->options, selected->otherNames.front());
     input.error().message += "\nTry: " + suggestNextCommand(*source, input.error());
     return input;
 }
@@ -127,14 +127,14 @@ void showDrillProgress(std::size_t done, std::size_t total, const std::string& l
 
 /// Records in `output` which findings .halab.yaml accepts, and warns about entries that match no finding.
 void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, const DrillArguments& request,
-    const deploy::DrillInput& input, DrillOutput& output)
+    const rootcause::DrillInput& input, DrillOutput& output)
 {
-    using deploy::lint::matchesAcceptPattern;
+    using lint::matchesAcceptPattern;
     const auto& report = output.result.report;
     if (file.entries.empty())
         return;
     output.acceptFileName = file.fileName;
-    const auto aliases = deploy::listFindingAliases(input, report.findings);
+    const auto aliases = rootcause::listFindingAliases(input, report.findings);
     for (const auto& entry : file.entries) {
         const auto matchesId = [&](const std::string& id) { return matchesAcceptPattern(entry.drill, id); };
         const auto matchesPath = [&](const std::string& name) {
@@ -152,7 +152,7 @@ void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, co
             isUsed = true;
         }
         if (!entry.drill.empty() && !isUsed && matchesAllInputs && report.isComplete && request.options.shards == 1)
-            reportDrillError(deploy::lint::formatCompilerLocation(entry.location) + ": this drill has no finding " +
+            reportDrillError(lint::formatCompilerLocation(entry.location) + ": this drill has no finding " +
                 entry.drill + " to accept");
     }
 }
@@ -171,14 +171,14 @@ std::string uniqueRecordingFileName(std::string id, std::set<std::string>& usedN
     return name + ".halab";
 }
 
-Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& folder, DrillOutput& output)
+Status saveRecordings(const drill::Scenario& scenario, const std::string& folder, DrillOutput& output)
 {
     const auto& findings = output.result.report.findings;
     std::set<std::string> usedNames;
     std::vector<std::pair<std::string, std::string>> files; // Path and content of each recording.
     for (std::size_t i = 0; i < findings.size(); ++i) {
         showDrillProgress(i, findings.size(), "recordings");
-        const auto step = beginRecording(scenario, findings[i]);
+        const auto step = lab::beginRecording(scenario, findings[i]);
         std::optional<Result<std::string>> bytes;
         while (!bytes && !wasInterrupted())
             bytes = step();
@@ -226,7 +226,7 @@ int runDrill(const DrillArguments& request)
         firstPrometheus == servers.end() ? SourceLocation{.file = request.inputs.front()} : firstPrometheus->location;
 
     watchInterrupt();
-    deploy::DeploymentDrill drill(std::move(*input), request.options);
+    rootcause::DeploymentDrill drill(std::move(*input), request.options);
     const auto progress = [&] {
         showDrillProgress(
             drill.completedRunCount(), drill.runCount(), drill.isAnalyzing() ? "runs; looking for causes" : "runs");
@@ -264,8 +264,8 @@ int drillDeployment(const Arguments& arguments)
     long long failures = 1, seed = 1, cores = 0;
     std::string shard = "1/1";
     std::vector<std::string> formats;
-    formats.reserve(deploy::lint::outputFormats.size());
-    for (const auto& format : deploy::lint::outputFormats)
+    formats.reserve(lint::outputFormats.size());
+    for (const auto& format : lint::outputFormats)
         formats.emplace_back(format.name);
     Flags flags("halab drill", drillDescription);
     flags.integer("failures", failures, 1, 2, "How many failures at once: 1, or 2 to try pairs of them as well.");

@@ -19,9 +19,8 @@ namespace halab::app {
 
 namespace {
 
-using deploy::lint::formatCompilerLocation;
-using lab::drill::DrillCell, lab::drill::DrillFinding, lab::drill::promises, lab::drill::DrillReport,
-    lab::drill::DrillRow;
+using drill::DrillCell, drill::DrillFinding, drill::promises, drill::DrillReport, drill::DrillRow;
+using lint::formatCompilerLocation;
 
 /// Returns the indexes of the drill's findings, grouped by root cause. Omits unavoidable findings, and findings that
 /// the user has marked as accepted.
@@ -69,7 +68,7 @@ std::string formatRunCounts(const DrillOutput& output)
     return out + ", seed " + std::to_string(options.seed) + ".";
 }
 
-std::string formatQuotedLocation(const deploy::QuotedLocation& quoted)
+std::string formatQuotedLocation(const rootcause::QuotedLocation& quoted)
 {
     return "         " +
         escapeLineForDisplay(formatCompilerLocation(quoted.location) +
@@ -77,7 +76,7 @@ std::string formatQuotedLocation(const deploy::QuotedLocation& quoted)
         "\n";
 }
 
-std::string formatChangedLines(const deploy::DrillRepair& repair)
+std::string formatChangedLines(const rootcause::DrillRepair& repair)
 {
     std::string out;
     for (const auto& lines : repair.changedLines) {
@@ -90,7 +89,7 @@ std::string formatChangedLines(const deploy::DrillRepair& repair)
     return out;
 }
 
-std::string formatCause(const deploy::RootCause& cause)
+std::string formatCause(const rootcause::RootCause& cause)
 {
     return wrapSanitizedParagraph("  Why:   ", cause.explanation.text) +
         joined(cause.locations, "", formatQuotedLocation) + wrapSanitizedParagraph("  Helps: ", cause.advice) +
@@ -155,11 +154,11 @@ void shortenPath(std::string& path)
         path.replace(0, slash, "…");
 }
 
-std::optional<deploy::RootCause> withShortPaths(const deploy::RootCause* cause)
+std::optional<rootcause::RootCause> withShortPaths(const rootcause::RootCause* cause)
 {
     if (cause == nullptr)
         return std::nullopt;
-    deploy::RootCause out = *cause;
+    rootcause::RootCause out = *cause;
     for (auto& quoted : out.locations)
         shortenPath(quoted.location.file);
     for (std::size_t i = 0; out.repair && i < out.repair->changedLines.size(); ++i)
@@ -188,7 +187,7 @@ std::string formatIdList(
 }
 
 /// Formats a cause in at most `linesMax` lines. A repair is shown only if it worked.
-std::string formatBriefCause(const deploy::RootCause& cause, std::size_t linesMax)
+std::string formatBriefCause(const rootcause::RootCause& cause, std::size_t linesMax)
 {
     std::string out;
     for (std::size_t paragraphLines = 3; paragraphLines > 0; --paragraphLines) {
@@ -407,7 +406,7 @@ void writeStringArray(json::Writer& out, std::string_view key, const std::vector
     out.endArray();
 }
 
-void writeFailures(json::Writer& out, const std::vector<lab::drill::DrillFailure>& failures)
+void writeFailures(json::Writer& out, const std::vector<drill::DrillFailure>& failures)
 {
     out.key("failures").beginArray();
     for (const auto& failure : failures)
@@ -419,7 +418,7 @@ void writeFailures(json::Writer& out, const std::vector<lab::drill::DrillFailure
     out.endArray();
 }
 
-void writeCause(json::Writer& out, const deploy::RootCause& cause)
+void writeCause(json::Writer& out, const rootcause::RootCause& cause)
 {
     out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
     out.field("why", cause.explanation.text).field("helps", cause.advice).key("places").beginArray();
@@ -492,7 +491,7 @@ void writeRow(json::Writer& out, const DrillReport& report, const DrillRow& row)
     out.endObject().endObject();
 }
 
-void writeDelivery(json::Writer& out, const lab::drill::DeliveryRow& row)
+void writeDelivery(json::Writer& out, const drill::DeliveryRow& row)
 {
     static constexpr std::array states{"arrives", "discarded", "not-judged", "not-sent", "not-received", "muted",
         "inhibited", "send-fails", "cannot-fire"};
@@ -546,35 +545,35 @@ std::string renderDrillJson(const DrillOutput& output)
 
 /// Returns a lint rule that represents the drill promise (a tested guarantee) named `id`. Code-scanning formats expect
 /// each finding to have a rule.
-const deploy::lint::LintRule* promiseRule(std::string_view id)
+const lint::LintRule* promiseRule(std::string_view id)
 {
     static const auto meanings = [] {
         std::array<std::string, promises.size()> out;
-        std::ranges::transform(promises, out.begin(), lab::drill::describePromise);
+        std::ranges::transform(promises, out.begin(), drill::describePromise);
         return out;
     }();
     static const auto rules = [] {
-        std::vector<deploy::lint::LintRule> out;
+        std::vector<lint::LintRule> out;
         out.reserve(promises.size());
         for (const auto promise : promises)
             out.push_back({.id = keywordOf(promise),
-                .severity = deploy::lint::Severity::Error,
+                .severity = lint::Severity::Error,
                 .description = meanings.at(indexOf(promise)),
                 .consequence = "A simulated run broke this promise.",
                 .fix = "halab drill --save FOLDER writes a recording of that run.",
                 .evidence = {},
-                .requirements = deploy::lint::RuleRequirements()});
+                .requirements = lint::RuleRequirements()});
         return out;
     }();
-    return &rules.at(indexOf(*lab::drill::parsePromise(id)));
+    return &rules.at(indexOf(*drill::parsePromise(id)));
 }
 
 /// Converts the drill result to the common input of the SARIF, GitHub and JUnit writers.
-deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
+lint::CiReport buildDrillListing(const DrillOutput& output)
 {
     const DrillReport& report = output.result.report;
     const bool isJudged = output.exitCode() != exitUnknown;
-    deploy::lint::CiReport out{.tool = "halab drill",
+    lint::CiReport out{.tool = "halab drill",
         .findings = {},
         .lookUpRule = promiseRule,
         .actionVerb = "tried",
@@ -590,7 +589,7 @@ deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
         };
         const auto tried = cause != nullptr && cause->repair ? cause->repair->resultText : "";
         out.findings.push_back({.rule = std::string(keywordOf(report.findings[group.front()].promise)),
-            .severity = deploy::lint::Severity::Error,
+            .severity = lint::Severity::Error,
             .location = cause != nullptr && !cause->locations.empty() ? cause->locations.front().location
                                                                       : output.defaultLocation,
             .message = joined(group, " ", describeFinding),
@@ -610,7 +609,7 @@ deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
 int DrillOutput::exitCode() const
 {
     const auto& report = result.report;
-    if (report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated)
+    if (report.outcome == drill::DrillReport::Outcome::NotEvaluated)
         return exitUnknown;
     if (!groupOpenFindings(*this).empty())
         return exitFail;

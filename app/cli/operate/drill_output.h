@@ -12,8 +12,8 @@
 namespace halab::app {
 
 struct DrillOutput {
-    deploy::DeploymentDrillResult result;
-    lab::drill::DrillOptions options = {};
+    rootcause::DeploymentDrillResult result;
+    drill::DrillOptions options = {};
     SourceLocation defaultLocation = {}; ///< Used for findings without a source location.
     /// For each accepted finding, the reason given in .halab.yaml. Keyed by index in DrillReport::findings.
     std::map<std::size_t, std::string> acceptanceReasons = {};
@@ -25,7 +25,7 @@ struct DrillOutput {
     /// Returns 0 (pass), 1 (an avoidable finding that is not accepted) or 2 (inconclusive). A drill cannot pass if it
     /// was interrupted, if nothing was evaluated, or if the deployment notifies nobody.
     int exitCode() const;
-    /// Returns the report in `format`, a name from deploy::lint::outputFormats.
+    /// Returns the report in `format`, a name from lint::outputFormats.
     std::string render(std::string_view format) const;
 };
 

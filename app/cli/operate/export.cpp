@@ -44,7 +44,7 @@ int reportExportUsageError(const std::string& message)
 
 void printExportTargets()
 {
-    for (const deploy::ExportTarget& target : deploy::exportTargets())
+    for (const exports::ExportTarget& target : exports::exportTargets())
         terminal::line(
             std::string(target.name) + std::string(22 - target.name.size(), ' ') + std::string(target.description));
 }
@@ -62,43 +62,43 @@ Result<deploy::Deployment> readExportSource(const std::string& name, const Deplo
             if (isSet)
                 terminal::errorPage(
                     std::string("warning: ") + flag + " has no effect. It is for a deployment, and this is a lab.\n");
-        const auto cluster = deploy::readLabFolder(disk, *lab);
+        const auto cluster = convert::readLabFolder(disk, *lab);
         HALAB_TRY(cluster);
-        return deploy::restoreImportedSettings(disk, *lab, *cluster);
+        return convert::restoreImportedSettings(disk, *lab, *cluster);
     }
     if (!isReadablePath(name))
         return tl::unexpected(lab.error());
     const auto input = readDeploymentFiles(disk, {name}, fileOptions);
     HALAB_TRY(input);
-    auto selected = deploy::selectDeployment(*input);
+    auto selected = convert::selectDeployment(*input);
     HALAB_TRY(selected);
     for (const Error& error : input->errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
     return std::move(selected->deployment);
 }
 
-Status validateExportOptions(const deploy::ExportOptions& options)
+Status validateExportOptions(const exports::ExportOptions& options)
 {
     for (const std::string& machine : options.machineAddresses)
-        if (!deploy::validateMachineAddress(machine))
+        if (!exports::validateMachineAddress(machine))
             return fail(ErrorKind::InvalidInput,
                 "--machine takes an IP address, such as 192.0.2.11 or 2001:db8::11, not '" + machine + "'");
-    if (const auto status = deploy::validateExportName(options.name); !options.name.empty() && !status)
+    if (const auto status = exports::validateExportName(options.name); !options.name.empty() && !status)
         return fail(ErrorKind::InvalidInput, "--name: " + status.error().message);
-    if (const auto status = deploy::validateNamespace(options.nameSpace); !options.nameSpace.empty() && !status)
+    if (const auto status = exports::validateNamespace(options.nameSpace); !options.nameSpace.empty() && !status)
         return fail(ErrorKind::InvalidInput, "--namespace: " + status.error().message);
     for (const auto& [flag, text] :
         {std::pair{"--notifications", options.notificationUrl}, std::pair{"--heartbeat", options.heartbeatUrl}}) {
-        if (!text.empty() && !deploy::validateReceiverUrl(text))
+        if (!text.empty() && !exports::validateReceiverUrl(text))
             return fail(
                 ErrorKind::InvalidInput, std::string(flag) + " takes a URL that starts with http:// or https://");
     }
     return {};
 }
 
-void warnAboutUnusedOptions(const deploy::ExportResult& exported)
+void warnAboutUnusedOptions(const exports::ExportResult& exported)
 {
-    using Option = deploy::UnusedOption::Option;
+    using Option = exports::UnusedOption::Option;
     for (const auto& [option, reason] : exported.unusedOptions)
         terminal::errorPage(std::string("warning: ") +
             (option == Option::NotificationUrl       ? "--notifications"
@@ -107,9 +107,9 @@ void warnAboutUnusedOptions(const deploy::ExportResult& exported)
             " has no effect. " + reason + "\n");
 }
 
-void printExportSummary(const deploy::ExportResult& exported, const SavedExport& saved, const std::string& folder)
+void printExportSummary(const exports::ExportResult& exported, const SavedExport& saved, const std::string& folder)
 {
-    for (const deploy::ExportSummaryLine& line : deploy::summarizeExport(exported)) {
+    for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
         terminal::line(line.text);
         for (const std::string& detail : line.details)
             terminal::line("  " + detail);
@@ -120,20 +120,20 @@ void printExportSummary(const deploy::ExportResult& exported, const SavedExport&
         "Wrote " + std::to_string(exported.files.size()) + " files to " + folder + ". " + exported.runbook.title + ".");
     if (!saved.leftovers.empty())
         terminal::line("Other files in this folder, which are not part of this export: " +
-            deploy::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
+            convert::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
 }
 
 /// Tests the exported files in a simulation, and returns `exported` with the results added. On a terminal, prints a
 /// progress line for each guarantee that is tested.
-deploy::ExportResult runTrialWithProgress(deploy::ExportResult exported)
+exports::ExportResult runTrialWithProgress(exports::ExportResult exported)
 {
     std::size_t lastReported = 0;
     const bool isTerminal = isatty(STDERR_FILENO) == 1;
-    return deploy::runExportTrial(
-        std::move(exported), [&](deploy::ExportPromise promise, std::size_t done, std::size_t total) {
+    return export_trial::runExportTrial(
+        std::move(exported), [&](exports::ExportPromise promise, std::size_t done, std::size_t total) {
             if (isTerminal && std::exchange(lastReported, done + 1) != done + 1)
                 terminal::errorPage("Trying " + std::to_string(done + 1) + " of " + std::to_string(total) + ": " +
-                    deploy::describePromise(promise) + "\n");
+                    exports::describePromise(promise) + "\n");
             return true;
         });
 }
@@ -142,12 +142,12 @@ deploy::ExportResult runTrialWithProgress(deploy::ExportResult exported)
 
 int exportLab(const Arguments& arguments)
 {
-    deploy::ExportOptions options;
+    exports::ExportOptions options;
     std::string target = "compose", timings = "production", folder;
     std::vector<std::string> names;
     bool mayReplace = false, wantsList = false, wantsTrial = true, acceptsLosses = false;
     std::vector<std::string> targetNames;
-    for (const deploy::ExportTarget& candidate : deploy::exportTargets())
+    for (const exports::ExportTarget& candidate : exports::exportTargets())
         targetNames.emplace_back(candidate.name);
     Flags flags("halab export", exportDescription);
     flags.choice("target", target, targetNames, "How the servers will run. --list describes the targets.");
@@ -181,7 +181,7 @@ int exportLab(const Arguments& arguments)
     flags.offer("timing", [] { return std::vector<Flags::Offer>(); }); // Only the choices apply, not the lab's timings.
     flags.offer("target", [] {
         std::vector<Flags::Offer> offers;
-        for (const deploy::ExportTarget& candidate : deploy::exportTargets())
+        for (const exports::ExportTarget& candidate : exports::exportTargets())
             offers.push_back({std::string(candidate.name), std::string(candidate.description)});
         return offers;
     });
@@ -208,11 +208,11 @@ int exportLab(const Arguments& arguments)
         terminal::error("halab export", error.toString() + suffix);
         return 1;
     };
-    fileOptions.command = "halab export --target=" + target + " --output=" + deploy::quotedForShell(folder);
+    fileOptions.command = "halab export --target=" + target + " --output=" + exports::quotedForShell(folder);
     const auto deployment = readExportSource(names.front(), fileOptions);
     if (!deployment)
         return reportError(deployment.error());
-    auto exported = deploy::exportWithDiagram(*deployment, *deploy::findExportTarget(target), options);
+    auto exported = convert::exportWithDiagram(*deployment, *exports::findExportTarget(target), options);
     if (!exported)
         return reportError(exported.error());
     const ExportFolderState state = exportFolderState(folder);
@@ -228,7 +228,7 @@ int exportLab(const Arguments& arguments)
     const bool hasOpenLosses = exported->alertVerdicts.hasLosses() && !acceptsLosses;
     terminal::line(hasOpenLosses ? "Next: read which alerts are lost in " + folder +
                 "/REPORT.md. To do without them, export again with --replace --accept-lost-alerts."
-                                 : deploy::describeNextStep(*exported, folder + "/README.md"));
+                                 : exports::describeNextStep(*exported, folder + "/README.md"));
     if (!exported->newErrors.empty())
         return reportError(fail(ErrorKind::InvalidInput,
             "do not apply these files: they have an error that the input lacks: " + exported->newErrors.front())

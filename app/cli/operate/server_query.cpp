@@ -16,7 +16,7 @@ namespace {
 bool canPromptUser() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0; }
 
 /// Prompts for permission to query `servers`. Returns true only if the answer starts with "y" or "Y".
-bool confirmDiscoveredServers(const std::vector<running::DiscoveredServer>& servers)
+bool confirmDiscoveredServers(const std::vector<observe::DiscoveredServer>& servers)
 {
     terminal::errorPage(
         "These servers also belong to the cluster:\n" + formatDiscoveredServers(servers) + "Ask them, too? [y/N] ");
@@ -38,7 +38,7 @@ void ServerQueryOptions::registerFlags(Flags& flags)
         "promtool.");
 }
 
-std::string formatDiscoveredServers(const std::vector<running::DiscoveredServer>& servers)
+std::string formatDiscoveredServers(const std::vector<observe::DiscoveredServer>& servers)
 {
     std::string out;
     for (const auto& server : servers)
@@ -50,8 +50,8 @@ std::string formatDiscoveredServers(const std::vector<running::DiscoveredServer>
 
 bool looksLikeAddress(const std::string& argument)
 {
-    return running::hasHttpScheme(argument) ||
-        (running::isAddressWithoutScheme(argument) && !makeMachineHost()->host().disk().exists(argument));
+    return observe::hasHttpScheme(argument) ||
+        (observe::isAddressWithoutScheme(argument) && !makeMachineHost()->host().disk().exists(argument));
 }
 
 Result<ObservedCluster> queryServers(const std::vector<std::string>& addresses, const ServerQueryOptions& options)
@@ -71,7 +71,7 @@ Result<ObservedCluster> queryServers(const std::vector<std::string>& addresses, 
 }
 
 Result<std::string> copyRunningCluster(
-    const std::vector<std::string>& addresses, const ServerQueryOptions& options, deploy::ClusterNotes& notes)
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, convert::ClusterNotes& notes)
 {
     const auto cluster = queryServers(addresses, options);
     HALAB_TRY(cluster);
@@ -89,7 +89,7 @@ int openClusterCopyInWindow(const Arguments& arguments)
     constexpr std::string_view configFlag = "--http.config.file";
     for (std::size_t i = 0; i < arguments.size(); ++i) {
         const std::string& argument = arguments[i];
-        if (running::hasHttpScheme(argument))
+        if (observe::hasHttpScheme(argument))
             addresses.push_back(argument);
         else if (argument == "--follow")
             options.followDiscovered = true;
@@ -100,7 +100,7 @@ int openClusterCopyInWindow(const Arguments& arguments)
         else
             windowArguments.push_back(argument);
     }
-    deploy::ClusterNotes notes;
+    convert::ClusterNotes notes;
     const auto folder = copyRunningCluster(addresses, options, notes);
     if (!folder) {
         terminal::error("halab", folder.error().toString());

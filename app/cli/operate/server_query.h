@@ -29,12 +29,12 @@ bool looksLikeAddress(const std::string& argument);
 Result<ObservedCluster> queryServers(const std::vector<std::string>& addresses, const ServerQueryOptions& options);
 
 /// Returns one line per server, such as "  http://alertmanager-2:9093, named by prometheus-1".
-std::string formatDiscoveredServers(const std::vector<running::DiscoveredServer>& servers);
+std::string formatDiscoveredServers(const std::vector<observe::DiscoveredServer>& servers);
 
 /// Writes a copy of the running cluster as a lab and returns its folder. Lists the omitted servers on standard error.
 /// `notes` receives remarks about the copy.
 Result<std::string> copyRunningCluster(
-    const std::vector<std::string>& addresses, const ServerQueryOptions& options, deploy::ClusterNotes& notes);
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, convert::ClusterNotes& notes);
 
 /// Runs `halab http://prometheus-1:9090 … [window flags]`: copies the running cluster and opens the copy in the GUI.
 /// Returns the exit code.

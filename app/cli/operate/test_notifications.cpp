@@ -54,7 +54,7 @@ int testNotifications(const Arguments& arguments)
     if (const auto status = junitFile.empty() ? Status() : checkReportFile(junitFile); !status)
         return reportError(status.error().message);
     const auto machine = makeMachineHost();
-    const auto suites = deploy::routetest::runTests(machine->host(), files,
+    const auto suites = routetest::runTests(machine->host(), files,
         {.out = format == "text" ? terminal::page : terminal::errorPage, .error = terminal::errorPage},
         {.configFile = configFile,
             .casePatterns = runPatterns,

@@ -50,23 +50,23 @@ int reportWatchError(const std::string& message)
 }
 
 /// Parses the value of --log: "NAME=PATH" or just a path.
-running::WatchedLogFile parseLogArgument(const std::string& argument)
+observe::WatchedLogFile parseLogArgument(const std::string& argument)
 {
     const auto equals = argument.find('=');
     const bool isNamed = equals != std::string::npos && equals > 0 && argument.find('/') > equals;
-    return isNamed ? running::WatchedLogFile{.path = argument.substr(equals + 1), .server = argument.substr(0, equals)}
-                   : running::WatchedLogFile{.path = argument, .server = {}};
+    return isNamed ? observe::WatchedLogFile{.path = argument.substr(equals + 1), .server = argument.substr(0, equals)}
+                   : observe::WatchedLogFile{.path = argument, .server = {}};
 }
 
-Result<running::WatchOptions> buildWatchOptions(const WatchArguments& parsed, const Disk& disk)
+Result<observe::WatchOptions> buildWatchOptions(const WatchArguments& parsed, const Disk& disk)
 {
-    running::WatchOptions out;
+    observe::WatchOptions out;
     out.followsDiscoveredServers = parsed.followDiscovered;
     out.interval = parsed.interval;
     auto clientOptions = loadClientOptions(parsed.httpConfigFile);
     HALAB_TRY(clientOptions);
     out.apiClient = std::move(*clientOptions);
-    auto servers = running::parseServerAddresses(parsed.addresses);
+    auto servers = observe::parseServerAddresses(parsed.addresses);
     HALAB_TRY(servers);
     out.servers = std::move(*servers);
     for (const auto& argument : parsed.logs) {
@@ -86,9 +86,9 @@ public:
     {
     }
 
-    void printPoll(running::WatchLoop& watch)
+    void printPoll(observe::WatchLoop& watch)
     {
-        const auto readErrors = running::formatReadErrors(watch.watcher().lastPoll());
+        const auto readErrors = observe::formatReadErrors(watch.watcher().lastPoll());
         if (std::exchange(m_isFirstPoll, false)) {
             printDuplicateAddresses(watch.observation());
             printState(watch.watcher());
@@ -96,11 +96,11 @@ public:
             printNewReadErrors(readErrors);
         }
         m_readErrors = readErrors;
-        const auto columns = running::serverNameWidth(watch.watcher());
+        const auto columns = observe::serverNameWidth(watch.watcher());
         for (const auto& event : watch.takeEvents()) {
             if (m_arguments.isJson)
-                terminal::line(running::formatWatchEventJson(event));
-            else if (const auto text = running::formatWatchEvent(event, columns))
+                terminal::line(observe::formatWatchEventJson(event));
+            else if (const auto text = observe::formatWatchEvent(event, columns))
                 terminal::line(*text);
         }
         for (const auto& [path, error] : watch.logErrors())
@@ -111,18 +111,18 @@ public:
     }
 
 private:
-    static void printDuplicateAddresses(const running::ClusterObservation& observation)
+    static void printDuplicateAddresses(const observe::ClusterObservation& observation)
     {
         for (const auto& server : observation.servers)
             for (const auto& other : server.aliasAddresses)
                 terminal::error("halab watch", other.text() + " leads to " + server.name + ", too. It is shown once");
     }
 
-    void printState(const running::ClusterWatcher& watcher) const
+    void printState(const observe::ClusterWatcher& watcher) const
     {
         if (m_arguments.isJson)
-            return terminal::line(running::formatClusterStateJson(watcher));
-        for (const auto& line : running::formatClusterState(watcher))
+            return terminal::line(observe::formatClusterStateJson(watcher));
+        for (const auto& line : observe::formatClusterState(watcher))
             terminal::line(line);
         if (!m_arguments.isOnce)
             terminal::line("");
@@ -138,7 +138,7 @@ private:
 
     /// Analyzes the Alertmanagers' logs and prints the explanations of their notifications. With --once, prints the
     /// full analysis. Otherwise prints only new explanations.
-    void printExplanations(const running::ClusterWatcher& watcher)
+    void printExplanations(const observe::ClusterWatcher& watcher)
     {
         const auto history = watcher.logs().history();
         if (history.events.empty())
@@ -202,13 +202,13 @@ private:
 };
 
 /// Returns 0 if the alerts and targets of all servers were read, 2 if no server responded, and 1 otherwise.
-int watchOnceExitCode(const running::ClusterWatcher& watcher)
+int watchOnceExitCode(const observe::ClusterWatcher& watcher)
 {
     const auto& servers = watcher.lastPoll().servers;
     const auto up = std::ranges::count_if(servers, [](const auto& server) { return server.second.isUp; });
     const auto isFullyRead = [](const auto& server) {
-        return server.second.hasCurrentData(running::WatchTopic::Alerts) &&
-            server.second.hasCurrentData(running::WatchTopic::Targets);
+        return server.second.hasCurrentData(observe::WatchTopic::Alerts) &&
+            server.second.hasCurrentData(observe::WatchTopic::Targets);
     };
     return up == 0 ? 2 : std::ranges::all_of(servers, isFullyRead) ? 0 : 1;
 }
@@ -220,13 +220,13 @@ int runWatch(const WatchArguments& parsed)
     auto options = buildWatchOptions(parsed, host.disk());
     if (!options)
         return reportWatchError(options.error().toString());
-    const auto piped = std::ranges::find(options->logs, stdinLogPath, &running::WatchedLogFile::path);
+    const auto piped = std::ranges::find(options->logs, stdinLogPath, &observe::WatchedLogFile::path);
     const auto pipedServer = piped == options->logs.end() ? std::string() : piped->server;
     std::unique_ptr<StdinReader> stdinReader;
     const bool isPiped = piped != options->logs.end();
-    std::erase_if(options->logs, [](const running::WatchedLogFile& log) { return log.path == stdinLogPath; });
+    std::erase_if(options->logs, [](const observe::WatchedLogFile& log) { return log.path == stdinLogPath; });
 
-    running::WatchLoop watch(host, std::move(*options));
+    observe::WatchLoop watch(host, std::move(*options));
     if (isPiped)
         stdinReader = std::make_unique<StdinReader>(
             [&](std::string_view text) { watch.addLog(stdinLogPath, pipedServer, text); });

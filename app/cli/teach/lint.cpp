@@ -55,8 +55,8 @@ bool lintNodeFiles(const Disk& disk, const std::string& folder)
         for (const auto& [path, source] : node.sources)
             input.files[deploy::resolvePath(folder, source)] = node.originalFiles.at(path);
     bool isValid = true;
-    for (const auto& finding : deploy::lint::checkDeployment(input)) {
-        if (!deploy::lint::isLoaderFinding(finding) || finding.severity != deploy::lint::Severity::Error)
+    for (const auto& finding : lint::checkDeployment(input)) {
+        if (!lint::isLoaderFinding(finding) || finding.severity != lint::Severity::Error)
             continue;
         isValid = false;
         terminal::line(finding.location.file + ":" + std::to_string(std::max(1, finding.location.line)) + ":" +

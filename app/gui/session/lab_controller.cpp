@@ -161,7 +161,7 @@ void LabController::resetRunState()
 void LabController::open(const lab::SessionOptions& options)
 {
     m_options = options;
-    if (links::isFromLink(options)) // a lab from a link is always simulated, whoever opens it
+    if (share::isFromLink(options)) // a lab from a link is always simulated, whoever opens it
         m_options.runtime = "simulated";
     const auto generation = beginOpening();
     Q_EMIT pauseChanged();

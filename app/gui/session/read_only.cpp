@@ -8,7 +8,7 @@ namespace halab::app {
 
 QString readOnlyReason(const lab::Snapshot& snapshot)
 {
-    return snapshot.runtime == running::watchedRuntime
+    return snapshot.runtime == observe::watchedRuntime
         ? QCoreApplication::translate("ReadOnly", "HA Lab only reads from running servers")
         : QString();
 }

@@ -25,7 +25,7 @@ Explainer::Explainer(WindowPages& pages, LabOpener& labs)
 void Explainer::connectReplay(StoryPage* page)
 {
     connect(page, &StoryPage::replayRequested, this,
-        [this](const deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels) {
+        [this](const convert::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels) {
             const auto peerTimeout = QString::fromStdString(formatGoDuration(message.peerTimeout));
             m_labs.openCluster(
                 clusterFromDuplicate(message, labels, tr("replay with --cluster.peer-timeout=%1").arg(peerTimeout)));

@@ -279,7 +279,7 @@ void LabPage::begin(const LabInfo& lab, int count)
     m_coursePosition = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
     if (lab.origin == LabInfo::Origin::Own || lab.origin == LabInfo::Origin::Class)
         m_coursePosition.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
-    else if (links::isFromLink(m_controller.options()))
+    else if (share::isFromLink(m_controller.options()))
         m_coursePosition.chapter = tr("From a link");
     m_hasStartedOver = m_isPresented = false;
     m_cluster->deactivate();
@@ -392,7 +392,7 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
 
 void LabPage::saveProgress(const lab::GuideView& guide)
 {
-    if (links::isFromLink(m_controller.options()))
+    if (share::isFromLink(m_controller.options()))
         return;
     LabProgress progress{.score = lab::normalizedScore(guide), .finished = guide.finished, .step = {}};
     const int step = guide.currentStep;

@@ -16,7 +16,7 @@
 #include <functional>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -26,7 +26,7 @@ using std::chrono::minutes;
 /// that the export writes for it.
 struct RouteTiming {
     std::string_view key, productionValue, comment;
-    EditReason reason;
+    deploy::EditReason reason;
 };
 
 constexpr std::array<RouteTiming, 3> routeTimings{{
@@ -46,7 +46,7 @@ inhibit_rules: []
 templates: []
 )";
 
-Duration durationAt(const YamlEditor& file, const YamlPath& path, Duration fallback)
+Duration durationAt(const deploy::YamlEditor& file, const deploy::YamlPath& path, Duration fallback)
 {
     const yaml::Node* value = file.at(path);
     return value != nullptr ? parseDuration(value->scalar).value_or(fallback) : fallback;
@@ -56,20 +56,20 @@ Duration durationAt(const YamlEditor& file, const YamlPath& path, Duration fallb
 /// - The configuration comes from a lab, and the interval is unrealistically short.
 /// - repeat_interval is at least as long as --data.retention, which cannot work.
 /// Otherwise a user's own intervals are kept, because they are deliberate.
-Status applyProductionTimings(YamlEditor& file, const ExportPlan& plan)
+Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan)
 {
     constexpr Duration realisticIntervalMin = std::chrono::hours{1};
     const std::string retention = plan.alertmanager.flagValue("data.retention", "120h");
     const Duration retentionDuration = parseGoDuration(retention).value_or(alertmanager::defaultRetention);
     for (const RouteTiming& timing : routeTimings) {
-        const YamlPath path{"route", std::string(timing.key)};
+        const deploy::YamlPath path{"route", std::string(timing.key)};
         const Duration recommended = *parseDuration(timing.productionValue);
         const Duration current = durationAt(file, path, recommended);
         const bool exceedsRetention = timing.key == "repeat_interval" && current >= retentionDuration;
         const bool isLabTiming = plan.isLab && current < recommended && current < realisticIntervalMin;
         if (!isLabTiming && !exceedsRetention)
             continue;
-        const EditReason& reason = exceedsRetention ? reasons::notificationRetention : timing.reason;
+        const deploy::EditReason& reason = exceedsRetention ? reasons::notificationRetention : timing.reason;
         HALAB_TRY(file.replace(path, timing.productionValue, reason));
         if (!timing.comment.empty())
             file.addCommentAbove(path, fillPlaceholders(timing.comment, {{"R", retention}}), reason);
@@ -80,9 +80,10 @@ Status applyProductionTimings(YamlEditor& file, const ExportPlan& plan)
 /// Raises each group_interval in `route` and its descendants that is not longer than `peerWaitMax`. `peerWaitMax` is
 /// how long the last Alertmanager waits for its peers before notifying. A user's heartbeat route is left unchanged,
 /// because an external service relies on its interval.
-Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlPath& route, Duration peerWaitMax)
+Status raiseGroupIntervals(
+    deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route, Duration peerWaitMax)
 {
-    const YamlPath interval = route / "group_interval", list = route / "routes";
+    const deploy::YamlPath interval = route / "group_interval", list = route / "routes";
     const bool isPreserved = !plan.isLab && isHeartbeatRoute(file, plan, route);
     if (!isPreserved && file.at(interval) != nullptr && durationAt(file, interval, minutes{5}) <= peerWaitMax)
         HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(2 * peerWaitMax), reasons::groupInterval));
@@ -93,12 +94,13 @@ Status raiseGroupIntervals(YamlEditor& file, const ExportPlan& plan, const YamlP
 }
 
 /// The chart always sets alertmanagerConfigSelector, with which the operator parses the file itself.
-void commentOutKeysRefusedByOperator(AnnotatedLines& lines, ExportPlan& plan)
+void commentOutKeysRefusedByOperator(deploy::AnnotatedLines& lines, ExportPlan& plan)
 {
     for (std::size_t steps = 0; steps < lines.size() + 100; ++steps) { // one edit per pass, since positions shift
-        const auto root = yaml::load(textOf(lines), {}, yaml::Dialect::GoV2);
-        const yaml::Node* key =
-            root ? kubernetes::findKeyRefusedByOperator(*root, kubernetes::OperatorRelease::Current) : nullptr;
+        const auto root = yaml::load(deploy::textOf(lines), {}, yaml::Dialect::GoV2);
+        const yaml::Node* key = root
+            ? deploy::kubernetes::findKeyRefusedByOperator(*root, deploy::kubernetes::OperatorRelease::Current)
+            : nullptr;
         const auto element = key != nullptr
             ? findElementByKey(*root, [&](const yaml::Node& other) { return &other == key; })
             : std::nullopt;
@@ -112,18 +114,18 @@ void commentOutKeysRefusedByOperator(AnnotatedLines& lines, ExportPlan& plan)
     }
 }
 
-Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServer& server, bool isShared)
+Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::DeployedServer& server, bool isShared)
 {
-    const ServerFile* main = mainConfigFile(server);
-    auto file = YamlEditor::open(main->document.text, main->path);
+    const deploy::ServerFile* main = mainConfigFile(server);
+    auto file = deploy::YamlEditor::open(main->document.text, main->path);
     HALAB_TRY(file);
     ConfigFiles out;
-    for (const ServerFile* referenced : filesReferencedBy(server, *main))
+    for (const deploy::ServerFile* referenced : filesReferencedBy(server, *main))
         out.push_back({.path = exportedRelativePath(plan.platform, *main, referenced->path),
-            .lines = linesOf(referenced->document.text),
+            .lines = deploy::linesOf(referenced->document.text),
             .isGenerated = false});
     for (std::size_t i = 0; file->at({"templates", std::to_string(i)}) != nullptr; ++i) {
-        const YamlPath path{"templates", std::to_string(i)};
+        const deploy::YamlPath path{"templates", std::to_string(i)};
         const std::string relativePath = exportedRelativePath(plan.platform, *main, file->at(path)->scalar);
         HALAB_TRY(file->replace(path, plan.platform.templatesFolder + relativePath, reasons::exportedPath));
     }
@@ -148,7 +150,7 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
     for (ExportedFile& written : out)
         redactRemainingSecrets(written.lines, plan, written.path);
     if (plan.platform.isForDebian)
-        commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Alertmanager, "alertmanager.yml");
+        commentOutKeysUnknownToDebian(out.back().lines, plan, deploy::ServerKind::Alertmanager, "alertmanager.yml");
     else if (plan.platform.isForChart())
         commentOutKeysRefusedByOperator(out.back().lines, plan);
     return out;
@@ -156,35 +158,35 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const DeployedServe
 
 } // namespace
 
-bool peerWaitFitsGroupIntervals(const DeployedServer& alertmanager, std::size_t clusterSize)
+bool peerWaitFitsGroupIntervals(const deploy::DeployedServer& alertmanager, std::size_t clusterSize)
 {
     constexpr Duration defaultTimeout = alertmanager::defaultPeerTimeout;
     const Duration peerWaitMax = static_cast<std::int64_t>(clusterSize - 1) *
         lint::durationOfFlag(alertmanager, "cluster.peer-timeout", defaultTimeout).value_or(defaultTimeout);
-    const std::function<bool(const DeployedRoute&)> fits = [&](const DeployedRoute& route) {
+    const std::function<bool(const deploy::DeployedRoute&)> fits = [&](const deploy::DeployedRoute& route) {
         return route.groupInterval > peerWaitMax && std::ranges::all_of(route.routes, fits);
     };
     return !alertmanager.alertmanager || fits(alertmanager.alertmanager->route);
 }
 
-Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan)
+Status planAlertmanagerFiles(const deploy::Deployment& deployment, ExportPlan& plan)
 {
     plan.labReceiverHost = findLabReceiver(deployment, plan);
-    std::vector<const DeployedServer*> servers;
+    std::vector<const deploy::DeployedServer*> servers;
     for (const PlannedServer& member : plan.alertmanager.members)
         if (member.server != nullptr)
             servers.push_back(member.server);
-    const auto textsOf = [](const DeployedServer& server) {
+    const auto textsOf = [](const deploy::DeployedServer& server) {
         return std::pair(mainConfigFile(server)->document.text, auxiliaryFileTexts(server));
     };
     const bool isSame = std::ranges::all_of(
-        servers, [&](const DeployedServer* server) { return textsOf(*server) == textsOf(*servers.front()); });
+        servers, [&](const deploy::DeployedServer* server) { return textsOf(*server) == textsOf(*servers.front()); });
     if (!isSame && plan.platform.isKubernetes)
         plan.omissionNotes.push_back("The files of the other Alertmanagers: they differ from those of " +
             servers.front()->name + ", but all pods of a kind use the same files.");
     if (isSame || plan.platform.isKubernetes)
         servers.resize(std::min<std::size_t>(servers.size(), 1));
-    for (const DeployedServer* server : servers) {
+    for (const deploy::DeployedServer* server : servers) {
         auto files = buildAlertmanagerFiles(plan, *server, servers.size() == 1);
         HALAB_TRY(files);
         plan.alertmanager.files.push_back(std::move(*files));
@@ -192,4 +194,4 @@ Status planAlertmanagerFiles(const Deployment& deployment, ExportPlan& plan)
     return {};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -10,7 +10,7 @@
 #include <functional>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -72,9 +72,9 @@ constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
 /// Decides how to export a flag, based on which releases support it. Debian 12 and 13 ship Prometheus 2.42 and 2.53,
 /// and Alertmanager 0.25 and 0.28. An unknown flag worked on the user's server, so the current images are assumed to
 /// support it.
-FlagRule::Action flagActionByRelease(ServerKind kind, std::string_view name)
+FlagRule::Action flagActionByRelease(deploy::ServerKind kind, std::string_view name)
 {
-    const bool isPrometheus = kind == ServerKind::Prometheus;
+    const bool isPrometheus = kind == deploy::ServerKind::Prometheus;
     const auto flag = isPrometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
     const int older = isPrometheus ? 242 : 25, newer = isPrometheus ? 253 : 28;
     if (flag && flag->isLabOnly())
@@ -86,7 +86,7 @@ FlagRule::Action flagActionByRelease(ServerKind kind, std::string_view name)
     return flag->existsIn(older) ? FlagRule::Action::Keep : FlagRule::Action::NeedsDebian13;
 }
 
-FlagRule findFlagRule(ServerKind kind, std::string_view flag)
+FlagRule findFlagRule(deploy::ServerKind kind, std::string_view flag)
 {
     const auto baseName = flag.starts_with("no-") ? flag.substr(3) : flag;
     const auto matches = [baseName](const FlagRule& candidate) {
@@ -96,7 +96,7 @@ FlagRule findFlagRule(ServerKind kind, std::string_view flag)
         const auto* found = std::ranges::find_if(rules, matches);
         return found == rules.end() ? FlagRule{baseName, flagActionByRelease(kind, baseName)} : *found;
     };
-    return kind == ServerKind::Prometheus ? firstMatch(prometheusFlagRules) : firstMatch(alertmanagerFlagRules);
+    return kind == deploy::ServerKind::Prometheus ? firstMatch(prometheusFlagRules) : firstMatch(alertmanagerFlagRules);
 }
 
 /// Values of --enable-feature that the export drops without a warning. Each is empty, specific to HA Lab, set by the
@@ -105,17 +105,17 @@ constexpr std::array<std::string_view, 7> ignoredFeatures{
     "", "agent", "expand-external-labels", "pass-over-unsupported", "promql-3", "utf8-mode", "utf8-names"};
 
 /// Returns true for a flag that the operator sets for its own needs.
-bool isOperatorDetail(const ServerGroup& group, const DeployedServer& server, const ServerFlag& flag)
+bool isOperatorDetail(const ServerGroup& group, const deploy::DeployedServer& server, const deploy::ServerFlag& flag)
 {
     if (!server.isOperatorManaged)
         return false;
     if (flag.name == "web.route-prefix")
         return flag.value.value == "/" && externalUrlPath(group).empty();
-    return flag.value.origin() == ValueOrigin::Default &&
+    return flag.value.origin() == deploy::ValueOrigin::Default &&
         (flag.name == "web.enable-lifecycle" || flag.name.starts_with("cluster."));
 }
 
-std::string formatFlag(const ServerFlag& flag)
+std::string formatFlag(const deploy::ServerFlag& flag)
 {
     return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
 }
@@ -188,9 +188,9 @@ void planArguments(
         if (reported.insert(sentence).second)
             omissionNotes.push_back(sentence);
     };
-    const auto isOnAllMembers = [&](const ServerFlag& flag) {
+    const auto isOnAllMembers = [&](const deploy::ServerFlag& flag) {
         return std::ranges::all_of(group.members, [&](const PlannedServer& member) {
-            const auto isSameFlag = [&](const ServerFlag& candidate) {
+            const auto isSameFlag = [&](const deploy::ServerFlag& candidate) {
                 return candidate.name == flag.name && candidate.value.value == flag.value.value;
             };
             return member.server == nullptr || std::ranges::any_of(member.server->flags, isSameFlag);
@@ -203,7 +203,7 @@ void planArguments(
     for (const PlannedServer& member : group.members) {
         if (member.server == nullptr)
             continue;
-        for (const ServerFlag& flag : member.server->flags) {
+        for (const deploy::ServerFlag& flag : member.server->flags) {
             const bool isSuperseded = // both flags existed until 3.0
                 flag.name == "storage.tsdb.retention" && member.server->flag("storage.tsdb.retention.time") != nullptr;
             if (flag.name == "like" || isSuperseded || isOperatorDetail(group, *member.server, flag))
@@ -241,4 +241,4 @@ void planArguments(
             "defaults suit real networks.");
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

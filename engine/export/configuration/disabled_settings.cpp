@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -21,7 +21,7 @@ struct LinePosition {
     std::size_t line = 0, byte = 0;
 };
 
-LinePosition linePositionOf(const AnnotatedLines& lines, const yaml::Node& node)
+LinePosition linePositionOf(const deploy::AnnotatedLines& lines, const yaml::Node& node)
 {
     const auto line = static_cast<std::size_t>(node.line - 1);
     std::string_view rest = lines[line].text;
@@ -30,12 +30,12 @@ LinePosition linePositionOf(const AnnotatedLines& lines, const yaml::Node& node)
     return {.line = line, .byte = lines[line].text.size() - rest.size()};
 }
 
-void changeLine(AnnotatedLine& line, std::string text, const EditReason& reason)
+void changeLine(deploy::AnnotatedLine& line, std::string text, const deploy::EditReason& reason)
 {
     if (line.text == text)
         return;
-    if (line.origin == AnnotatedLine::Origin::Unchanged) {
-        line.origin = AnnotatedLine::Origin::Changed;
+    if (line.origin == deploy::AnnotatedLine::Origin::Unchanged) {
+        line.origin = deploy::AnnotatedLine::Origin::Changed;
         line.originalText = line.text;
     }
     line.text = std::move(text);
@@ -44,7 +44,7 @@ void changeLine(AnnotatedLine& line, std::string text, const EditReason& reason)
 
 /// Deletes an element of a YAML flow collection, and one adjacent comma. The element cannot be commented out, because
 /// that would also disable the rest of the line.
-void removeFlowElement(AnnotatedLines& lines, LinePosition begin, const EditReason& reason)
+void removeFlowElement(deploy::AnnotatedLines& lines, LinePosition begin, const deploy::EditReason& reason)
 {
     int depth = 0;
     char quote = 0;
@@ -86,15 +86,15 @@ void removeFlowElement(AnnotatedLines& lines, LinePosition begin, const EditReas
 }
 
 /// Comments out all lines of the block that starts at `begin`.
-void commentOutBlock(AnnotatedLines& lines, LinePosition begin, bool isList, const EditReason& reason)
+void commentOutBlock(deploy::AnnotatedLines& lines, LinePosition begin, bool isList, const deploy::EditReason& reason)
 {
     std::size_t end = begin.line + 1;
     for (std::size_t i = end; i < lines.size(); ++i) {
         const std::string& text = lines[i].text;
-        const auto indent = indentOf(text);
+        const auto indent = deploy::indentOf(text);
         const bool isBlankOrComment = indent == text.size() || text[indent] == '#';
         const bool isInBlock =
-            indent > begin.byte || (isList && indent == begin.byte && isListItem(text.substr(indent)));
+            indent > begin.byte || (isList && indent == begin.byte && deploy::isListItem(text.substr(indent)));
         if (isInBlock && !isBlankOrComment)
             end = i + 1;
         else if (!isBlankOrComment)
@@ -128,7 +128,7 @@ std::optional<YamlElement> findElementByKey(
     return std::nullopt;
 }
 
-void disableElement(AnnotatedLines& lines, const YamlElement& element, const EditReason& reason)
+void disableElement(deploy::AnnotatedLines& lines, const YamlElement& element, const deploy::EditReason& reason)
 {
     LinePosition parent = linePositionOf(lines, *element.parent);
     const std::string& opening = lines[parent.line].text;
@@ -144,4 +144,4 @@ void disableElement(AnnotatedLines& lines, const YamlElement& element, const Edi
     commentOutBlock(lines, begin, element.key != nullptr && element.value->kind == yaml::Node::Kind::Sequence, reason);
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

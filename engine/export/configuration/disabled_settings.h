@@ -8,7 +8,7 @@
 #include <functional>
 #include <optional>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// A map entry or list item, and its parent.
 struct YamlElement {
@@ -23,6 +23,6 @@ std::optional<YamlElement> findElementByKey(
     const yaml::Node& node, const std::function<bool(const yaml::Node& key)>& matches);
 
 /// Comments out the element, or deletes it if its parent is in flow style. `element` must be parsed from `lines`.
-void disableElement(AnnotatedLines& lines, const YamlElement& element, const EditReason& reason);
+void disableElement(deploy::AnnotatedLines& lines, const YamlElement& element, const deploy::EditReason& reason);
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -7,11 +7,12 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
-bool dnsNameResolvesTo(const Deployment& deployment, const std::string& name, const DeployedServer& server)
+bool dnsNameResolvesTo(
+    const deploy::Deployment& deployment, const std::string& name, const deploy::DeployedServer& server)
 {
     const auto contains = [](const auto& list, const std::string& value) {
         return std::ranges::find(list, value) != list.end();
@@ -24,7 +25,8 @@ bool dnsNameResolvesTo(const Deployment& deployment, const std::string& name, co
 
 /// Resolves a dns_sd_configs list to the exported servers. Returns their addresses, quoted and comma-separated. Returns
 /// an empty string if any DNS name matches no exported server.
-std::string resolveDnsTargets(const Deployment& deployment, const ExportPlan& plan, const yaml::Node& dnsConfigs)
+std::string resolveDnsTargets(
+    const deploy::Deployment& deployment, const ExportPlan& plan, const yaml::Node& dnsConfigs)
 {
     std::string out;
     for (const yaml::Node& config : dnsConfigs.items) {
@@ -76,7 +78,7 @@ void replaceWithStaticConfigs(
 
 } // namespace
 
-std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text)
+std::string replaceDnsDiscovery(const deploy::Deployment& deployment, const ExportPlan& plan, const std::string& text)
 {
     const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
     if (!root || text.find("dns_sd_configs") == std::string::npos)
@@ -93,7 +95,7 @@ std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& 
     std::ranges::sort(
         replacements, std::greater{}, [](const auto& replacement) { return replacement.first->key.line; });
     std::vector<std::string> lines;
-    for (const AnnotatedLine& line : linesOf(text))
+    for (const deploy::AnnotatedLine& line : deploy::linesOf(text))
         lines.push_back(line.text);
     for (const auto& [member, targets] : replacements)
         replaceWithStaticConfigs(lines, *member, targets);
@@ -103,4 +105,4 @@ std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& 
     return yaml::load(out, {}, yaml::Dialect::GoV2) ? out : text;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

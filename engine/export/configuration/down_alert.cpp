@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <map>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -31,7 +31,7 @@ std::optional<model::Labels> upSeriesLabels(const std::string& address, const st
 {
     std::vector<model::Labels::Pair> pairs{
         {"__address__", address}, {"__scheme__", "http"}, {"__metrics_path__", "/metrics"}, {"job", job}};
-    for (const auto& [name, value] : stringMapOf(staticLabels))
+    for (const auto& [name, value] : deploy::stringMapOf(staticLabels))
         pairs.emplace_back(name, value);
     model::Labels labels = model::Labels::from(std::move(pairs));
     if (!prometheus::relabel(labels, rules))
@@ -48,13 +48,14 @@ std::optional<model::Labels> upSeriesLabels(const std::string& address, const st
 std::multimap<std::string, model::Labels> upSeriesByAddress(const yaml::Node& configuration)
 {
     std::multimap<std::string, model::Labels> out;
-    for (const yaml::Node& job : itemsOf(memberOf(&configuration, "scrape_configs"))) {
-        const auto rules = readRelabelling(memberOf(&job, "relabel_configs"));
-        const yaml::Node* name = memberOf(&job, "job_name");
-        for (const yaml::Node& group : itemsOf(memberOf(&job, "static_configs")))
-            for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
+    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&configuration, "scrape_configs"))) {
+        const auto rules = deploy::readRelabelling(deploy::memberOf(&job, "relabel_configs"));
+        const yaml::Node* name = deploy::memberOf(&job, "job_name");
+        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
+            for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
                 if (name != nullptr && rules)
-                    if (auto labels = upSeriesLabels(target.scalar, name->scalar, memberOf(&group, "labels"), *rules))
+                    if (auto labels =
+                            upSeriesLabels(target.scalar, name->scalar, deploy::memberOf(&group, "labels"), *rules))
                         out.emplace(target.scalar, std::move(*labels));
     }
     return out;
@@ -109,16 +110,17 @@ bool reachesIntegration(
     std::map<std::string, std::string> labels;
     for (const auto& [name, value] : seriesLabels)
         labels.emplace(name, value);
-    for (const auto& [name, value] : stringMapOf(ruleLabels))
+    for (const auto& [name, value] : deploy::stringMapOf(ruleLabels))
         labels[name] = value;
     labels["alertname"] = alert;
     labels.erase(model::metricNameLabel);
-    const DeployedServer* server = plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
+    const deploy::DeployedServer* server =
+        plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
     if (server == nullptr || !server->alertmanager)
         return true;
     const auto routes = server->alertmanager->matchingRoutes(labels);
-    return routes.empty() || std::ranges::any_of(routes, [&](const DeployedRoute* route) {
-        const DeployedReceiver* receiver = server->alertmanager->receiver(route->receiver.value);
+    return routes.empty() || std::ranges::any_of(routes, [&](const deploy::DeployedRoute* route) {
+        const deploy::DeployedReceiver* receiver = server->alertmanager->receiver(route->receiver.value);
         return receiver == nullptr || !receiver->integrations.empty();
     });
 }
@@ -128,15 +130,16 @@ bool reachesIntegration(
 std::string firstNotifyingAlert(const ExportPlan& plan, const OutageSimulation& simulation, const ConfigFiles& files)
 {
     for (const ExportedFile& file : files) {
-        const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2);
-        for (const yaml::Node& group : itemsOf(root ? memberOf(&*root, "groups") : nullptr))
-            for (const yaml::Node& rule : itemsOf(memberOf(&group, "rules"))) {
-                const yaml::Node *alert = memberOf(&rule, "alert"), *expression = memberOf(&rule, "expr");
+        const auto root = yaml::load(deploy::textOf(file.lines), file.path, yaml::Dialect::GoV2);
+        for (const yaml::Node& group : deploy::itemsOf(root ? deploy::memberOf(&*root, "groups") : nullptr))
+            for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
+                const yaml::Node *alert = deploy::memberOf(&rule, "alert"),
+                                 *expression = deploy::memberOf(&rule, "expr");
                 if (alert == nullptr || expression == nullptr ||
-                    durationOf(memberOf(&rule, "for")).value_or(Duration{}) > maxDownAlertFor)
+                    deploy::durationOf(deploy::memberOf(&rule, "for")).value_or(Duration{}) > maxDownAlertFor)
                     continue;
                 for (const model::Labels& seriesLabels : simulation.newResultsDuringOutage(expression->scalar))
-                    if (reachesIntegration(plan, alert->scalar, memberOf(&rule, "labels"), seriesLabels))
+                    if (reachesIntegration(plan, alert->scalar, deploy::memberOf(&rule, "labels"), seriesLabels))
                         return alert->scalar;
             }
     }
@@ -163,7 +166,7 @@ std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& co
     std::string alertName;
     for (const PlannedServer& member : plan.prometheus.members) {
         const OutageSimulation simulation(
-            series, member.host + ":" + std::to_string(defaultWebPort(ServerKind::Prometheus)));
+            series, member.host + ":" + std::to_string(defaultWebPort(deploy::ServerKind::Prometheus)));
         alertName = firstNotifyingAlert(plan, simulation, files);
         if (alertName.empty())
             return {};
@@ -176,7 +179,7 @@ std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& confi
     const auto series = upSeriesByAddress(configuration);
     std::set<std::string> jobs, instances;
     for (const PlannedServer& member : plan.prometheus.members) {
-        const std::string address = member.host + ":" + std::to_string(defaultWebPort(ServerKind::Prometheus));
+        const std::string address = member.host + ":" + std::to_string(defaultWebPort(deploy::ServerKind::Prometheus));
         const auto found = series.find(address);
         instances.emplace(found == series.end() ? address : found->second.get("instance"));
         if (found != series.end())
@@ -185,4 +188,4 @@ std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& confi
     return "up{" + (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances) + "}";
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

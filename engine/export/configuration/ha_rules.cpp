@@ -8,7 +8,7 @@
 #include <functional>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -88,21 +88,22 @@ constexpr std::array<std::string_view, 14> severitiesByUrgency{"page", "critical
 
 /// Returns the severity values used in rule labels and in the routes' equality matchers. Skips "none", "info" and
 /// templated values.
-std::set<std::string> collectSeverities(const Deployment& deployment)
+std::set<std::string> collectSeverities(const deploy::Deployment& deployment)
 {
     std::set<std::string> out;
     const auto add = [&](const std::string& value) {
         if (value != "none" && value != "info" && value.find_first_of("{$") == std::string::npos && !value.empty())
             out.insert(value);
     };
-    const std::function<void(const DeployedRoute&)> addFromRoute = [&](const DeployedRoute& route) {
+    const std::function<void(const deploy::DeployedRoute&)> addFromRoute = [&](const deploy::DeployedRoute& route) {
         for (const model::Matcher& matcher : route.matchers)
             if (matcher.name() == "severity" && matcher.type() == model::Matcher::Type::Equal)
                 add(matcher.value());
         std::ranges::for_each(route.routes, addFromRoute);
     };
-    for (const DeployedServer& server : deployment.servers) {
-        for (const AlertRule& alert : server.prometheus ? server.prometheus->alerts : std::vector<AlertRule>())
+    for (const deploy::DeployedServer& server : deployment.servers) {
+        for (const deploy::AlertRule& alert :
+            server.prometheus ? server.prometheus->alerts : std::vector<deploy::AlertRule>())
             if (const auto severity = alert.labels.find("severity"); severity != alert.labels.end())
                 add(severity->second);
         if (server.alertmanager)
@@ -113,7 +114,7 @@ std::set<std::string> collectSeverities(const Deployment& deployment)
 
 } // namespace
 
-std::string findPagingSeverity(const Deployment& deployment)
+std::string findPagingSeverity(const deploy::Deployment& deployment)
 {
     const auto known = collectSeverities(deployment);
     for (const std::string_view value : severitiesByUrgency)
@@ -138,4 +139,4 @@ std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
             {"HOLDS", formatDuration(options.forDuration)}});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -22,31 +22,33 @@ relabel_configs:
 )";
 
 /// Returns the settings with which Prometheus finds the pods behind an entry of `alerting.alertmanagers`.
-yaml::Node alertmanagerDiscoveryOf(const yaml::Node& endpoint, const std::vector<SourceValue>& knownPods)
+yaml::Node alertmanagerDiscoveryOf(const yaml::Node& endpoint, const std::vector<deploy::SourceValue>& knownPods)
 {
     if (!knownPods.empty())
         return parseResolvedYaml("static_configs:\n- targets:\n" +
-            joined(knownPods, "", [](const SourceValue& pod) { return "  - " + yaml::quoteScalar(pod.value) + "\n"; }));
+            joined(knownPods, "",
+                [](const deploy::SourceValue& pod) { return "  - " + yaml::quoteScalar(pod.value) + "\n"; }));
     const std::string nameSpace = memberText(&endpoint, "namespace");
     return parseResolvedYaml(fillPlaceholders(serviceDiscoveryTemplate,
         {{"PORT",
-             kubernetes::numberOf(memberOf(&endpoint, "port")) ? "pod_container_port_number" : "endpoint_port_name"},
+             deploy::kubernetes::numberOf(deploy::memberOf(&endpoint, "port")) ? "pod_container_port_number"
+                                                                               : "endpoint_port_name"},
             {"REGEX",
                 yaml::quoteScalar((nameSpace.empty() ? ".+" : nameSpace) + ";" + memberText(&endpoint, "name") + ";" +
                     memberText(&endpoint, "port"))}}));
 }
 
-void completeAlertingSettings(const PrometheusSetup& setup, const yaml::Node& spec, yaml::Node& settings)
+void completeAlertingSettings(const deploy::PrometheusSetup& setup, const yaml::Node& spec, yaml::Node& settings)
 {
-    auto entries = itemsOf(memberAt(&settings, "alerting.alertmanagers"));
-    const auto& endpoints = itemsOf(memberAt(&spec, "alerting.alertmanagers"));
+    auto entries = deploy::itemsOf(memberAt(&settings, "alerting.alertmanagers"));
+    const auto& endpoints = deploy::itemsOf(memberAt(&spec, "alerting.alertmanagers"));
     for (std::size_t i = 0; i < std::min(entries.size(), setup.alertmanagers.size()); ++i)
-        kubernetes::mergePatch(
+        deploy::kubernetes::mergePatch(
             entries[i], alertmanagerDiscoveryOf(endpoints[i], setup.alertmanagers[i].targets.staticTargets));
-    const auto& moreEntries = itemsOf(memberOf(&spec, "additionalAlertManagerConfigs"));
+    const auto& moreEntries = deploy::itemsOf(deploy::memberOf(&spec, "additionalAlertManagerConfigs"));
     entries.insert(entries.end(), moreEntries.begin(), moreEntries.end());
-    auto rules = itemsOf(memberOf(&spec, "additionalAlertRelabelConfigs"));
-    const yaml::Node* label = memberOf(&spec, "replicaExternalLabelName");
+    auto rules = deploy::itemsOf(deploy::memberOf(&spec, "additionalAlertRelabelConfigs"));
+    const yaml::Node* label = deploy::memberOf(&spec, "replicaExternalLabelName");
     if (const std::string name = label != nullptr ? label->scalar : "prometheus_replica"; !name.empty())
         rules.insert(rules.begin(), parseResolvedYaml("regex: " + yaml::quoteScalar(name) + "\naction: labeldrop"));
     if (!rules.empty())
@@ -56,7 +58,7 @@ void completeAlertingSettings(const PrometheusSetup& setup, const yaml::Node& sp
 }
 
 /// Moves the flags and the TLS settings from `settings` to the server.
-void applyOperatorFlags(yaml::Node& settings, DeployedServer& server)
+void applyOperatorFlags(yaml::Node& settings, deploy::DeployedServer& server)
 {
     const auto add = [&](const std::string& name, const std::string& value) {
         server.flags.push_back({.name = name, .value = {.value = value, .location = server.location}});
@@ -73,32 +75,32 @@ void applyOperatorFlags(yaml::Node& settings, DeployedServer& server)
     for (const SecurityFileKind& kind : securityFileKinds) {
         const yaml::Node content = takeMember(settings, kind.name);
         const std::string path = "/etc/" + programName(server.kind) + "/web_config/" + std::string(kind.name) + ".yml";
-        std::erase_if(server.flags, [&](const ServerFlag& flag) {
-            return flag.name == kind.flag && (flag.value.origin() == ValueOrigin::Default || !content.isNull());
+        std::erase_if(server.flags, [&](const deploy::ServerFlag& flag) {
+            return flag.name == kind.flag && (flag.value.origin() == deploy::ValueOrigin::Default || !content.isNull());
         });
         if (content.isNull())
             continue;
         add(std::string(kind.flag), path);
         server.files.push_back({.path = path,
-            .document = makeDocument(formatYaml(content), {.file = server.location.file}),
+            .document = deploy::makeDocument(formatYaml(content), {.file = server.location.file}),
             .mountLocation = server.location});
     }
 }
 
 /// Records the variables of the server's container, and the fields and chart values that nothing else reads.
-void readRemainingFields(yaml::Node spec, DeployedServer& server)
+void readRemainingFields(yaml::Node spec, deploy::DeployedServer& server)
 {
     const std::string program = programName(server.kind);
     auto& others = server.platform.others;
-    for (yaml::Node container : itemsOf(memberOf(&spec, "containers"))) {
+    for (yaml::Node container : deploy::itemsOf(deploy::memberOf(&spec, "containers"))) {
         const std::string name = takeMember(container, "name").scalar;
         const yaml::Node variables = name == program ? takeMember(container, "env") : yaml::Node{};
         for (const yaml::Node& variable : variables.items)
             server.environment[memberText(&variable, "name")] = {.value = memberText(&variable, "value"),
                 .location = server.location,
-                .known = memberOf(&variable, "value") != nullptr};
+                .known = deploy::memberOf(&variable, "value") != nullptr};
         if (!container.members.empty())
-            others["container " + name] = canonicalYaml(container);
+            others["container " + name] = deploy::canonicalYaml(container);
     }
     std::erase_if(spec.members, [](const yaml::Member& member) { // these have become flags and settings
         const std::string& key = member.key.scalar;
@@ -117,57 +119,59 @@ void readRemainingFields(yaml::Node spec, DeployedServer& server)
         "enabled config stringConfig templateFiles " + program + "Spec", prefix + program + ".");
 }
 
-Status resolveOperatorServer(DeployedServer& server)
+Status resolveOperatorServer(deploy::DeployedServer& server)
 {
     if (!server.operatorGeneratedFiles.empty())
         server.files = server.operatorGeneratedFiles;
     yaml::Node spec = *server.platform.operatorSpec;
     if (const yaml::Node more = takeMember(spec, "additionalConfig"); !more.members.empty())
-        kubernetes::mergePatch(spec, more);
+        deploy::kubernetes::mergePatch(spec, more);
     yaml::Node settings = fromOperatorFields(server.kind, spec);
     applyOperatorFlags(settings, server);
     readRemainingFields(spec, server);
     if (server.prometheus)
         completeAlertingSettings(*server.prometheus, spec, settings);
-    const ServerFile* main = mainConfigFile(server);
-    for (ServerFile& file : server.files) {
-        SourceDocument& document = file.document;
+    const deploy::ServerFile* main = mainConfigFile(server);
+    for (deploy::ServerFile& file : server.files) {
+        deploy::SourceDocument& document = file.document;
         std::string text = document.text;
         if (&file == main && document.root) {
             // The user's lines in chart values have comments, but lack the defaults of the chart.
-            auto editor = YamlEditor::open(document.originalText.empty() ? text : document.originalText, file.path);
+            auto editor =
+                deploy::YamlEditor::open(document.originalText.empty() ? text : document.originalText, file.path);
             HALAB_TRY(editor);
             HALAB_TRY(addMissingMembers(*editor, server.prometheus ? settings : *document.root, {}));
-            text = textOf(editor->lines());
+            text = deploy::textOf(editor->lines());
         }
-        if (server.platform.chartValues && server.prometheus && memberOf(document.root.get(), "groups") == nullptr)
+        if (server.platform.chartValues && server.prometheus &&
+            deploy::memberOf(document.root.get(), "groups") == nullptr)
             replaceAll(text, escapedHelmBraces, "{{");
         if (text != document.text)
-            document = makeDocument(text, document.location);
+            document = deploy::makeDocument(text, document.location);
     }
     return {};
 }
 
 /// Turns `storage.tsdb.retention` of prometheus.yml into the flags that it overrides (Prometheus 3.13,
 /// cmd/prometheus/main.go).
-void applyRetentionSettings(DeployedServer& server)
+void applyRetentionSettings(deploy::DeployedServer& server)
 {
-    const ServerFile* main = server.kind == ServerKind::Prometheus ? mainConfigFile(server) : nullptr;
+    const deploy::ServerFile* main = server.kind == deploy::ServerKind::Prometheus ? mainConfigFile(server) : nullptr;
     for (const std::string key : {"time", "size"}) {
         const std::string name = "storage.tsdb.retention." + key;
         const yaml::Node* value = main != nullptr ? memberAt(main->document.root.get(), name) : nullptr;
         if (value == nullptr)
             continue;
-        std::erase_if(server.flags, [&](const ServerFlag& flag) { return flag.name == name; });
-        server.flags.push_back({.name = name, .value = scalarOf(value, main->document.location.file)});
+        std::erase_if(server.flags, [&](const deploy::ServerFlag& flag) { return flag.name == name; });
+        server.flags.push_back({.name = name, .value = deploy::scalarOf(value, main->document.location.file)});
     }
 }
 
 } // namespace
 
-Result<Deployment> withoutOperator(Deployment deployment)
+Result<deploy::Deployment> withoutOperator(deploy::Deployment deployment)
 {
-    for (DeployedServer& server : deployment.servers) {
+    for (deploy::DeployedServer& server : deployment.servers) {
         if (server.platform.operatorSpec)
             HALAB_TRY(resolveOperatorServer(server));
         applyRetentionSettings(server);
@@ -175,4 +179,4 @@ Result<Deployment> withoutOperator(Deployment deployment)
     return deployment;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -14,7 +14,7 @@
 #include <iterator>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -26,12 +26,12 @@ const std::string* findScalarMember(const yaml::Node& node, std::string_view key
 
 /// Returns the YAML path of every `targets` list under static_configs. Searches the entries of the YAML list at the
 /// path `list`, such as scrape_configs.
-std::vector<YamlPath> staticTargetPaths(const YamlEditor& file, const YamlPath& list)
+std::vector<deploy::YamlPath> staticTargetPaths(const deploy::YamlEditor& file, const deploy::YamlPath& list)
 {
-    std::vector<YamlPath> out;
+    std::vector<deploy::YamlPath> out;
     const yaml::Node* jobs = file.at(list);
     for (std::size_t i = 0; jobs != nullptr && i < jobs->items.size(); ++i) {
-        const YamlPath configs = list / i / "static_configs";
+        const deploy::YamlPath configs = list / i / "static_configs";
         const yaml::Node* staticConfigs = file.at(configs);
         for (std::size_t k = 0; staticConfigs != nullptr && k < staticConfigs->items.size(); ++k)
             if (file.at(configs / k / "targets") != nullptr)
@@ -40,7 +40,7 @@ std::vector<YamlPath> staticTargetPaths(const YamlEditor& file, const YamlPath& 
     return out;
 }
 
-std::set<std::string> listValuesAt(const YamlEditor& file, const YamlPath& list)
+std::set<std::string> listValuesAt(const deploy::YamlEditor& file, const deploy::YamlPath& list)
 {
     std::set<std::string> out;
     if (const yaml::Node* node = file.at(list))
@@ -52,13 +52,14 @@ std::set<std::string> listValuesAt(const YamlEditor& file, const YamlPath& list)
 /// Returns whether the job rewrites __address__, so that its targets are probed through an exporter.
 bool isProbeJob(const yaml::Node& job)
 {
-    return std::ranges::any_of(itemsOf(memberOf(&job, "relabel_configs")),
-        [](const yaml::Node& rule) { return scalarOf(memberOf(&rule, "target_label"), {}).value == "__address__"; });
+    return std::ranges::any_of(deploy::itemsOf(deploy::memberOf(&job, "relabel_configs")), [](const yaml::Node& rule) {
+        return deploy::scalarOf(deploy::memberOf(&rule, "target_label"), {}).value == "__address__";
+    });
 }
 
 /// Returns true if the exported servers can be added to this target list. The list must have no extra labels. Its job
 /// must have only basic settings: no relabelling, TLS or authentication.
-bool isPlainTargetList(const YamlEditor& file, const YamlPath& list)
+bool isPlainTargetList(const deploy::YamlEditor& file, const deploy::YamlPath& list)
 {
     static const std::set<std::string> plainKeys{
         "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "honor_timestamps"};
@@ -67,12 +68,12 @@ bool isPlainTargetList(const YamlEditor& file, const YamlPath& list)
             (member.key.scalar == "scheme" && member.value.scalar == "http");
     };
     return std::ranges::all_of(file.at({list[0], list[1]})->members, isPlain) &&
-        file.at(YamlPath(list.begin(), list.end() - 1) / "labels") == nullptr;
+        file.at(deploy::YamlPath(list.begin(), list.end() - 1) / "labels") == nullptr;
 }
 
-const YamlPath alertmanagersPath{"alerting", "alertmanagers"};
-const YamlPath scrapeConfigsPath{"scrape_configs"};
-const YamlPath externalLabelsPath{"global", "external_labels"};
+const deploy::YamlPath alertmanagersPath{"alerting", "alertmanagers"};
+const deploy::YamlPath scrapeConfigsPath{"scrape_configs"};
+const deploy::YamlPath externalLabelsPath{"global", "external_labels"};
 
 } // namespace
 
@@ -85,7 +86,7 @@ std::string PrometheusConfigEditor::translateAddress(const std::string& address)
     if (!lint::isLoopback(host))
         return exportedAddress(plan, address);
     if (port == lint::webPortOf(server) && !plan.platform.isForDebian)
-        return host + ":" + std::to_string(defaultWebPort(ServerKind::Prometheus));
+        return host + ":" + std::to_string(defaultWebPort(deploy::ServerKind::Prometheus));
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (member.server != nullptr && port == lint::webPortOf(*member.server) &&
@@ -96,8 +97,8 @@ std::string PrometheusConfigEditor::translateAddress(const std::string& address)
 
 Status PrometheusConfigEditor::rewriteAddresses()
 {
-    for (const YamlPath& list : {alertmanagersPath, scrapeConfigsPath}) {
-        for (const YamlPath& targets : staticTargetPaths(file, list)) {
+    for (const deploy::YamlPath& list : {alertmanagersPath, scrapeConfigsPath}) {
+        for (const deploy::YamlPath& targets : staticTargetPaths(file, list)) {
             const std::size_t count = file.at(targets)->items.size();
             for (std::size_t i = 0; i < count; ++i)
                 if (const auto newAddress = translateAddress(file.at(targets)->items[i].scalar); !newAddress.empty())
@@ -114,7 +115,7 @@ Status PrometheusConfigEditor::rewriteAddresses()
             if (!newAddress || newAddress->first.empty())
                 continue;
             url->host = newAddress->first;
-            HALAB_TRY(file.replace(YamlPath{key} / i / "url", url->toString(), reasons::exportedName));
+            HALAB_TRY(file.replace(deploy::YamlPath{key} / i / "url", url->toString(), reasons::exportedName));
         }
     }
     return {};
@@ -122,14 +123,14 @@ Status PrometheusConfigEditor::rewriteAddresses()
 
 Status PrometheusConfigEditor::migrateObsoleteSettings()
 {
-    const auto count = [this](const YamlPath& path) {
+    const auto count = [this](const deploy::YamlPath& path) {
         return file.at(path) == nullptr ? std::size_t{0} : file.at(path)->items.size();
     };
     for (std::size_t i = 0; i < count(alertmanagersPath); ++i)
-        if (const YamlPath version = alertmanagersPath / i / "api_version"; file.at(version) != nullptr)
+        if (const deploy::YamlPath version = alertmanagersPath / i / "api_version"; file.at(version) != nullptr)
             HALAB_TRY(file.replace(version, "v2", reasons::obsoleteSetting));
     for (std::size_t i = 0; !plan.platform.isForDebian && i < count(scrapeConfigsPath); ++i)
-        if (const YamlPath old = scrapeConfigsPath / i / "scrape_classic_histograms"; file.at(old) != nullptr)
+        if (const deploy::YamlPath old = scrapeConfigsPath / i / "scrape_classic_histograms"; file.at(old) != nullptr)
             HALAB_TRY(file.replaceMember(
                 old, "always_scrape_classic_histograms", std::string(file.at(old)->scalar), reasons::obsoleteSetting));
     return {};
@@ -167,14 +168,14 @@ Status PrometheusConfigEditor::resolveLabelVariables()
 {
     const auto expandedLabels = lint::externalLabelsOf(server);
     const auto pod = server.environment.find("POD_NAME");
-    for (const auto& [name, value] : stringMapOf(file.at(externalLabelsPath))) {
-        const YamlPath path = externalLabelsPath / name;
-        const bool expandsVariables = lint::expandsExternalLabels(server) == Tristate::Yes;
+    for (const auto& [name, value] : deploy::stringMapOf(file.at(externalLabelsPath))) {
+        const deploy::YamlPath path = externalLabelsPath / name;
+        const bool expandsVariables = lint::expandsExternalLabels(server) == deploy::Tristate::Yes;
         const bool isPod = server.isOperatorManaged && pod != server.environment.end() &&
             (value == pod->second.value || value.find("$(POD_NAME)") != std::string::npos);
         const auto names = lint::variablesIn(value);
         const auto isSet = [&](const std::string& variable) {
-            return lint::hasVariable(server, variable) == Tristate::Yes;
+            return lint::hasVariable(server, variable) == deploy::Tristate::Yes;
         };
         if (isPod || (expandsVariables && isReplicaLabel(name, value))) {
             replicaLabelNames.insert(name);
@@ -194,8 +195,8 @@ Status PrometheusConfigEditor::resolveLabelVariables()
 
 Status PrometheusConfigEditor::removeEmptySections()
 {
-    for (const YamlPath& path :
-        {YamlPath{"rule_files"}, scrapeConfigsPath, alertmanagersPath, YamlPath{"alerting", "alert_relabel_configs"}})
+    for (const deploy::YamlPath& path : {deploy::YamlPath{"rule_files"}, scrapeConfigsPath, alertmanagersPath,
+             deploy::YamlPath{"alerting", "alert_relabel_configs"}})
         if (file.at(path) == nullptr)
             HALAB_TRY(file.removeMember(path));
     return {};
@@ -203,10 +204,10 @@ Status PrometheusConfigEditor::removeEmptySections()
 
 /// A glob for another folder is replaced with the names of its files. They end up next to prometheus.yml, which the
 /// glob would match, too.
-Status PrometheusConfigEditor::rewritePathList(const YamlPath& list, const std::string& folder)
+Status PrometheusConfigEditor::rewritePathList(const deploy::YamlPath& list, const std::string& folder)
 {
-    const ServerFile& main = *mainConfigFile(server);
-    const std::size_t count = itemsOf(file.at(list)).size();
+    const deploy::ServerFile& main = *mainConfigFile(server);
+    const std::size_t count = deploy::itemsOf(file.at(list)).size();
     for (std::size_t i = 0; i < count; ++i) {
         const std::string pattern = file.at(list)->items[i].scalar;
         const auto matches = filesMatching(server, pattern);
@@ -220,7 +221,7 @@ Status PrometheusConfigEditor::rewritePathList(const YamlPath& list, const std::
             HALAB_TRY(file.replace(list / i, folder + relative, reasons::exportedPath));
             continue;
         }
-        for (const ServerFile* match : matches)
+        for (const deploy::ServerFile* match : matches)
             HALAB_TRY(match == matches.front()
                     ? file.replace(list / i, pathOf(match->path), reasons::exportedPath)
                     : file.addItem(list, "- " + quotedForYaml(pathOf(match->path)) + "\n", reasons::exportedPath));
@@ -232,10 +233,10 @@ Status PrometheusConfigEditor::rewriteFilePaths()
 {
     HALAB_TRY(rewritePathList({"rule_files"}, {}));
     HALAB_TRY(rewritePathList({"scrape_config_files"}, {}));
-    for (const YamlPath& entries : {alertmanagersPath, scrapeConfigsPath})
-        for (std::size_t i = 0; i < itemsOf(file.at(entries)).size(); ++i)
-            for (std::size_t k = 0; k < itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
-                const YamlPath list = entries / i / "file_sd_configs" / k / "files";
+    for (const deploy::YamlPath& entries : {alertmanagersPath, scrapeConfigsPath})
+        for (std::size_t i = 0; i < deploy::itemsOf(file.at(entries)).size(); ++i)
+            for (std::size_t k = 0; k < deploy::itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
+                const deploy::YamlPath list = entries / i / "file_sd_configs" / k / "files";
                 HALAB_TRY(rewritePathList(list, plan.platform.targetsFolder));
             }
     return {};
@@ -265,7 +266,7 @@ Status PrometheusConfigEditor::ensureReplicaLabel(bool isShared)
 
 Status PrometheusConfigEditor::dropReplicaLabelsFromAlerts()
 {
-    const YamlPath path{"alerting", "alert_relabel_configs"};
+    const deploy::YamlPath path{"alerting", "alert_relabel_configs"};
     const yaml::Node* list = file.at(path);
     std::string missing;
     for (const std::string& label : replicaLabelNames) {
@@ -284,9 +285,9 @@ Status PrometheusConfigEditor::dropReplicaLabelsFromAlerts()
         "# Removes the label from alerts. Otherwise Alertmanager sees two different alerts, and notifies twice.\n"
         "- regex: " +
         missing + "\n  action: labeldrop\n";
-    return list != nullptr ? file.addItem(path, item, reasons::labelDrop, YamlEditor::InsertAt::First)
+    return list != nullptr ? file.addItem(path, item, reasons::labelDrop, deploy::YamlEditor::InsertAt::First)
                            : file.addMembers({"alerting"}, "alert_relabel_configs:\n" + item, reasons::labelDrop,
-                                 YamlEditor::InsertAt::First);
+                                 deploy::YamlEditor::InsertAt::First);
 }
 
 std::vector<std::string> PrometheusConfigEditor::missingAddresses(
@@ -306,7 +307,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
         "List every Alertmanager here. Do not use a load balancer: Alertmanagers do not share alerts with each other.";
     const auto lists = staticTargetPaths(file, alertmanagersPath);
     std::set<std::string> configured;
-    for (const YamlPath& list : lists)
+    for (const deploy::YamlPath& list : lists)
         configured.merge(listValuesAt(file, list));
     auto missing = missingAddresses(plan.alertmanager, configured);
     if (lists.empty()) {
@@ -323,8 +324,8 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
     // Replace load balancers and other proxies with the Alertmanagers' own addresses.
     for (std::size_t i = 0; i < file.at(lists.front())->items.size() && !missing.empty(); ++i) {
         const auto parts = splitHostPort(file.at(lists.front())->items[i].scalar);
-        const DeployedServer* proxy = parts ? deployment.server(parts->first) : nullptr;
-        const auto isServiceOfServers = [&](const ServiceFrontend& frontend) {
+        const deploy::DeployedServer* proxy = parts ? deployment.server(parts->first) : nullptr;
+        const auto isServiceOfServers = [&](const deploy::ServiceFrontend& frontend) {
             return parts &&
                 (containsValue(frontend.names, parts->first) ||
                     (frontend.names.size() == 1 &&
@@ -332,7 +333,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
 
                 containsValue(frontend.servers, plan.alertmanager.members.front().server->name);
         };
-        if (proxy != nullptr ? proxy->kind != ServerKind::Other
+        if (proxy != nullptr ? proxy->kind != deploy::ServerKind::Other
                              : std::ranges::none_of(deployment.frontends, isServiceOfServers))
             continue;
         HALAB_TRY(file.replace(lists.front() / i, missing.front(), reasons::everyAlertmanager));
@@ -342,7 +343,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
         HALAB_TRY(file.addItem(lists.front(), "- " + address + "\n", reasons::everyAlertmanager));
     if (plan.alertmanager.size() > 1)
         file.addCommentAbove(
-            YamlPath(lists.front().begin(), lists.front().end() - 1), commentText, reasons::everyAlertmanager);
+            deploy::YamlPath(lists.front().begin(), lists.front().end() - 1), commentText, reasons::everyAlertmanager);
     return {};
 }
 
@@ -357,9 +358,9 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
     if (plan.prometheus.size() == 1)
         commentText = "Prometheus watches itself and the Alertmanagers";
     auto lists = staticTargetPaths(file, scrapeConfigsPath);
-    std::erase_if(lists, [&](const YamlPath& list) { return isProbeJob(*file.at({list[0], list[1]})); });
+    std::erase_if(lists, [&](const deploy::YamlPath& list) { return isProbeJob(*file.at({list[0], list[1]})); });
     std::set<std::string> scraped;
-    for (const YamlPath& list : lists)
+    for (const deploy::YamlPath& list : lists)
         scraped.merge(listValuesAt(file, list));
     // Both programs can share a job if they have the same route prefix, TLS settings and credentials.
     struct MissingTargets {
@@ -375,18 +376,18 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
     }
     for (const auto& [path, clientYaml, addresses] : missing) {
         const bool isFirst = &path == &missing.front().path;
-        if (const YamlPath* bestList = clientYaml.empty() ? findListWithMostServers(lists, path) : nullptr) {
+        if (const deploy::YamlPath* bestList = clientYaml.empty() ? findListWithMostServers(lists, path) : nullptr) {
             for (const std::string& address : addresses)
                 HALAB_TRY(file.addItem(*bestList, "- " + address + "\n", reasons::selfMonitoring));
             if (isFirst)
-                file.addCommentAbove(
-                    YamlPath(bestList->begin(), bestList->end() - 1), commentText + ".", reasons::selfMonitoring);
+                file.addCommentAbove(deploy::YamlPath(bestList->begin(), bestList->end() - 1), commentText + ".",
+                    reasons::selfMonitoring);
         } else if (!addresses.empty()) {
             std::string name = isFirst ? "high-availability" : "high-availability-alertmanagers";
             const auto hasName = [&](const yaml::Node& job) {
-                return scalarOf(memberOf(&job, "job_name"), {}).value == name;
+                return deploy::scalarOf(deploy::memberOf(&job, "job_name"), {}).value == name;
             };
-            while (std::ranges::any_of(itemsOf(file.at(scrapeConfigsPath)), hasName))
+            while (std::ranges::any_of(deploy::itemsOf(file.at(scrapeConfigsPath)), hasName))
                 name += "-2";
             std::string block = "- job_name: " + name + "\n" +
                 (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
@@ -401,12 +402,12 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
     return {};
 }
 
-const YamlPath* PrometheusConfigEditor::findListWithMostServers(
-    const std::vector<YamlPath>& lists, const std::string& metricsPath) const
+const deploy::YamlPath* PrometheusConfigEditor::findListWithMostServers(
+    const std::vector<deploy::YamlPath>& lists, const std::string& metricsPath) const
 {
-    const YamlPath* bestList = nullptr;
+    const deploy::YamlPath* bestList = nullptr;
     std::size_t fewestMissing = plan.prometheus.size() + plan.alertmanager.size();
-    for (const YamlPath& list : lists) {
+    for (const deploy::YamlPath& list : lists) {
         if (!isPlainTargetList(file, list))
             continue;
         const yaml::Node* jobMetricsPath = file.at({list[0], list[1], "metrics_path"});
@@ -424,7 +425,7 @@ const YamlPath* PrometheusConfigEditor::findListWithMostServers(
 
 Status PrometheusConfigEditor::addRuleFile(const std::string& fileName)
 {
-    const YamlPath path{"rule_files"};
+    const deploy::YamlPath path{"rule_files"};
     const auto patterns = listValuesAt(file, path);
     const auto matches = [&](const std::string& pattern) {
         return pattern == fileName || pattern == "*.yml" || pattern == "*";
@@ -435,4 +436,4 @@ Status PrometheusConfigEditor::addRuleFile(const std::string& fileName)
                                     : file.addMembers({}, "\nrule_files:\n- " + fileName + "\n", reasons::haRules);
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

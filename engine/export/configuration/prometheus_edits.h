@@ -10,14 +10,14 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// Edits one server's prometheus.yml step by step. Each step preserves settings that are already correct.
 struct PrometheusConfigEditor {
-    const Deployment& deployment;
+    const deploy::Deployment& deployment;
     const ExportPlan& plan;
-    const DeployedServer& server; ///< The server that owns the file.
-    YamlEditor file;
+    const deploy::DeployedServer& server; ///< The server that owns the file.
+    deploy::YamlEditor file;
     std::set<std::string> replicaLabelNames; ///< External labels that differ between servers with the same targets.
     /// True if the external labels that identify a site already differ between all servers.
     bool hasUniqueSiteLabels = false;
@@ -43,7 +43,7 @@ struct PrometheusConfigEditor {
 
 private:
     /// Rewrites one list of paths and globs. `folder` is put before each.
-    Status rewritePathList(const YamlPath& list, const std::string& folder);
+    Status rewritePathList(const deploy::YamlPath& list, const std::string& folder);
     /// Returns the exported address of the server at `address`, or an empty string if there is none.
     std::string translateAddress(const std::string& address) const;
     /// Returns the "host:port" address of each server in `group`, omitting the addresses that are already in
@@ -53,7 +53,8 @@ private:
     /// Chooses the list of scrape targets to extend with the missing exported servers. Returns the list that already
     /// has the most exported servers, or nullptr if no list has any. A list qualifies only if its job scrapes
     /// `metricsPath` without extra labels, relabelling, TLS or authentication.
-    const YamlPath* findListWithMostServers(const std::vector<YamlPath>& lists, const std::string& metricsPath) const;
+    const deploy::YamlPath* findListWithMostServers(
+        const std::vector<deploy::YamlPath>& lists, const std::string& metricsPath) const;
     /// Returns whether an external label uses variables to distinguish replicas.
     bool isReplicaLabel(const std::string& label, const std::string& value) const;
 };
@@ -62,4 +63,4 @@ private:
 /// server_monitors.cpp.
 Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor);
 
-} // namespace halab::deploy
+} // namespace halab::exports

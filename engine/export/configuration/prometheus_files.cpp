@@ -16,28 +16,28 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
 /// Adapts a YAML file referenced by prometheus.yml, such as a rule file, for export. If the source is a lab, raises
 /// short `for` durations to `minForDuration`, unless the lab's timings are to be kept. Records in `plan` whether the
 /// file defines the heartbeat alert. Moves the secrets of scrape jobs to separate files.
-Result<AnnotatedLines> adaptReferencedYamlFile(
-    const ServerFile& file, Duration minForDuration, ExportPlan& plan, const std::string& ownFolder)
+Result<deploy::AnnotatedLines> adaptReferencedYamlFile(
+    const deploy::ServerFile& file, Duration minForDuration, ExportPlan& plan, const std::string& ownFolder)
 {
-    auto editor = YamlEditor::open(file.document.text, file.path);
+    auto editor = deploy::YamlEditor::open(file.document.text, file.path);
     if (!editor)
         editor.error().message += "; Prometheus 2 and 3 need this file in YAML";
     HALAB_TRY(editor);
     const yaml::Node* groups = editor->at({"groups"});
     for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
-        const YamlPath path = YamlPath{"groups"} / i / "rules";
+        const deploy::YamlPath path = deploy::YamlPath{"groups"} / i / "rules";
         const yaml::Node* list = editor->at(path);
         for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = editor->at(path)) {
-            const yaml::Node* name = memberOf(&list->items[k], "alert");
+            const yaml::Node* name = deploy::memberOf(&list->items[k], "alert");
             plan.hasOwnHeartbeat = plan.hasOwnHeartbeat || (name != nullptr && name->scalar == plan.heartbeatAlert);
-            const auto forDuration = durationOf(memberOf(&list->items[k], "for"));
+            const auto forDuration = deploy::durationOf(deploy::memberOf(&list->items[k], "for"));
             if (forDuration && *forDuration > Duration{} && *forDuration < minForDuration && plan.isLab &&
                 !plan.options->keepLabTimings)
                 HALAB_TRY(editor->replace(path / k / "for", formatDuration(minForDuration), reasons::forDuration));
@@ -45,27 +45,27 @@ Result<AnnotatedLines> adaptReferencedYamlFile(
     }
     if (editor->at({"scrape_configs"}) == nullptr) // otherwise it is one of scrape_config_files
         return editor->lines();
-    HALAB_TRY(moveSecretsToFiles(*editor, plan, ServerKind::Prometheus, ownFolder));
+    HALAB_TRY(moveSecretsToFiles(*editor, plan, deploy::ServerKind::Prometheus, ownFolder));
     return editor->lines();
 }
 
-Duration scrapeInterval(const YamlEditor& file)
+Duration scrapeInterval(const deploy::YamlEditor& file)
 {
     const yaml::Node* value = file.at({"global", "scrape_interval"});
     return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
 }
 
 /// Renames holt_winters() to its Prometheus 3.0 name, and enables the experimental feature that it needs there.
-void migrateHoltWinters(AnnotatedLines& lines, ExportPlan& plan)
+void migrateHoltWinters(deploy::AnnotatedLines& lines, ExportPlan& plan)
 {
     constexpr std::string_view oldName = "holt_winters(", newName = "double_exponential_smoothing(";
     const std::string flag = "--enable-feature=promql-experimental-functions";
-    for (AnnotatedLine& line : lines)
+    for (deploy::AnnotatedLine& line : lines)
         for (auto at = line.text.find(oldName); at != std::string::npos;
              at = line.text.find(oldName, at + newName.size())) {
-            if (line.origin == AnnotatedLine::Origin::Unchanged)
+            if (line.origin == deploy::AnnotatedLine::Origin::Unchanged)
                 line.originalText = line.text;
-            line.origin = AnnotatedLine::Origin::Changed;
+            line.origin = deploy::AnnotatedLine::Origin::Changed;
             line.reason = reasons::obsoleteSetting;
             line.text.replace(at, oldName.size(), newName);
             if (auto& arguments = plan.prometheus.arguments; std::ranges::find(arguments, flag) == arguments.end())
@@ -75,25 +75,25 @@ void migrateHoltWinters(AnnotatedLines& lines, ExportPlan& plan)
 
 /// Returns the number of exported Alertmanagers. If none is exported, counts the external Alertmanagers listed in
 /// `file`. An entry without static targets counts as one.
-std::size_t countConfiguredAlertmanagers(const YamlEditor& file, const ExportPlan& plan)
+std::size_t countConfiguredAlertmanagers(const deploy::YamlEditor& file, const ExportPlan& plan)
 {
     std::size_t out = plan.alertmanager.size();
     const yaml::Node* entries = out > 0 ? nullptr : file.at({"alerting", "alertmanagers"});
-    for (const yaml::Node& entry : itemsOf(entries)) {
+    for (const yaml::Node& entry : deploy::itemsOf(entries)) {
         std::size_t staticTargetCount = 0;
-        for (const yaml::Node& group : itemsOf(memberOf(&entry, "static_configs")))
-            staticTargetCount += itemsOf(memberOf(&group, "targets")).size();
+        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&entry, "static_configs")))
+            staticTargetCount += deploy::itemsOf(deploy::memberOf(&group, "targets")).size();
         out += std::max<std::size_t>(staticTargetCount, 1);
     }
     return out;
 }
 
 /// Returns all exported files of one server, with prometheus.yml last.
-Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPlan& plan, const DeployedServer& server,
-    const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
+Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& plan,
+    const deploy::DeployedServer& server, const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
 {
-    const ServerFile* main = mainConfigFile(server);
-    auto opened = YamlEditor::open(replaceDnsDiscovery(deployment, plan, main->document.text), main->path);
+    const deploy::ServerFile* main = mainConfigFile(server);
+    auto opened = deploy::YamlEditor::open(replaceDnsDiscovery(deployment, plan, main->document.text), main->path);
     HALAB_TRY(opened);
     if (plan.isLab && !plan.options->keepLabTimings)
         HALAB_TRY(applyProductionScrapeTimings(*opened, server, plan));
@@ -101,19 +101,19 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     const Duration minForDuration = 2 * scrapeInterval(*opened);
     ConfigFiles out;
     std::string haRulesFile = "ha.yml";
-    for (const ServerFile* file : filesReferencedBy(server, *main)) {
+    for (const deploy::ServerFile* file : filesReferencedBy(server, *main)) {
         const std::string path = exportedRelativePath(plan.platform, *main, file->path);
-        const bool isGenerated = file->document.text.starts_with(kubernetes::generatedRulesHeader);
+        const bool isGenerated = file->document.text.starts_with(deploy::kubernetes::generatedRulesHeader);
         if (isGenerated)
             continue; // regenerated below
         haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;
         const bool isRules = path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules");
         auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, ownFolder)
-                             : Result<AnnotatedLines>(linesOf(file->document.text));
+                             : Result<deploy::AnnotatedLines>(deploy::linesOf(file->document.text));
         HALAB_TRY(lines);
         redactRemainingSecrets(*lines, plan, path);
-        if (isRules && plan.platform.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
-            commentOutKeysUnknownToDebian(*lines, plan, ServerKind::Prometheus, path);
+        if (isRules && plan.platform.isForDebian && deploy::memberOf(file->document.root.get(), "groups") != nullptr)
+            commentOutKeysUnknownToDebian(*lines, plan, deploy::ServerKind::Prometheus, path);
         else if (isRules && !plan.platform.isForDebian)
             migrateHoltWinters(*lines, plan);
         out.push_back({.path = path, .lines = std::move(*lines), .isGenerated = false});
@@ -173,24 +173,26 @@ Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPla
     out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
     redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
     if (plan.platform.isForDebian)
-        commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Prometheus, "prometheus.yml");
+        commentOutKeysUnknownToDebian(out.back().lines, plan, deploy::ServerKind::Prometheus, "prometheus.yml");
     return out;
 }
 
 /// Serializes a prometheus.yml without its external labels, for comparison.
 std::string settingsWithoutLabels(const yaml::Node& root)
 {
-    const yaml::Node* global = memberOf(&root, "global");
-    return canonicalYaml(root, {"global"}) + (global != nullptr ? canonicalYaml(*global, {"external_labels"}) : "");
+    const yaml::Node* global = deploy::memberOf(&root, "global");
+    return deploy::canonicalYaml(root, {"global"}) +
+        (global != nullptr ? deploy::canonicalYaml(*global, {"external_labels"}) : "");
 }
 
 /// Returns whether there are several servers and no two have the same values for `labels`.
-bool haveUniqueSiteLabels(const std::vector<const DeployedServer*>& servers, const std::set<std::string>& labels)
+bool haveUniqueSiteLabels(
+    const std::vector<const deploy::DeployedServer*>& servers, const std::set<std::string>& labels)
 {
     std::set<std::string> siteKeys;
-    for (const DeployedServer* server : servers) {
-        const auto values =
-            stringMapOf(memberOf(memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
+    for (const deploy::DeployedServer* server : servers) {
+        const auto values = deploy::stringMapOf(deploy::memberOf(
+            deploy::memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
         std::string siteKey;
         for (const std::string& label : labels)
             siteKey.append(values.contains(label) ? values.at(label) : "").append("\n");
@@ -200,10 +202,10 @@ bool haveUniqueSiteLabels(const std::vector<const DeployedServer*>& servers, con
 }
 
 /// Returns whether the files of two servers are equal apart from external labels.
-bool haveEquivalentConfigs(const DeployedServer& a, const DeployedServer& b)
+bool haveEquivalentConfigs(const deploy::DeployedServer& a, const deploy::DeployedServer& b)
 {
-    const auto contentsByPath = [](const DeployedServer& server) {
-        const ServerFile& main = *mainConfigFile(server);
+    const auto contentsByPath = [](const deploy::DeployedServer& server) {
+        const deploy::ServerFile& main = *mainConfigFile(server);
         return std::pair(main.document.root ? settingsWithoutLabels(*main.document.root) : main.document.text,
             auxiliaryFileTexts(server));
     };
@@ -212,9 +214,9 @@ bool haveEquivalentConfigs(const DeployedServer& a, const DeployedServer& b)
 
 } // namespace
 
-Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan)
+Status planPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& plan)
 {
-    std::vector<const DeployedServer*> servers;
+    std::vector<const deploy::DeployedServer*> servers;
     for (const PlannedServer& member : plan.prometheus.members)
         if (member.server != nullptr)
             servers.push_back(member.server);
@@ -223,15 +225,15 @@ Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan)
     const DistinguishingLabels labels = findDistinguishingLabels(deployment, servers);
     const bool hasUniqueSiteLabels = haveUniqueSiteLabels(servers, labels.sites);
     const bool areEquivalent = labels.replicas.size() < 2 && labels.sites.empty() &&
-        std::ranges::all_of(
-            servers, [&](const DeployedServer* server) { return haveEquivalentConfigs(*server, *servers.front()); });
+        std::ranges::all_of(servers,
+            [&](const deploy::DeployedServer* server) { return haveEquivalentConfigs(*server, *servers.front()); });
     if (!areEquivalent && plan.platform.isKubernetes)
         plan.omissionNotes.push_back("The files of the other Prometheus servers: they differ from those of " +
             servers.front()->name + ", but all pods of a kind use the same files.");
     const bool isShared = areEquivalent || plan.platform.isKubernetes;
     if (isShared)
         servers.resize(1);
-    for (const DeployedServer* server : servers) {
+    for (const deploy::DeployedServer* server : servers) {
         auto files = buildPrometheusFiles(deployment, plan, *server, labels, hasUniqueSiteLabels, isShared);
         HALAB_TRY(files);
         plan.prometheus.files.push_back(std::move(*files));
@@ -247,4 +249,4 @@ Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan)
     return {};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
 struct SettingExplanation {
     std::string_view substring; ///< The explanation applies to lines that contain this text.
-    EditReason reason;
+    deploy::EditReason reason;
 };
 
 /// Explains to the user why each exported setting is needed. A line of an exported file gets the first entry whose
@@ -49,11 +49,11 @@ constexpr std::array<SettingExplanation, 25> settingExplanations{{
 
 } // namespace
 
-AnnotatedLines annotateGeneratedText(std::string_view text)
+deploy::AnnotatedLines annotateGeneratedText(std::string_view text)
 {
-    AnnotatedLines lines = linesOf(text);
+    deploy::AnnotatedLines lines = deploy::linesOf(text);
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (isComment(lines[i].text))
+        if (deploy::isComment(lines[i].text))
             continue;
         const auto matchesLine = [&](const auto& explanation) {
             return lines[i].text.find(explanation.substring) != std::string::npos;
@@ -61,12 +61,12 @@ AnnotatedLines annotateGeneratedText(std::string_view text)
         const auto* found = std::ranges::find_if(settingExplanations, matchesLine);
         if (found == settingExplanations.end())
             continue;
-        for (std::size_t k = i + 1; k-- > 0 && (k == i || isComment(lines[k].text));) {
-            lines[k].origin = AnnotatedLine::Origin::Added;
+        for (std::size_t k = i + 1; k-- > 0 && (k == i || deploy::isComment(lines[k].text));) {
+            lines[k].origin = deploy::AnnotatedLine::Origin::Added;
             lines[k].reason = found->reason;
         }
     }
     return lines;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

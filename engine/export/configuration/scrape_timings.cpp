@@ -7,22 +7,22 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::exports {
 
-Status applyProductionScrapeTimings(YamlEditor& file, const DeployedServer& server, ExportPlan& plan)
+Status applyProductionScrapeTimings(deploy::YamlEditor& file, const deploy::DeployedServer& server, ExportPlan& plan)
 {
     static constexpr Duration realisticIntervalMin = std::chrono::seconds{5};
     static const Regex rangeInSeconds = *Regex::compile(R"(\[\d\d?s[\]:])");
-    const auto isShort = [&](const YamlPath& path) {
-        return durationOf(file.at(path)).value_or(realisticIntervalMin) < realisticIntervalMin;
+    const auto isShort = [&](const deploy::YamlPath& path) {
+        return deploy::durationOf(file.at(path)).value_or(realisticIntervalMin) < realisticIntervalMin;
     };
-    const auto hasShortRange = [](const ServerFile& rules) {
+    const auto hasShortRange = [](const deploy::ServerFile& rules) {
         return rangeInSeconds.replaceAll(rules.document.text, "") != rules.document.text;
     };
-    std::vector<YamlPath> sections{{"global"}};
-    for (std::size_t i = 0; i < itemsOf(file.at({"scrape_configs"})).size(); ++i)
-        sections.push_back(YamlPath{"scrape_configs"} / i);
-    for (const YamlPath& section : sections) {
+    std::vector<deploy::YamlPath> sections{{"global"}};
+    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"scrape_configs"})).size(); ++i)
+        sections.push_back(deploy::YamlPath{"scrape_configs"} / i);
+    for (const deploy::YamlPath& section : sections) {
         if (!isShort(section / "scrape_interval"))
             continue;
         if (std::ranges::any_of(server.files, hasShortRange)) {
@@ -40,4 +40,4 @@ Status applyProductionScrapeTimings(YamlEditor& file, const DeployedServer& serv
     return {};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -17,7 +17,7 @@
 #include <map>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -48,7 +48,7 @@ bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
 }
 
 struct SecretSetting {
-    YamlPath path;
+    deploy::YamlPath path;
     std::string value;
     /// True if the setting already names a file, as password_file does. `value` is then a path instead of the secret.
     bool isFile = false;
@@ -59,7 +59,7 @@ constexpr std::string_view serviceAccountSecretsPath = "/var/run/secrets/kuberne
 
 /// Returns the last mapping key in `path`, ignoring list indexes. With `levelsUp` = 1, returns the parent key, and so
 /// on. Returns an empty string if there is no such key.
-std::string mappingKeyOf(const YamlPath& path, std::size_t levelsUp = 0)
+std::string mappingKeyOf(const deploy::YamlPath& path, std::size_t levelsUp = 0)
 {
     const auto isNumber = [](const std::string& segment) {
         return segment.find_first_not_of("0123456789") == std::string::npos;
@@ -82,7 +82,7 @@ bool isNonSecretFileKey(std::string_view key)
 /// Collects the settings whose entire value is a secret, and the `_file` settings for credentials and certificates.
 /// Skips aliases and anchored values, because other settings may share them. redactRemainingSecrets() handles those
 /// later.
-void collectSecretSettings(const YamlEditor& file, const yaml::Node& node, const YamlPath& path,
+void collectSecretSettings(const deploy::YamlEditor& file, const yaml::Node& node, const deploy::YamlPath& path,
     const redact::ConfigField& field, std::vector<SecretSetting>& out)
 {
     if (node.anchorLine != 0 || !field.holdsSettings())
@@ -114,7 +114,7 @@ std::string placeholderFor(const std::string& key)
 
 /// Returns the name of the file that holds `secret` in the export. The name is the setting's YAML key. For a receiver's
 /// setting, the receiver's name is prepended: "pager-routing_key".
-std::string secretFileName(const YamlEditor& file, const SecretSetting& secret)
+std::string secretFileName(const deploy::YamlEditor& file, const SecretSetting& secret)
 {
     std::string name;
     if (secret.path.size() > 2 && secret.path.front() == "receivers")
@@ -125,7 +125,7 @@ std::string secretFileName(const YamlEditor& file, const SecretSetting& secret)
 }
 
 /// Returns a text such as "the `routing_key` of the receiver `pager`".
-std::string describeSecret(const YamlEditor& file, const SecretSetting& secret, const std::string& key)
+std::string describeSecret(const deploy::YamlEditor& file, const SecretSetting& secret, const std::string& key)
 {
     std::string out = key.ends_with("url") ? "the URL (" + markdownCode(key) + ")" : "the " + markdownCode(key);
     if (secret.path.size() < 3)
@@ -155,9 +155,10 @@ bool isPublicUrl(const ExportPlan& plan, const SecretSetting& secret)
 }
 
 /// Returns whether the exported server can read the secret from a file.
-bool canReadSecretFromFile(const SecretSetting& secret, const std::string& key, ServerKind kind, bool isForDebian)
+bool canReadSecretFromFile(
+    const SecretSetting& secret, const std::string& key, deploy::ServerKind kind, bool isForDebian)
 {
-    if (kind == ServerKind::Prometheus)
+    if (kind == deploy::ServerKind::Prometheus)
         return secret.isFile || prometheusHasFileVariant(key, mappingKeyOf(secret.path, 1));
     return (secret.isFile && !isForDebian) || alertmanagerHasFileVariant(key, isForDebian);
 }
@@ -169,7 +170,7 @@ std::string dummyFor(const std::string& key, const std::string& name)
 }
 
 /// Returns the folder in the export for the secret files of a program, or of one server.
-std::string exportedSecretsFolder(ServerKind kind, const std::string& ownFolder)
+std::string exportedSecretsFolder(deploy::ServerKind kind, const std::string& ownFolder)
 {
     return std::string(exportSecretsFolder) + (ownFolder.empty() ? programName(kind) : ownFolder) + "/";
 }
@@ -189,14 +190,14 @@ std::string chooseSecretName(const ExportPlan& plan, const std::string& folder, 
 }
 
 /// Replaces the secret with a dummy, over which `helm --set-file` writes the content of a secret file.
-Status passSecretThroughHelm(YamlEditor& file, ExportPlan& plan, const SecretSetting& secret, const std::string& key,
-    const std::string& description)
+Status passSecretThroughHelm(deploy::YamlEditor& file, ExportPlan& plan, const SecretSetting& secret,
+    const std::string& key, const std::string& description)
 {
-    requestSecretFile(plan, ServerKind::Alertmanager, {}, secretFileName(file, secret), description);
+    requestSecretFile(plan, deploy::ServerKind::Alertmanager, {}, secretFileName(file, secret), description);
     MissingValue& value = plan.missingValues.back();
     value.text = dummyFor(key, std::string(fileNameOf(value.name)));
     std::string path = "alertmanager.config";
-    for (const std::string& segment : YamlPath(secret.path.begin(), secret.path.end() - 1) / key)
+    for (const std::string& segment : deploy::YamlPath(secret.path.begin(), secret.path.end() - 1) / key)
         path += segment.find_first_not_of("0123456789") == std::string::npos ? "[" + segment + "]" : "." + segment;
     plan.secretChartValues[path] = value.name;
     return file.replaceMember(secret.path, key, value.text, reasons::secret);
@@ -204,32 +205,32 @@ Status passSecretThroughHelm(YamlEditor& file, ExportPlan& plan, const SecretSet
 
 } // namespace
 
-void redactFlags(Deployment& deployment, redact::Redactor& redactor)
+void redactFlags(deploy::Deployment& deployment, redact::Redactor& redactor)
 {
-    for (DeployedServer& server : deployment.servers)
-        if (server.kind != ServerKind::Other)
-            for (ServerFlag& flag : server.flags)
+    for (deploy::DeployedServer& server : deployment.servers)
+        if (server.kind != deploy::ServerKind::Other)
+            for (deploy::ServerFlag& flag : server.flags)
                 flag.value.value = redactor.redactValue(server.name, flag.name, flag.value.value);
 }
 
-void redactRemainingSecrets(AnnotatedLines& lines, ExportPlan& plan, const std::string& path)
+void redactRemainingSecrets(deploy::AnnotatedLines& lines, ExportPlan& plan, const std::string& path)
 {
-    auto redacted = splitLines(plan.redactor.redactFile(path, textOf(lines)));
+    auto redacted = deploy::splitLines(plan.redactor.redactFile(path, deploy::textOf(lines)));
     redacted.resize(lines.size());
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        AnnotatedLine& line = lines[i];
-        if (line.origin == AnnotatedLine::Origin::Added || redacted[i] == line.text) // HA Lab's own text stays
+        deploy::AnnotatedLine& line = lines[i];
+        if (line.origin == deploy::AnnotatedLine::Origin::Added || redacted[i] == line.text) // HA Lab's own text stays
             continue;
-        if (line.origin == AnnotatedLine::Origin::Unchanged)
+        if (line.origin == deploy::AnnotatedLine::Origin::Unchanged)
             line.originalText = line.text;
         line.text = std::move(redacted[i]);
-        line.origin = AnnotatedLine::Origin::Changed;
+        line.origin = deploy::AnnotatedLine::Origin::Changed;
         line.reason = reasons::secret;
     }
 }
 
-std::string requestSecretFile(
-    ExportPlan& plan, ServerKind kind, const std::string& ownFolder, std::string name, const std::string& content)
+std::string requestSecretFile(ExportPlan& plan, deploy::ServerKind kind, const std::string& ownFolder, std::string name,
+    const std::string& content)
 {
     const std::string folder = exportedSecretsFolder(kind, ownFolder);
     name = chooseSecretName(plan, folder, std::move(name));
@@ -246,7 +247,7 @@ std::string storeIfSecret(
 {
     if (plan.redactor.redactValue(name, "webhook_url", url) == url)
         return {};
-    const std::string folder = exportedSecretsFolder(ServerKind::Alertmanager, ownFolder);
+    const std::string folder = exportedSecretsFolder(deploy::ServerKind::Alertmanager, ownFolder);
     for (const GivenSecret& secret : plan.givenSecrets)
         if (secret.url == url && secret.path.starts_with(folder))
             return secret.reference;
@@ -254,12 +255,14 @@ std::string storeIfSecret(
     plan.alertmanager.secretFiles.push_back(file);
     plan.givenSecrets.push_back({.path = folder + file,
         .url = url,
-        .reference = plan.platform.isForDebian ? dummyFor("url", file)
-                                               : plan.platform.secretsFolderOf(ServerKind::Alertmanager) + file});
+        .reference = plan.platform.isForDebian
+            ? dummyFor("url", file)
+            : plan.platform.secretsFolderOf(deploy::ServerKind::Alertmanager) + file});
     return plan.givenSecrets.back().reference;
 }
 
-Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, const std::string& ownFolder)
+Status moveSecretsToFiles(
+    deploy::YamlEditor& file, ExportPlan& plan, deploy::ServerKind kind, const std::string& ownFolder)
 {
     std::vector<SecretSetting> secrets;
     collectSecretSettings(file, file.root(), {}, {}, secrets);
@@ -273,9 +276,10 @@ Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, c
             secret.isFile ? secret.path.back().substr(0, secret.path.back().size() - 5) : mappingKeyOf(secret.path);
         const std::string description = describeSecret(file, secret, key);
         // An older operator may be in the cluster, so only a key that the input has may rely on the chart's own.
-        const auto release = secret.isFile ? kubernetes::OperatorRelease::Current : kubernetes::OperatorRelease::Oldest;
-        if (plan.platform.isForChart() && kind == ServerKind::Alertmanager &&
-            kubernetes::isRefusedByOperator(mappingKeyOf(secret.path, 1), key + "_file", release)) {
+        const auto release =
+            secret.isFile ? deploy::kubernetes::OperatorRelease::Current : deploy::kubernetes::OperatorRelease::Oldest;
+        if (plan.platform.isForChart() && kind == deploy::ServerKind::Alertmanager &&
+            deploy::kubernetes::isRefusedByOperator(mappingKeyOf(secret.path, 1), key + "_file", release)) {
             HALAB_TRY(passSecretThroughHelm(file, plan, secret, key, description));
             continue;
         }
@@ -297,7 +301,8 @@ Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, c
             continue;
         }
         // The jobs that scrape the servers repeat the password with which Prometheus sends alerts.
-        std::string& path = moved[secret.isFile || kind == ServerKind::Prometheus ? secret.value : joined(secret.path)];
+        std::string& path =
+            moved[secret.isFile || kind == deploy::ServerKind::Prometheus ? secret.value : joined(secret.path)];
         if (path.empty())
             path = requestSecretFile(plan, kind, ownFolder,
                 secret.isFile ? std::string(fileNameOf(secret.value)) : secretFileName(file, secret), description);
@@ -307,4 +312,4 @@ Status moveSecretsToFiles(YamlEditor& file, ExportPlan& plan, ServerKind kind, c
     return {};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

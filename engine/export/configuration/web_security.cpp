@@ -10,11 +10,11 @@
 #include <array>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
-bool hasSecurityFlag(const DeployedServer& server, std::string_view flag)
+bool hasSecurityFlag(const deploy::DeployedServer& server, std::string_view flag)
 {
     return server.flag(flag) != nullptr && !server.flag(flag)->value.empty();
 }
@@ -22,8 +22,8 @@ bool hasSecurityFlag(const DeployedServer& server, std::string_view flag)
 /// Returns whether a scrape job or an `alertmanagers` entry has a server of `group` among its static targets.
 bool connectsToGroup(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& entry)
 {
-    for (const yaml::Node& config : itemsOf(memberOf(&entry, "static_configs")))
-        for (const yaml::Node& target : itemsOf(memberOf(&config, "targets"))) {
+    for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(&entry, "static_configs")))
+        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&config, "targets"))) {
             const auto [host, port] = lint::parseHostAndPort(target.scalar);
             if (lint::isLoopback(host)
                     ? port == lint::webPortOf(*group.members.front().server)
@@ -37,13 +37,13 @@ bool connectsToGroup(const ExportPlan& plan, const ServerGroup& group, const yam
 yaml::Node findClientSettings(const ExportPlan& plan, const ServerGroup& group)
 {
     static constexpr auto clientKeys = std::to_array<std::string_view>({"scheme", "tls_config", "basic_auth"});
-    const ServerFile* main =
+    const deploy::ServerFile* main =
         plan.prometheus.empty() ? nullptr : mainConfigFile(*plan.prometheus.members.front().server);
     const yaml::Node root = parseResolvedYaml(main != nullptr ? main->document.text : "");
     for (const char* list : {"alerting.alertmanagers", "scrape_configs"})
-        for (yaml::Node entry : itemsOf(memberAt(&root, list)))
+        for (yaml::Node entry : deploy::itemsOf(memberAt(&root, list)))
             if (connectsToGroup(plan, group, entry) &&
-                (memberText(&entry, "scheme") == "https" || memberOf(&entry, "basic_auth") != nullptr)) {
+                (memberText(&entry, "scheme") == "https" || deploy::memberOf(&entry, "basic_auth") != nullptr)) {
                 std::erase_if(entry.members,
                     [](const yaml::Member& member) { return !containsValue(clientKeys, member.key.scalar); });
                 return entry;
@@ -53,7 +53,7 @@ yaml::Node findClientSettings(const ExportPlan& plan, const ServerGroup& group)
 
 Status verifySecurityIsExportable(const ExportPlan& plan, const ServerGroup& group)
 {
-    const DeployedServer& first = *group.members.front().server;
+    const deploy::DeployedServer& first = *group.members.front().server;
     for (const SecurityFileKind& kind : securityFileKinds) {
         const std::string flag = "--" + std::string(kind.flag);
         for (const PlannedServer& member : group.members)
@@ -66,7 +66,7 @@ Status verifySecurityIsExportable(const ExportPlan& plan, const ServerGroup& gro
                         ", but exported replicas have the same flags; give both a file");
         if (!plan.platform.hasOperator || !hasSecurityFlag(first, kind.flag))
             continue;
-        const ServerFile* file = fileNamedByFlag(first, kind.flag);
+        const deploy::ServerFile* file = fileNamedByFlag(first, kind.flag);
         if (file == nullptr)
             return fail(ErrorKind::NotFound,
                 "the operator needs the settings in " + flag + " of " + first.name +
@@ -77,7 +77,7 @@ Status verifySecurityIsExportable(const ExportPlan& plan, const ServerGroup& gro
                     first.name + " restricts access with " + setting +
                         ", for which prometheus-operator has no field; use the target kubernetes");
         if (kind.name == "web" &&
-            memberText(memberOf(file->document.root.get(), "tls_server_config"), "client_auth_type")
+            memberText(deploy::memberOf(file->document.root.get(), "tls_server_config"), "client_auth_type")
                 .starts_with("Require"))
             return fail(ErrorKind::Unsupported,
                 first.name +
@@ -94,14 +94,14 @@ Status planWebSecurity(ExportPlan& plan, ServerGroup& group)
     if (group.empty())
         return {};
     HALAB_TRY(verifySecurityIsExportable(plan, group));
-    const DeployedServer& server = *group.members.front().server;
+    const deploy::DeployedServer& server = *group.members.front().server;
     if (!hasSecurityFlag(server, "web.config.file"))
         return {};
     const yaml::Node client = findClientSettings(plan, group);
-    const ServerFile* file = fileNamedByFlag(server, "web.config.file");
+    const deploy::ServerFile* file = fileNamedByFlag(server, "web.config.file");
     const yaml::Node* root = file != nullptr ? file->document.root.get() : nullptr;
-    const yaml::Node* tls = memberOf(root, "tls_server_config");
-    const auto users = stringMapOf(memberOf(root, "basic_auth_users"));
+    const yaml::Node* tls = deploy::memberOf(root, "tls_server_config");
+    const auto users = deploy::stringMapOf(deploy::memberOf(root, "basic_auth_users"));
     const bool needsCertificate = memberText(tls, "client_auth_type").starts_with("Require");
     group.web = {.hasTls = file != nullptr ? tls != nullptr : memberText(&client, "scheme") == "https",
         .mayNeedCredentials = file == nullptr || needsCertificate || !users.empty(),
@@ -124,10 +124,10 @@ Status planWebSecurity(ExportPlan& plan, ServerGroup& group)
 }
 
 Status addSecurityFiles(
-    ExportPlan& plan, const DeployedServer& server, const std::string& ownFolder, ConfigFiles& files)
+    ExportPlan& plan, const deploy::DeployedServer& server, const std::string& ownFolder, ConfigFiles& files)
 {
     ServerGroup& group = plan.groupOf(server.kind);
-    const bool isPrometheus = server.kind == ServerKind::Prometheus;
+    const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
     if (group.web.hasTls || group.web.mayNeedCredentials)
         requestSecretFile(plan, server.kind, ownFolder, std::string(toolClientFileName),
             std::string("the `tls_config` and `basic_auth` with which ") + (isPrometheus ? "promtool" : "amtool") +
@@ -137,7 +137,7 @@ Status addSecurityFiles(
             continue;
         const std::string name = programName(server.kind) + "-" + std::string(kind.name) + ".yml";
         const std::string flag = "--" + std::string(kind.flag);
-        const ServerFile* source = fileNamedByFlag(server, kind.flag);
+        const deploy::ServerFile* source = fileNamedByFlag(server, kind.flag);
         if (source == nullptr) {
             addNoteOnce(group.arguments,
                 flag + "=" +
@@ -145,13 +145,13 @@ Status addSecurityFiles(
                         "your file for `" + flag + "`. The server also needs the files that it names"));
             continue;
         }
-        auto editor = YamlEditor::open(source->document.text, source->path);
+        auto editor = deploy::YamlEditor::open(source->document.text, source->path);
         HALAB_TRY(editor);
         HALAB_TRY(moveSecretsToFiles(*editor, plan, server.kind, ownFolder));
-        AnnotatedLines lines = editor->lines();
+        deploy::AnnotatedLines lines = editor->lines();
         redactRemainingSecrets(lines, plan, name);
         if (plan.platform.hasOperator) {
-            ensureMember(group.securitySettings, kind.name) = parseResolvedYaml(textOf(lines));
+            ensureMember(group.securitySettings, kind.name) = parseResolvedYaml(deploy::textOf(lines));
             continue;
         }
         files.push_back({.path = name, .lines = std::move(lines), .isGenerated = false});
@@ -161,4 +161,4 @@ Status addSecurityFiles(
     return {};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -14,7 +14,7 @@
 #include <memory>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -28,7 +28,10 @@ bool yamlContainsText(const yaml::Node& node, std::string_view word)
 
 /// Returns true if `server` is a lab node, or the busybox container that replaces such a node in an export. Returns
 /// false for a user's own service.
-bool isStandIn(const DeployedServer& server) { return server.image.empty() || server.image.starts_with("busybox:"); }
+bool isStandIn(const deploy::DeployedServer& server)
+{
+    return server.image.empty() || server.image.starts_with("busybox:");
+}
 
 /// Where the user's routes send the heartbeat.
 struct HeartbeatRouting {
@@ -38,30 +41,30 @@ struct HeartbeatRouting {
     std::set<std::string> receivers = {}; ///< The receivers that get nothing but the heartbeat.
 };
 
-HeartbeatRouting findHeartbeatRouting(const YamlEditor& file, const ExportPlan& plan)
+HeartbeatRouting findHeartbeatRouting(const deploy::YamlEditor& file, const ExportPlan& plan)
 {
-    const auto setup =
-        readAlertmanagerSetup({.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(file.root())});
-    std::set<const DeployedRoute*> heartbeatRoutes, otherRoutes{&setup.route};
+    const auto setup = deploy::readAlertmanagerSetup(
+        {.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(file.root())});
+    std::set<const deploy::DeployedRoute*> heartbeatRoutes, otherRoutes{&setup.route};
     const auto addRoutes = [&](const std::string& alert, std::map<std::string, std::string> labels) {
         labels["alertname"] = alert;
-        for (const DeployedRoute* route : setup.matchingRoutes(labels))
+        for (const deploy::DeployedRoute* route : setup.matchingRoutes(labels))
             (alert == plan.heartbeatAlert ? heartbeatRoutes : otherRoutes).insert(route);
     };
-    const DeployedServer* server = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
+    const deploy::DeployedServer* server = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
     if (server != nullptr && server->prometheus)
-        for (const AlertRule& alert : server->prometheus->alerts)
+        for (const deploy::AlertRule& alert : server->prometheus->alerts)
             addRoutes(alert.name.value, alert.labels);
     HeartbeatRouting out{.hasOwnRoute = yamlContainsText(*file.at({"route"}), plan.heartbeatAlert) ||
             !std::ranges::includes(otherRoutes, heartbeatRoutes)};
     if (out.hasOwnRoute && heartbeatRoutes.empty()) // the export adds the alert
         addRoutes(plan.heartbeatAlert, {});
-    for (const DeployedRoute* route : heartbeatRoutes)
+    for (const deploy::DeployedRoute* route : heartbeatRoutes)
         out.receivers.insert(route->receiver.value);
     out.isDiscarded = !out.receivers.empty() && std::ranges::all_of(out.receivers, [&](const std::string& name) {
         return setup.receiver(name) != nullptr && setup.receiver(name)->integrations.empty();
     });
-    for (const DeployedRoute* route : otherRoutes)
+    for (const deploy::DeployedRoute* route : otherRoutes)
         out.receivers.erase(route->receiver.value);
     return out;
 }
@@ -92,13 +95,13 @@ bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
 }
 
 Status replaceLabWebhooks(
-    YamlEditor& file, ExportPlan& plan, const std::string& ownFolder, const HeartbeatRouting& routing)
+    deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder, const HeartbeatRouting& routing)
 {
-    for (std::size_t i = 0; i < itemsOf(file.at({"receivers"})).size(); ++i) {
-        const YamlPath receiver = YamlPath{"receivers"} / i, configs = receiver / "webhook_configs";
+    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"receivers"})).size(); ++i) {
+        const deploy::YamlPath receiver = deploy::YamlPath{"receivers"} / i, configs = receiver / "webhook_configs";
         const bool isHeartbeat = routing.receivers.contains(memberText(file.at(receiver), "name"));
         const std::string& givenUrl = isHeartbeat ? plan.options->heartbeatUrl : plan.options->notificationUrl;
-        for (std::size_t k = 0; k < itemsOf(file.at(configs)).size(); ++k) {
+        for (std::size_t k = 0; k < deploy::itemsOf(file.at(configs)).size(); ++k) {
             const std::string url = memberText(file.at(configs / k), "url");
             if (!givenUrl.empty() && (isHeartbeat ? isLabNodeUrl(plan, url) : isLabReceiverUrl(plan, url))) {
                 const auto [key, value] = useGivenUrl(plan, ownFolder, isHeartbeat);
@@ -123,7 +126,7 @@ WebhookAddress chooseHeartbeatAddress(ExportPlan& plan, const std::string& ownFo
     return {"url", url};
 }
 
-Status addHeartbeatRoute(YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
+Status addHeartbeatRoute(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
 {
     std::string name = "heartbeat";
     while (yamlContainsText(*file.at({"receivers"}), name))
@@ -136,7 +139,7 @@ Status addHeartbeatRoute(YamlEditor& file, ExportPlan& plan, const std::string& 
     if (file.at({"route", "routes"}) == nullptr) // the key may be there without a value
         HALAB_TRY(file.removeMember({"route", "routes"}));
     HALAB_TRY(file.at({"route", "routes"}) != nullptr
-            ? file.addItem({"route", "routes"}, item, reasons::heartbeat, YamlEditor::InsertAt::First)
+            ? file.addItem({"route", "routes"}, item, reasons::heartbeat, deploy::YamlEditor::InsertAt::First)
             : file.addMembers({"route"}, "routes:\n" + item, reasons::heartbeat));
     const std::string comment = plan.options->heartbeatUrl.empty()
         ? "Use a service outside your network here. It must alert you when no heartbeat has come for 15 minutes."
@@ -150,7 +153,7 @@ Status addHeartbeatRoute(YamlEditor& file, ExportPlan& plan, const std::string& 
 
 } // namespace
 
-Status connectWebhooks(YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
+Status connectWebhooks(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
 {
     if (file.at({"route"}) == nullptr || file.at({"receivers"}) == nullptr)
         return {};
@@ -160,21 +163,21 @@ Status connectWebhooks(YamlEditor& file, ExportPlan& plan, const std::string& ow
     return needsRoute && !plan.prometheus.empty() ? addHeartbeatRoute(file, plan, ownFolder) : Status();
 }
 
-bool isHeartbeatRoute(const YamlEditor& file, const ExportPlan& plan, const YamlPath& route)
+bool isHeartbeatRoute(const deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route)
 {
     return std::ranges::any_of(std::array{"matchers", "match", "match_re"}, [&](const char* key) {
         const yaml::Node* matchers = file.at(route / key);
         return matchers != nullptr &&
             (yamlContainsText(*matchers, plan.heartbeatAlert) ||
-                prometheus::mentionsHeartbeat(canonicalYaml(*matchers)));
+                prometheus::mentionsHeartbeat(deploy::canonicalYaml(*matchers)));
     });
 }
 
-std::string findLabReceiver(const Deployment& deployment, const ExportPlan& plan)
+std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan)
 {
     for (const PlannedServer& member : plan.alertmanager.members) {
-        const ServerFile* main = member.server != nullptr ? mainConfigFile(*member.server) : nullptr;
-        for (const DeployedServer* other : deployment.serversOfKind(ServerKind::Other))
+        const deploy::ServerFile* main = member.server != nullptr ? mainConfigFile(*member.server) : nullptr;
+        for (const deploy::DeployedServer* other : deployment.serversOfKind(deploy::ServerKind::Other))
             if (isStandIn(*other) && main != nullptr && main->document.root &&
                 yamlContainsText(*main->document.root, "//" + other->name + ":"))
                 return other->name;
@@ -191,4 +194,4 @@ bool usesLabReceiver(const ExportPlan& plan) { return notifiesLabReceiver(plan) 
 
 bool notifiesLabReceiver(const ExportPlan& plan) { return !plan.labNotificationUrls.empty(); }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -12,7 +12,7 @@
 #include <map>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -183,9 +183,9 @@ void writeExportDocuments(ExportResult& exported)
     for (const auto& [path, text] :
         {std::pair("README.md", renderReadme(exported)), std::pair("REPORT.md", renderReport(exported))}) {
         std::erase_if(exported.files, [&path = path](const ExportedFile& file) { return file.path == path; });
-        exported.files.push_back({.path = path, .lines = linesOf(text)});
+        exported.files.push_back({.path = path, .lines = deploy::linesOf(text)});
     }
     std::ranges::sort(exported.files, {}, &ExportedFile::path);
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 std::string markdownCode(std::string_view text)
 {
@@ -40,4 +40,4 @@ std::string markdownList(const std::vector<std::string>& notes)
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

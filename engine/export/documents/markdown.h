@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// Returns `text` as a code span on one line. Backticks in it become apostrophes.
 std::string markdownCode(std::string_view text);
@@ -16,4 +16,4 @@ std::string escapeMarkdownLine(std::string_view note);
 /// Returns a bullet list of notes, each escaped by escapeMarkdownLine().
 std::string markdownList(const std::vector<std::string>& notes);
 
-} // namespace halab::deploy
+} // namespace halab::exports

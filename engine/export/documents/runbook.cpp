@@ -9,7 +9,7 @@
 
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -40,7 +40,7 @@ std::string describeMachines(const ExportTarget& target, const ExportPlan& plan)
 {
     std::vector<std::string> items;
     for (std::size_t i = 0; i < plan.machineCount(); ++i) {
-        const ServerPlacement& placement = plan.machinePlacements[i];
+        const deploy::ServerPlacement& placement = plan.machinePlacements[i];
         std::vector<std::string> servers;
         for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
             if (const PlannedServer* member = group->memberOnMachine(i))
@@ -102,4 +102,4 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
             "traffic between the Alertmanagers. An export keeps both if your input has them.\n";
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

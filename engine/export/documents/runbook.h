@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 struct ExportedLine {
     std::string file; ///< Relative to the export folder.
@@ -52,4 +52,4 @@ struct Runbook {
     std::vector<RunbookStep> removal; ///< Removes this export and nothing else.
 };
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -166,4 +166,4 @@ std::string describeStep(const ExportResult& exported, const RunbookStep& step)
     return step.description + " In a simulation, this step took " + elapsed + ".";
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

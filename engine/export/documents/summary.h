@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 struct ExportSummaryLine {
     enum class Tone { Plain, Good, Warning, Error };
@@ -29,4 +29,4 @@ std::string describeLostAlerts(const AlertVerdicts& verdicts);
 /// Returns the description of `step`, with what the trial has found out about its promise. Not translated.
 std::string describeStep(const ExportResult& exported, const RunbookStep& step);
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -7,7 +7,7 @@
 #include <array>
 #include <cctype>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -41,8 +41,8 @@ std::string toolInServer(
     const bool usesName = group.web.hasTls || plan.platform.isForDebian; // there, no server listens on loopback
     const std::string host = usesName ? plan.platform.hostNameOf(group.kind, name) : "127.0.0.1";
     return fillPlaceholders(execPrefix, {{"NAME", name}, {"PROGRAM", programName(group.kind)}}) +
-        (group.kind == ServerKind::Prometheus ? "promtool query instant " + toolConnection(plan, group, host)
-                                              : amtoolCommand(plan, host));
+        (group.kind == deploy::ServerKind::Prometheus ? "promtool query instant " + toolConnection(plan, group, host)
+                                                      : amtoolCommand(plan, host));
 }
 
 } // namespace
@@ -156,4 +156,4 @@ std::string containerReloadCommand(const std::string& execPrefix, const std::str
         "kill -HUP 1; done";
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// From best to worst.
 enum class AlertFate {
@@ -31,4 +31,4 @@ struct AlertVerdicts {
     bool hasLosses() const { return losesChartAlerts || count(AlertFate::Lost) + count(AlertFate::MaybeLost) > 0; }
 };
 
-} // namespace halab::deploy
+} // namespace halab::exports

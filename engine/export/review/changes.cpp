@@ -10,7 +10,7 @@
 #include <map>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -88,11 +88,11 @@ struct SettingsComparison {
 };
 
 /// Returns the server that the reader has found for `member`, or nullptr.
-const DeployedServer* findExportedServer(
-    const Deployment& exported, const ExportPlan& plan, ServerKind kind, const PlannedServer& member)
+const deploy::DeployedServer* findExportedServer(
+    const deploy::Deployment& exported, const ExportPlan& plan, deploy::ServerKind kind, const PlannedServer& member)
 {
     const auto servers = exported.serversOfKind(kind);
-    const auto found = std::ranges::find_if(servers, [&](const DeployedServer* server) {
+    const auto found = std::ranges::find_if(servers, [&](const deploy::DeployedServer* server) {
         if (plan.platform.isKubernetes || plan.platform.hasTestReceiver)
             return server->name == member.name || server->name == plan.platform.namePrefix + member.name;
         return servers.size() == 1 || server->machine == plan.machineNames[member.machineIndex];
@@ -100,12 +100,13 @@ const DeployedServer* findExportedServer(
     return found == servers.end() ? nullptr : *found;
 }
 
-void reportUnreadInput(const Deployment& input, const ExportPlan& plan, ExportResult& out)
+void reportUnreadInput(const deploy::Deployment& input, const ExportPlan& plan, ExportResult& out)
 {
-    for (const auto& [gap, servers] : gapsOf(input)) {
-        const bool affectsSettings = gap.aspect == ServerAspect::Flags || gap.aspect == ServerAspect::Environment ||
-            gap.aspect == ServerAspect::Configuration || gap.aspect == ServerAspect::Rules ||
-            gap.aspect == ServerAspect::Jobs || gap.aspect == ServerAspect::Replicas || gap.aspect == ServerAspect::All;
+    for (const auto& [gap, servers] : deploy::gapsOf(input)) {
+        const bool affectsSettings = gap.aspect == deploy::ServerAspect::Flags ||
+            gap.aspect == deploy::ServerAspect::Environment || gap.aspect == deploy::ServerAspect::Configuration ||
+            gap.aspect == deploy::ServerAspect::Rules || gap.aspect == deploy::ServerAspect::Jobs ||
+            gap.aspect == deploy::ServerAspect::Replicas || gap.aspect == deploy::ServerAspect::All;
         if ((affectsSettings && !gap.key.ends_with("-address")) || servers.empty() || gap.key == "defaultRules")
             addNoteOnce(out.omissionNotes,
                 "Not compared in your input: " + redact::redactMessage(gap.text, plan.redactor.secrets()));
@@ -114,7 +115,8 @@ void reportUnreadInput(const Deployment& input, const ExportPlan& plan, ExportRe
 
 } // namespace
 
-void reportChanges(const Deployment& input, const Deployment& exported, const ExportPlan& plan, ExportResult& out)
+void reportChanges(
+    const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan, ExportResult& out)
 {
     EffectiveSettingsReader reader(plan.redactor);
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
@@ -122,7 +124,7 @@ void reportChanges(const Deployment& input, const Deployment& exported, const Ex
         std::map<std::string, std::vector<std::string>> serversByChange;
         std::size_t comparedCount = 0;
         for (const PlannedServer& member : group->members) {
-            const DeployedServer* server = findExportedServer(exported, plan, group->kind, member);
+            const deploy::DeployedServer* server = findExportedServer(exported, plan, group->kind, member);
             if (server == nullptr) {
                 out.newErrors.push_back("HA Lab does not find " + member.name +
                     " when it reads the export back, so it cannot compare the settings.");
@@ -144,4 +146,4 @@ void reportChanges(const Deployment& input, const Deployment& exported, const Ex
     reportUnreadInput(input, plan, out);
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

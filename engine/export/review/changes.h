@@ -5,11 +5,12 @@
 #include "export/plan.h"
 #include "export/target.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// Adds a change note for each effective setting that differs, and an omission note for each part of `input` that could
 /// not be read. `input` is the deployment that `plan` refers to. Both deployments have passed through
 /// withoutOperator().
-void reportChanges(const Deployment& input, const Deployment& exported, const ExportPlan& plan, ExportResult& out);
+void reportChanges(
+    const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan, ExportResult& out);
 
-} // namespace halab::deploy
+} // namespace halab::exports

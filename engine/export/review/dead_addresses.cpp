@@ -13,7 +13,7 @@
 #include <array>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -44,18 +44,18 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
     std::set<std::string> out;
     for (const ConfigFiles& files : group.files)
         for (const ExportedFile& file : files) {
-            AnnotatedLines lines = file.lines;
-            collectAddresses(parseResolvedYaml(textOf(lines)), {}, out);
+            deploy::AnnotatedLines lines = file.lines;
+            collectAddresses(parseResolvedYaml(deploy::textOf(lines)), {}, out);
             bool hasSecrets = false;
-            for (AnnotatedLine& line : lines)
+            for (deploy::AnnotatedLine& line : lines)
                 if (line.reason.text == reasons::secret.text) {
                     line.text = line.originalText;
                     hasSecrets = true;
                 }
             if (hasSecrets)
-                collectAddresses(parseResolvedYaml(textOf(lines)), {}, out);
+                collectAddresses(parseResolvedYaml(deploy::textOf(lines)), {}, out);
         }
-    if (group.kind == ServerKind::Alertmanager)
+    if (group.kind == deploy::ServerKind::Alertmanager)
         for (const GivenSecret& secret : plan.givenSecrets)
             out.insert(authorityOf(secret.url));
     return out;
@@ -63,9 +63,9 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
 
 /// Returns why `address` leads nowhere from the exported servers of `group`, or an empty string.
 std::string explainDeadAddress(
-    const Deployment& input, const ExportPlan& plan, const ServerGroup& group, const std::string& address)
+    const deploy::Deployment& input, const ExportPlan& plan, const ServerGroup& group, const std::string& address)
 {
-    const DeployedServer& server = *group.members.front().server;
+    const deploy::DeployedServer& server = *group.members.front().server;
     const auto [host, port] = lint::parseHostAndPort(address);
     const auto isGiven = [&](const std::string& url) { return authorityOf(url) == address; };
     const bool isGivenUrl = isGiven(plan.options->notificationUrl) || isGiven(plan.options->heartbeatUrl);
@@ -83,12 +83,13 @@ std::string explainDeadAddress(
         return {};
     if (host == "host.docker.internal" || host == "host.containers.internal")
         return " is a name that the exported servers may not have for their machine.";
-    const bool wasInCluster = server.syntax != ServerSyntax::Other && server.syntax != ServerSyntax::Compose;
+    const bool wasInCluster =
+        server.syntax != deploy::ServerSyntax::Other && server.syntax != deploy::ServerSyntax::Compose;
     if (host.ends_with(".svc") || host.ends_with(".svc.cluster.local") ||
         (wasInCluster && !isGivenUrl && !plan.platform.isKubernetes && host.find_first_of(".:$") == std::string::npos &&
             host != secretPlaceholder))
         return plan.platform.isKubernetes ? "" : " is a name inside a Kubernetes cluster.";
-    for (const DeployedServer* other : input.serversOfKind(ServerKind::Other))
+    for (const deploy::DeployedServer* other : input.serversOfKind(deploy::ServerKind::Other))
         if (other->name == host || containsValue(other->names, host))
             return " is not part of the export, which has only Prometheus servers and Alertmanagers.";
     return {};
@@ -96,7 +97,7 @@ std::string explainDeadAddress(
 
 } // namespace
 
-void findDeadAddresses(const Deployment& deployment, ExportPlan& plan)
+void findDeadAddresses(const deploy::Deployment& deployment, ExportPlan& plan)
 {
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const std::string& address : addressesUsedBy(plan, *group))
@@ -108,4 +109,4 @@ void findDeadAddresses(const Deployment& deployment, ExportPlan& plan)
                         .instruction = markdownCode(address) + reason + " Write the address of the real program."});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

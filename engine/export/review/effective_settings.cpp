@@ -13,7 +13,7 @@
 #include <array>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -33,7 +33,7 @@ std::string identifyListItem(const std::string& list, const yaml::Node& item)
     if (list.ends_with("relabel_configs") || list == "inhibit_rules")
         return summarizeYaml(item);
     for (const char* key : {"job_name", "alert", "record", "name", "matchers", "match", "match_re", "receiver"})
-        if (const yaml::Node* value = memberOf(&item, key))
+        if (const yaml::Node* value = deploy::memberOf(&item, key))
             return summarizeYaml(*value);
     return {};
 }
@@ -52,7 +52,7 @@ EffectiveSetting toEffectiveSetting(const std::string& name, const yaml::Node& n
 {
     EffectiveSetting out{.name = name, .isOrdered = name == "routes" || name.ends_with("relabel_configs")};
     if (node.members.empty() && (node.items.empty() || node.items.front().kind != yaml::Node::Kind::Map)) {
-        const auto duration = durationOf(&node);
+        const auto duration = deploy::durationOf(&node);
         out.value = duration && *duration > Duration{} ? formatDuration(*duration) : trimSpace(summarizeYaml(node));
         return out;
     }
@@ -128,14 +128,14 @@ EffectiveSetting makePlatformSection(const std::string& name, const std::map<std
     return out;
 }
 
-std::map<std::string, std::string> effectiveFlagsOf(const DeployedServer& server)
+std::map<std::string, std::string> effectiveFlagsOf(const deploy::DeployedServer& server)
 {
     // These say where a server finds itself and its files, which is the platform's business.
     static constexpr auto platformFlags =
         std::to_array<std::string_view>({"like", "config.file", "storage.path", "storage.tsdb.path", "web.config.file",
             "cluster.tls-config", "cluster.listen-address", "cluster.advertise-address", "cluster.peer-name"});
     std::map<std::string, std::set<std::string>> values;
-    for (const ServerFlag& flag : server.flags)
+    for (const deploy::ServerFlag& flag : server.flags)
         for (const std::string& value : splitAt(flag.value.value, flag.name == "enable-feature" ? ',' : '\n'))
             if (!containsValue(platformFlags, flag.name) && value != "expand-external-labels")
                 values[flag.name == "storage.tsdb.retention" ? flag.name + ".time" : flag.name].insert(
@@ -144,7 +144,7 @@ std::map<std::string, std::string> effectiveFlagsOf(const DeployedServer& server
     for (const auto& [name, set] : values)
         out["--" + name] = joined(set);
     out["--web.route-prefix"] = lint::webPathOf(server) + "/";
-    if (server.kind == ServerKind::Prometheus)
+    if (server.kind == deploy::ServerKind::Prometheus)
         out.try_emplace("--storage.tsdb.retention.time", values.contains("storage.tsdb.retention.size") ? "0" : "15d");
     else
         out.try_emplace("--data.retention", "120h");
@@ -152,30 +152,32 @@ std::map<std::string, std::string> effectiveFlagsOf(const DeployedServer& server
 }
 
 /// Returns the published ports, Services, Ingresses and proxies through which clients reach the server.
-std::map<std::string, std::string> entryPointsOf(const Deployment& deployment, const DeployedServer& server)
+std::map<std::string, std::string> entryPointsOf(
+    const deploy::Deployment& deployment, const deploy::DeployedServer& server)
 {
     std::map<std::string, std::string> out;
-    for (const PublishedPort& port : server.publishedPorts)
+    for (const deploy::PublishedPort& port : server.publishedPorts)
         out[(port.address.empty() ? "port " : port.address + ":") +
             std::to_string(port.hostPort != 0 ? port.hostPort : port.port)];
-    for (const ServiceFrontend& frontend : deployment.frontends)
+    for (const deploy::ServiceFrontend& frontend : deployment.frontends)
         if (!frontend.names.empty() && containsValue(frontend.servers, server.name) &&
             frontend.names.front() != server.name)
             out[frontend.names.front()];
     return out;
 }
 
-void addPlatformSettings(const Deployment& deployment, const DeployedServer& server, EffectiveSetting& out)
+void addPlatformSettings(
+    const deploy::Deployment& deployment, const deploy::DeployedServer& server, EffectiveSetting& out)
 {
     static constexpr auto identityVariables =
-        std::to_array<std::string_view>({"ARGS", "HOSTNAME", "POD_IP", "POD_NAME", "REPLICA", zoneVariable});
+        std::to_array<std::string_view>({"ARGS", "HOSTNAME", "POD_IP", "POD_NAME", "REPLICA", deploy::zoneVariable});
     std::map<std::string, std::string> variables;
     for (const auto& [name, variable] : server.environment)
         if (!containsValue(identityVariables, name))
             variables[name] = variable.value;
     std::map<std::string, std::string> storage{{"size", server.storage.claimSize},
         {"class", server.storage.storageClass},
-        {"temporary", server.storage.outlivesServer == Tristate::No ? "yes" : ""}};
+        {"temporary", server.storage.outlivesServer == deploy::Tristate::No ? "yes" : ""}};
     std::erase_if(storage, [](const auto& entry) { return entry.second.empty(); });
     out.children.insert(out.children.end(),
         {makeSettingSection("flags", effectiveFlagsOf(server)), makeSettingSection("environment variables", variables),
@@ -188,7 +190,7 @@ void addPlatformSettings(const Deployment& deployment, const DeployedServer& ser
 
 } // namespace
 
-const yaml::Node& EffectiveSettingsReader::parse(const ServerFile& file)
+const yaml::Node& EffectiveSettingsReader::parse(const deploy::ServerFile& file)
 {
     const auto [entry, isNew] = m_parsedFiles.try_emplace(file.document.text);
     if (isNew)
@@ -196,18 +198,18 @@ const yaml::Node& EffectiveSettingsReader::parse(const ServerFile& file)
     return entry->second;
 }
 
-void EffectiveSettingsReader::resolveTargets(const DeployedServer& server, yaml::Node& job)
+void EffectiveSettingsReader::resolveTargets(const deploy::DeployedServer& server, yaml::Node& job)
 {
     auto groups = takeMember(job, "static_configs").items;
     const yaml::Node lists = takeMember(job, "file_sd_configs");
     for (const yaml::Node& list : lists.items)
-        for (const yaml::Node& pattern : itemsOf(memberOf(&list, "files")))
-            for (const ServerFile* file : filesMatching(server, pattern.scalar))
+        for (const yaml::Node& pattern : deploy::itemsOf(deploy::memberOf(&list, "files")))
+            for (const deploy::ServerFile* file : filesMatching(server, pattern.scalar))
                 groups.insert(groups.end(), parse(*file).items.begin(), parse(*file).items.end());
     std::map<std::string, std::set<std::string>> labelsByAddress;
     for (yaml::Node& group : groups) {
         const std::string labels = summarizeYaml(takeMember(group, "labels"));
-        for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
+        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
             labelsByAddress[target.scalar].insert(labels);
     }
     yaml::Node& targets = ensureMember(job, "targets");
@@ -215,40 +217,40 @@ void EffectiveSettingsReader::resolveTargets(const DeployedServer& server, yaml:
         targets.members.push_back({makeStringNode(address), makeStringNode(joined(labels))});
 }
 
-yaml::Node EffectiveSettingsReader::resolveConfiguration(const DeployedServer& server)
+yaml::Node EffectiveSettingsReader::resolveConfiguration(const deploy::DeployedServer& server)
 {
-    const ServerFile* main = mainConfigFile(server);
+    const deploy::ServerFile* main = mainConfigFile(server);
     yaml::Node root = main != nullptr ? parse(*main) : yaml::Node{};
-    if (server.kind == ServerKind::Alertmanager) {
-        kubernetes::addDefaults(root,
+    if (server.kind == deploy::ServerKind::Alertmanager) {
+        deploy::kubernetes::addDefaults(root,
             parseResolvedYaml(
                 "{global: {resolve_timeout: 5m}, route: {group_wait: 30s, group_interval: 5m, repeat_interval: 4h}}"));
         return root;
     }
-    kubernetes::addDefaults(root, parseResolvedYaml("global: {scrape_interval: 1m, evaluation_interval: 1m}"));
+    deploy::kubernetes::addDefaults(root, parseResolvedYaml("global: {scrape_interval: 1m, evaluation_interval: 1m}"));
     yaml::Node& retention = ensureMember(ensureMember(ensureMember(root, "storage"), "tsdb"), "retention");
     takeMember(retention, "time"); // withoutOperator() has made flags of these
     takeMember(retention, "size");
     const auto include = [&](std::string_view patternsKey, std::string_view listKey, std::string_view section) {
         const yaml::Node patterns = takeMember(root, patternsKey);
-        std::set<const ServerFile*> seen;
+        std::set<const deploy::ServerFile*> seen;
         for (const yaml::Node& pattern : patterns.items)
-            for (const ServerFile* file : filesMatching(server, pattern.scalar))
+            for (const deploy::ServerFile* file : filesMatching(server, pattern.scalar))
                 for (const yaml::Node& item :
-                    itemsOf(seen.insert(file).second ? memberOf(&parse(*file), listKey) : nullptr))
+                    deploy::itemsOf(seen.insert(file).second ? deploy::memberOf(&parse(*file), listKey) : nullptr))
                     ensureMember(root, section).items.push_back(item);
     };
     include("rule_files", "groups", "rule groups");
     include("scrape_config_files", "scrape_configs", "scrape_configs");
     // Groups of several files may have one name, and the order of the files means nothing.
     std::ranges::stable_sort(ensureMember(root, "rule groups").items, {}, [](const yaml::Node& group) {
-        const auto& rules = itemsOf(memberOf(&group, "rules"));
+        const auto& rules = deploy::itemsOf(deploy::memberOf(&group, "rules"));
         return rules.empty() ? std::string() : identifyListItem("rules", rules.front());
     });
     if (server.isOperatorManaged && server.prometheus) // the reader adds a job in place of the servers' ServiceMonitors
         std::erase_if(ensureMember(root, "scrape_configs").items, [&](const yaml::Node& job) {
             return std::ranges::none_of(server.prometheus->jobs,
-                [&](const ScrapeJob& real) { return real.name.value == memberText(&job, "job_name"); });
+                [&](const deploy::ScrapeJob& real) { return real.name.value == memberText(&job, "job_name"); });
         });
     for (yaml::Node& job : ensureMember(root, "scrape_configs").items)
         resolveTargets(server, job);
@@ -261,35 +263,37 @@ yaml::Node EffectiveSettingsReader::resolveConfiguration(const DeployedServer& s
     return root;
 }
 
-EffectiveSetting EffectiveSettingsReader::read(const Deployment& deployment, const DeployedServer& server)
+EffectiveSetting EffectiveSettingsReader::read(
+    const deploy::Deployment& deployment, const deploy::DeployedServer& server)
 {
     yaml::Node root = resolveConfiguration(server);
     const yaml::Node patterns = takeMember(root, "templates");
     std::set<std::string> templates;
     for (const yaml::Node& pattern : patterns.items)
-        for (const ServerFile* file : filesMatching(server, pattern.scalar))
+        for (const deploy::ServerFile* file : filesMatching(server, pattern.scalar))
             templates.insert(trimSpace(m_redactor.redactFile(file->path, file->document.text)));
     for (const SecurityFileKind& kind : securityFileKinds)
-        if (const ServerFile* file = fileNamedByFlag(server, kind.flag))
+        if (const deploy::ServerFile* file = fileNamedByFlag(server, kind.flag))
             ensureMember(root, "--" + std::string(kind.flag)) = parse(*file);
-        else if (const SourceValue* path = server.flag(kind.flag))
+        else if (const deploy::SourceValue* path = server.flag(kind.flag))
             ensureMember(root, "--" + std::string(kind.flag)) = makeStringNode(path->value);
     EffectiveSetting out = toEffectiveSetting({}, root, {});
     out.children.push_back({.name = "templates", .value = joined(templates, ""), .isHidden = true});
     if (server.isOperatorManaged && server.prometheus) {
         std::map<std::string, std::string> monitors;
-        for (const ScrapeJob& job : server.prometheus->jobs)
+        for (const deploy::ScrapeJob& job : server.prometheus->jobs)
             monitors[job.name.value] = job.canonicalSettings;
         for (const yaml::Node& job : ensureMember(root, "scrape_configs").items) // these are compared in detail
             monitors.erase(memberText(&job, "job_name"));
         out.children.push_back(makePlatformSection("monitor resources", monitors));
     }
     addPlatformSettings(deployment, server, out);
-    if (const ServerFile* main = mainConfigFile(server))
+    if (const deploy::ServerFile* main = mainConfigFile(server))
         for (EffectiveSetting& section : out.children)
             for (EffectiveSetting& setting : section.children)
                 setting.isDefault = (section.name == "global" || section.name == "route") &&
-                    memberOf(memberOf(main->document.root.get(), section.name), setting.name) == nullptr;
+                    deploy::memberOf(deploy::memberOf(main->document.root.get(), section.name), setting.name) ==
+                        nullptr;
     return out;
 }
 
@@ -313,4 +317,4 @@ std::string EffectiveSettingsReader::describeValueAt(const EffectiveSetting& set
         {}, isVariable ? "environment." + setting.name : path, m_secrets.replaceDistinctiveIn(setting.value));
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

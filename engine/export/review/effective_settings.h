@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// A setting with a value, a member of a set, or a section with children.
 struct EffectiveSetting {
@@ -33,7 +33,7 @@ public:
     {
     }
 
-    EffectiveSetting read(const Deployment& deployment, const DeployedServer& server);
+    EffectiveSetting read(const deploy::Deployment& deployment, const deploy::DeployedServer& server);
     /// Returns the value or the children of `setting` on one line, without anything that might be a secret.
     std::string describeValue(const EffectiveSetting& setting);
 
@@ -42,15 +42,15 @@ private:
 
     /// Returns the value as describeValue() does. `path` has the names of the setting and its parents, with dots.
     std::string describeValueAt(const EffectiveSetting& setting, const std::string& path);
-    const yaml::Node& parse(const ServerFile& file);
+    const yaml::Node& parse(const deploy::ServerFile& file);
     /// Returns the configuration with the content of the files that it names, and with its defaults.
-    yaml::Node resolveConfiguration(const DeployedServer& server);
+    yaml::Node resolveConfiguration(const deploy::DeployedServer& server);
     /// Replaces the static and file-based targets of a job by `targets`, a map from each address to its labels.
-    void resolveTargets(const DeployedServer& server, yaml::Node& job);
+    void resolveTargets(const deploy::DeployedServer& server, yaml::Node& job);
 
     redact::Redactor m_redactor, m_displayRedactor;
     redact::SecretSet m_secrets;
     std::map<std::string, yaml::Node> m_parsedFiles; ///< By text, because replicas share most files.
 };
 
-} // namespace halab::deploy
+} // namespace halab::exports

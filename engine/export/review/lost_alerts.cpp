@@ -12,7 +12,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -25,20 +25,20 @@ struct RuleText {
 };
 
 /// Returns the rules of all servers, except those that an export generates.
-std::set<RuleText> readRuleTexts(const Deployment& deployment)
+std::set<RuleText> readRuleTexts(const deploy::Deployment& deployment)
 {
     std::set<RuleText> out;
-    for (const DeployedServer* server : deployment.serversOfKind(ServerKind::Prometheus)) {
-        const ServerFile* main = mainConfigFile(*server);
-        for (const ServerFile* file :
-            main != nullptr ? filesReferencedBy(*server, *main) : std::vector<const ServerFile*>()) {
-            if (file->document.text.starts_with(kubernetes::generatedRulesHeader))
+    for (const deploy::DeployedServer* server : deployment.serversOfKind(deploy::ServerKind::Prometheus)) {
+        const deploy::ServerFile* main = mainConfigFile(*server);
+        for (const deploy::ServerFile* file :
+            main != nullptr ? filesReferencedBy(*server, *main) : std::vector<const deploy::ServerFile*>()) {
+            if (file->document.text.starts_with(deploy::kubernetes::generatedRulesHeader))
                 continue;
-            for (const yaml::Node& group : itemsOf(memberOf(file->document.root.get(), "groups")))
-                for (const yaml::Node& rule : itemsOf(memberOf(&group, "rules"))) {
-                    auto labels = stringMapOf(memberOf(&rule, "labels"));
-                    labels.merge(stringMapOf(memberOf(&group, "labels")));
-                    out.insert({.isAlert = memberOf(&rule, "alert") != nullptr,
+            for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "groups")))
+                for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
+                    auto labels = deploy::stringMapOf(deploy::memberOf(&rule, "labels"));
+                    labels.merge(deploy::stringMapOf(deploy::memberOf(&group, "labels")));
+                    out.insert({.isAlert = deploy::memberOf(&rule, "alert") != nullptr,
                         .name = memberText(&rule, "alert") + memberText(&rule, "record"),
                         .expression = memberText(&rule, "expr"),
                         .labels = std::move(labels)});
@@ -48,7 +48,7 @@ std::set<RuleText> readRuleTexts(const Deployment& deployment)
     return out;
 }
 
-const AlertmanagerSetup* firstRouting(const Deployment& deployment)
+const deploy::AlertmanagerSetup* firstRouting(const deploy::Deployment& deployment)
 {
     const auto server = std::ranges::find_if(
         deployment.servers, [](const auto& candidate) { return candidate.alertmanager.has_value(); });
@@ -57,18 +57,18 @@ const AlertmanagerSetup* firstRouting(const Deployment& deployment)
 
 /// Adds the receivers that an alert may reach, depending on the labels that it takes from its series.
 void collectPossibleReceivers(
-    const DeployedRoute& route, const std::map<std::string, std::string>& labels, std::set<std::string>& out)
+    const deploy::DeployedRoute& route, const std::map<std::string, std::string>& labels, std::set<std::string>& out)
 {
     for (const model::Matcher& matcher : route.matchers)
         if (const auto label = labels.find(matcher.name());
-            label != labels.end() && !isTemplate(label->second) && !matcher.matches(label->second))
+            label != labels.end() && !deploy::isTemplate(label->second) && !matcher.matches(label->second))
             return;
     out.insert(route.receiver.value);
-    for (const DeployedRoute& child : route.routes)
+    for (const deploy::DeployedRoute& child : route.routes)
         collectPossibleReceivers(child, labels, out);
 }
 
-bool notifiesAnybody(const AlertmanagerSetup& setup, const std::string& receiver)
+bool notifiesAnybody(const deploy::AlertmanagerSetup& setup, const std::string& receiver)
 {
     return setup.receiver(receiver) != nullptr && !setup.receiver(receiver)->integrations.empty();
 }
@@ -81,7 +81,8 @@ void keepWorse(AlertVerdict& verdict, AlertVerdict other)
 
 class AlertJudge {
 public:
-    AlertJudge(const Deployment& input, const Deployment& exported, const ExportPlan& plan, const ExportResult& result)
+    AlertJudge(const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan,
+        const ExportResult& result)
         : m_sources(findSeriesSources(input, exported, plan, result.missingValues))
         , m_before(firstRouting(input))
         , m_after(firstRouting(exported))
@@ -165,9 +166,9 @@ private:
         auto labels = alert.labels;
         labels["alertname"] = alert.name;
         std::set<std::string> receivers, possibleReceivers;
-        for (const DeployedRoute* route : m_before->matchingRoutes(labels))
+        for (const deploy::DeployedRoute* route : m_before->matchingRoutes(labels))
             receivers.insert(route->receiver.value);
-        for (const DeployedRoute& child : m_before->route.routes)
+        for (const deploy::DeployedRoute& child : m_before->route.routes)
             collectPossibleReceivers(child, labels, possibleReceivers);
         possibleReceivers.insert(receivers.begin(), receivers.end());
         for (const std::string& receiver : possibleReceivers) {
@@ -185,7 +186,7 @@ private:
     }
 
     std::vector<SeriesSource> m_sources;
-    const AlertmanagerSetup *m_before, *m_after;
+    const deploy::AlertmanagerSetup *m_before, *m_after;
     const std::map<std::string, std::string>& m_unreachableReceivers;
     std::set<RuleText> m_rules;
     std::multimap<std::string, const RuleText*> m_rulesByName;
@@ -194,10 +195,11 @@ private:
     int m_depth = 0;
 };
 
-bool hasChartAlerts(const DeployedServer& server)
+bool hasChartAlerts(const deploy::DeployedServer& server)
 {
     const yaml::Node* values = server.platform.chartValues.get();
-    return server.prometheus && values != nullptr && memberText(memberOf(values, "defaultRules"), "create") != "false";
+    return server.prometheus && values != nullptr &&
+        memberText(deploy::memberOf(values, "defaultRules"), "create") != "false";
 }
 
 } // namespace
@@ -207,8 +209,8 @@ std::size_t AlertVerdicts::count(AlertFate fate) const
     return static_cast<std::size_t>(std::ranges::count(alerts, fate, &AlertVerdict::fate));
 }
 
-AlertVerdicts judgeAlerts(
-    const Deployment& input, const Deployment& exported, const ExportPlan& plan, const ExportResult& result)
+AlertVerdicts judgeAlerts(const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan,
+    const ExportResult& result)
 {
     AlertJudge judge(input, exported, plan, result);
     AlertVerdicts out{.alerts = {},
@@ -219,4 +221,4 @@ AlertVerdicts judgeAlerts(
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -6,10 +6,10 @@
 #include "export/review/alert_fate.h"
 #include "export/target.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// `input` and `exported` have passed through withoutOperator(). `result` must have its missing values and trial plan.
-AlertVerdicts judgeAlerts(
-    const Deployment& input, const Deployment& exported, const ExportPlan& plan, const ExportResult& result);
+AlertVerdicts judgeAlerts(const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan,
+    const ExportResult& result);
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -12,7 +12,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -21,7 +21,7 @@ using ValueKind = MissingValue::Kind;
 /// Returns a line of YAML, shell or systemd without its comment.
 std::string_view withoutLineComment(std::string_view line)
 {
-    return isComment(line) ? std::string_view() : line.substr(0, line.find(" #"));
+    return deploy::isComment(line) ? std::string_view() : line.substr(0, line.find(" #"));
 }
 
 /// Returns whether `line` has `text`, and not only as a part of a longer name or address.
@@ -99,12 +99,12 @@ void addRemovedSecrets(const std::vector<ExportedFile>& files, std::vector<Missi
         for (std::size_t i = 0; i < file.lines.size(); ++i) {
             const std::string_view line = withoutLineComment(file.lines[i].text);
             const std::string text(trimmed(line, " -"));
-            if (!text.empty() && indentOf(line) <= ownerIndent)
+            if (!text.empty() && deploy::indentOf(line) <= ownerIndent)
                 owner.clear();
-            if (owner.empty() && isListItem(trimmed(line)) &&
+            if (owner.empty() && deploy::isListItem(trimmed(line)) &&
                 (text.starts_with("name: ") || text.starts_with("job_name: ") || text.starts_with("alert: "))) {
                 owner = trimmed(std::string_view(text).substr(text.find(' ')), " '\"");
-                ownerIndent = indentOf(line);
+                ownerIndent = deploy::indentOf(line);
             }
             if (text.find(secretPlaceholder) == std::string::npos)
                 continue;
@@ -119,11 +119,11 @@ void addRemovedSecrets(const std::vector<ExportedFile>& files, std::vector<Missi
 }
 
 /// Adds the variables that a tool such as envsubst or Flux filled in for the input.
-void addUnexpandedVariables(const AnnotatedLines& lines, std::vector<MissingValue>& out)
+void addUnexpandedVariables(const deploy::AnnotatedLines& lines, std::vector<MissingValue>& out)
 {
     static const Regex variable = *Regex::compileAnchored(R"(\$\{[A-Za-z_]\w*(?::?[-=][^}]*)?\})");
-    const std::string all = textOf(lines);
-    for (const AnnotatedLine& line : lines) {
+    const std::string all = deploy::textOf(lines);
+    for (const deploy::AnnotatedLine& line : lines) {
         const std::string_view text = withoutLineComment(line.text);
         for (auto at = text.find("${"); at != std::string_view::npos; at = text.find("${", at + 1)) {
             const std::string name(text.substr(at, text.find('}', at) + 1 - at));
@@ -228,13 +228,13 @@ std::map<std::string, std::string> findUnreachableReceivers(
 {
     std::map<std::string, std::string> out;
     for (const ConfigFiles& files : plan.alertmanager.files) {
-        const yaml::Node root = parseResolvedYaml(textOf(files.back().lines));
-        for (const yaml::Node& receiver : itemsOf(memberOf(&root, "receivers"))) {
+        const yaml::Node root = parseResolvedYaml(deploy::textOf(files.back().lines));
+        for (const yaml::Node& receiver : deploy::itemsOf(deploy::memberOf(&root, "receivers"))) {
             const std::string name = memberText(&receiver, "name");
             for (const auto& [key, integrations] : receiver.members)
                 for (const yaml::Node& integration : integrations.items)
-                    for (const std::string& destination : destinationsOf(
-                             key.scalar.substr(0, key.scalar.rfind('_')), integration, memberOf(&root, "global")))
+                    for (const std::string& destination : destinationsOf(key.scalar.substr(0, key.scalar.rfind('_')),
+                             integration, deploy::memberOf(&root, "global")))
                         if (auto reason = explainUnreachable(plan, values, name, destination); !reason.empty())
                             out.try_emplace(name, std::move(reason));
         }
@@ -246,11 +246,12 @@ std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std
 {
     const std::string marker = "SUSPECTED";
     std::set<std::string, std::less<>> suspected;
-    const auto examine = [&](const std::string& path, const AnnotatedLines& lines) {
+    const auto examine = [&](const std::string& path, const deploy::AnnotatedLines& lines) {
         redact::Redactor redactor({.comments = redact::CommentHandling::Redact, .placeholder = marker});
-        const auto redacted = splitLines(redactor.redactFile(path, textOf(lines)));
+        const auto redacted = deploy::splitLines(redactor.redactFile(path, deploy::textOf(lines)));
         for (std::size_t i = 0; i < std::min(lines.size(), redacted.size()); ++i)
-            if (lines[i].origin == AnnotatedLine::Origin::Unchanged && redacted[i].find(marker) != std::string::npos &&
+            if (lines[i].origin == deploy::AnnotatedLine::Origin::Unchanged &&
+                redacted[i].find(marker) != std::string::npos &&
                 lines[i].text.find(secretPlaceholder) == std::string::npos)
                 suspected.emplace(trimmed(lines[i].text, " -"));
     };
@@ -263,4 +264,4 @@ std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std
     return findExportedLines(files, [&](std::string_view line) { return suspected.contains(trimmed(line, " -")); });
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

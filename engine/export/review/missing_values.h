@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// Adds `value` unless `values` has one of the same kind and name.
 void addMissingValue(std::vector<MissingValue>& values, MissingValue value);
@@ -33,4 +33,4 @@ std::map<std::string, std::string> findUnreachableReceivers(
 /// Returns the lines that come from the user's files and look as if they held a secret.
 std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files);
 
-} // namespace halab::deploy
+} // namespace halab::exports

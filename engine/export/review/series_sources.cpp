@@ -12,7 +12,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -32,19 +32,20 @@ SeriesSource makeServerSource(std::string job)
 }
 
 /// Returns the values of the label `job` with which a monitor scrapes the deployment's servers.
-std::set<std::string> serverJobsOf(const ScrapeJob& monitor)
+std::set<std::string> serverJobsOf(const deploy::ScrapeJob& monitor)
 {
     std::set<std::string> out;
-    for (const MonitorEndpoint& endpoint : monitor.monitorEndpoints.value_or(std::vector<MonitorEndpoint>()))
-        for (const MonitorTarget& target : endpoint.targets)
+    for (const deploy::MonitorEndpoint& endpoint :
+        monitor.monitorEndpoints.value_or(std::vector<deploy::MonitorEndpoint>()))
+        for (const deploy::MonitorTarget& target : endpoint.targets)
             out.emplace(target.labels.get("job"));
     return out;
 }
 
-std::vector<std::string> addressesOf(const ScrapeJob& job)
+std::vector<std::string> addressesOf(const deploy::ScrapeJob& job)
 {
     std::vector<std::string> out(job.targets.fileSdTargets.begin(), job.targets.fileSdTargets.end());
-    for (const SourceValue& target : job.targets.staticTargets)
+    for (const deploy::SourceValue& target : job.targets.staticTargets)
         out.push_back(target.value);
     return out;
 }
@@ -52,12 +53,14 @@ std::vector<std::string> addressesOf(const ScrapeJob& job)
 /// Compares the scrape jobs of the input with those of the export.
 class SourceComparison {
 public:
-    SourceComparison(const Deployment& exported, const ExportPlan& plan, const std::vector<MissingValue>& missingValues)
+    SourceComparison(
+        const deploy::Deployment& exported, const ExportPlan& plan, const std::vector<MissingValue>& missingValues)
         : m_plan(plan)
         , m_missingValues(missingValues)
     {
-        for (const DeployedServer& server : exported.servers)
-            for (const ScrapeJob& job : server.prometheus ? server.prometheus->jobs : std::vector<ScrapeJob>()) {
+        for (const deploy::DeployedServer& server : exported.servers)
+            for (const deploy::ScrapeJob& job :
+                server.prometheus ? server.prometheus->jobs : std::vector<deploy::ScrapeJob>()) {
                 auto labels = serverJobsOf(job);
                 if (std::ranges::any_of(
                         addressesOf(job), [&](const auto& address) { return isExportedServer(address); }))
@@ -65,20 +68,20 @@ public:
                 m_serverJobs.merge(labels);
                 auto& parts = m_exportedJobs[job.name.value];
                 for (const auto* values : {&job.targets.staticTargets, &job.targets.discoveryKeys})
-                    for (const SourceValue& value : *values)
+                    for (const deploy::SourceValue& value : *values)
                         parts.insert(value.value);
             }
         for (const std::string& job : m_serverJobs)
             sources.push_back(makeServerSource(job));
     }
 
-    void addServer(const DeployedServer& server)
+    void addServer(const deploy::DeployedServer& server)
     {
-        const auto resources =
-            server.platform.selectedResources ? *server.platform.selectedResources : std::vector<SelectedResource>();
-        for (const ScrapeJob& job : server.prometheus->jobs) {
-            const auto resource = std::ranges::find_if(resources, [&](const SelectedResource& candidate) {
-                const std::string jobName = memberText(memberOf(candidate.root.get(), "spec"), "jobName");
+        const auto resources = server.platform.selectedResources ? *server.platform.selectedResources
+                                                                 : std::vector<deploy::SelectedResource>();
+        for (const deploy::ScrapeJob& job : server.prometheus->jobs) {
+            const auto resource = std::ranges::find_if(resources, [&](const deploy::SelectedResource& candidate) {
+                const std::string jobName = memberText(deploy::memberOf(candidate.root.get(), "spec"), "jobName");
                 return candidate.kind != "PrometheusRule" && candidate.generatedName.empty() &&
                     (jobName.empty() ? candidate.name : jobName) == job.name.value;
             });
@@ -87,7 +90,7 @@ public:
             else
                 addMonitor(*resource, job);
         }
-        for (const SelectedResource& resource : resources)
+        for (const deploy::SelectedResource& resource : resources)
             if (resource.kind == "Secret")
                 addLost({.job = {}, .isJobCertain = false},
                     formatText(
@@ -128,7 +131,7 @@ private:
                     {job, joined(m_serverJobs)}));
     }
 
-    void addMonitor(const SelectedResource& resource, const ScrapeJob& job)
+    void addMonitor(const deploy::SelectedResource& resource, const deploy::ScrapeJob& job)
     {
         auto serverJobs = serverJobsOf(job);
         if (resource.watchesServers && serverJobs.empty())
@@ -153,7 +156,8 @@ private:
     }
 
     /// Returns whether the discovery `key` of `job` finds its targets from the exported servers, too.
-    bool keepsDiscovery(const DeployedServer& server, const ScrapeJob& job, const std::string& key) const
+    bool keepsDiscovery(
+        const deploy::DeployedServer& server, const deploy::ScrapeJob& job, const std::string& key) const
     {
         const auto mentions = [&](std::string_view text) {
             return job.canonicalSettings.find(text) != std::string::npos;
@@ -169,7 +173,7 @@ private:
             (key == "dns_sd_configs" && m_serverJobs.contains(job.name.value));
     }
 
-    void addJob(const DeployedServer& server, const ScrapeJob& job)
+    void addJob(const deploy::DeployedServer& server, const deploy::ScrapeJob& job)
     {
         const std::string& name = job.name.value;
         auto addresses = addressesOf(job);
@@ -180,14 +184,14 @@ private:
         const bool isExported = std::ranges::count(m_plan.prometheus.members, &server, &PlannedServer::server) > 0;
         if (!isExported || !m_exportedJobs.contains(name))
             return addLost({.job = name}, lost);
-        for (const SourceValue& key : job.targets.discoveryKeys)
+        for (const deploy::SourceValue& key : job.targets.discoveryKeys)
             if (!keepsDiscovery(server, job, key.value))
                 return addLost({.job = name},
                     formatText(I18n::tr("The job %1 cannot use its %2 after this export."), {name, key.value}),
                     addresses.empty() ? AlertFate::Lost : AlertFate::MaybeLost);
         // Replicas with different files get those of the first one.
         if (m_plan.prometheus.areFilesShared() && &server != m_plan.prometheus.members.front().server)
-            for (const SourceValue& target : job.targets.staticTargets)
+            for (const deploy::SourceValue& target : job.targets.staticTargets)
                 if (!isServer(target.value) && !containsValue(target.value, '@') && // a password may be removed
                     !m_exportedJobs.at(name).contains(target.value))
                     return addLost({.job = name}, lost);
@@ -205,16 +209,16 @@ private:
                 AlertFate::Waiting);
     }
 
-    void addChartJobs(const DeployedServer& server)
+    void addChartJobs(const deploy::DeployedServer& server)
     {
         const std::string reason = I18n::tr("The export does not have the chart's own scrape jobs.");
-        if (server.syntax == ServerSyntax::PrometheusChart)
+        if (server.syntax == deploy::ServerSyntax::PrometheusChart)
             addLost({.job = {}, .isJobCertain = false}, reason);
         const yaml::Node* values = server.platform.chartValues.get();
         if (values == nullptr)
             return;
         const auto isOn = [&](std::string_view component) {
-            return memberText(memberOf(values, component), "enabled") != "false";
+            return memberText(deploy::memberOf(values, component), "enabled") != "false";
         };
         for (const auto& [job, component, prefixes] : stackChartJobs) {
             const bool isExporter = component == "kubeStateMetrics" || component == "nodeExporter";
@@ -223,10 +227,10 @@ private:
                     m_plan.platform.isForChart() ? AlertFate::Kept : AlertFate::Lost);
         }
         for (const std::string kind : {"ServiceMonitor", "PodMonitor"})
-            for (const yaml::Node& monitor : itemsOf(memberAt(values, "prometheus.additional" + kind + "s"))) {
-                ScrapeJob job;
+            for (const yaml::Node& monitor : deploy::itemsOf(memberAt(values, "prometheus.additional" + kind + "s"))) {
+                deploy::ScrapeJob job;
                 job.name.value = memberText(&monitor, "name");
-                job.canonicalSettings = canonicalYaml(monitor);
+                job.canonicalSettings = deploy::canonicalYaml(monitor);
                 addMonitor({.kind = kind, .name = job.name.value}, job);
             }
     }
@@ -264,11 +268,11 @@ SourceList sourcesOfMetric(const SourceList& sources, const std::string& name)
 
 } // namespace
 
-std::vector<SeriesSource> findSeriesSources(const Deployment& input, const Deployment& exported, const ExportPlan& plan,
-    const std::vector<MissingValue>& missingValues)
+std::vector<SeriesSource> findSeriesSources(const deploy::Deployment& input, const deploy::Deployment& exported,
+    const ExportPlan& plan, const std::vector<MissingValue>& missingValues)
 {
     SourceComparison comparison(exported, plan, missingValues);
-    for (const DeployedServer& server : input.servers)
+    for (const deploy::DeployedServer& server : input.servers)
         if (server.prometheus)
             comparison.addServer(server);
     return std::move(comparison.sources);
@@ -305,4 +309,4 @@ AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::ve
         .reason = worst->fate == AlertFate::Kept ? "" : worst->reason};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

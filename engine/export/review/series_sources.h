@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// A scrape job, a monitor or an exporter of a chart.
 struct SeriesSource {
@@ -23,10 +23,10 @@ struct SeriesSource {
 };
 
 /// Returns the sources of `input` with their fates, and those with which `exported` scrapes its own servers.
-std::vector<SeriesSource> findSeriesSources(const Deployment& input, const Deployment& exported, const ExportPlan& plan,
-    const std::vector<MissingValue>& missingValues);
+std::vector<SeriesSource> findSeriesSources(const deploy::Deployment& input, const deploy::Deployment& exported,
+    const ExportPlan& plan, const std::vector<MissingValue>& missingValues);
 
 /// Returns the fate of the series that `selector` selects. AlertVerdict::alert is empty.
 AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources);
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -3,7 +3,7 @@
 #include "export/targets/writers.h"
 #include "export/versions.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -82,7 +82,7 @@ std::string commentForFirstMember(std::size_t member, std::string_view text)
 
 std::string renderComposeService(const ExportPlan& plan, const ServerGroup& group, std::size_t i)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     std::string peers;
     for (const PlannedServer& peer : group.members)
         peers += "    - --cluster.peer=" + peer.name + ":9094\n";
@@ -166,4 +166,4 @@ void writeCompose(const ExportPlan& plan, ExportResult& out)
     out.runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay."});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

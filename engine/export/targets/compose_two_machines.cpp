@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -107,7 +107,7 @@ bool needsProfile(const ServerGroup& group, const ExportPlan& plan)
 
 std::string profileOf(const ServerGroup& group)
 {
-    return group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
+    return group.kind == deploy::ServerKind::Prometheus ? "prometheus" : "alertmanager";
 }
 
 std::string renderProfilesVariable(const ExportPlan& plan, std::size_t machine)
@@ -129,7 +129,7 @@ std::string renderProfilesVariable(const ExportPlan& plan, std::size_t machine)
 bool hasZones(const ExportPlan& plan)
 {
     return std::ranges::any_of(
-        plan.machinePlacements, [](const ServerPlacement& placement) { return !placement.zone.empty(); });
+        plan.machinePlacements, [](const deploy::ServerPlacement& placement) { return !placement.zone.empty(); });
 }
 
 std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
@@ -147,19 +147,19 @@ std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
     if (!plan.alertmanager.areFilesShared() && member != nullptr)
         out += "MEMBER=" + member->name + "\n";
     if (hasZones(plan))
-        out += std::string(zoneVariable) + "=" + plan.machinePlacements[machine].zone + "\n";
+        out += std::string(deploy::zoneVariable) + "=" + plan.machinePlacements[machine].zone + "\n";
     return out + renderProfilesVariable(plan, machine);
 }
 
 std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan& plan)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string size = group.flagValue("storage.tsdb.retention.size", ""), url = sharedExternalUrl(group);
     const std::string profile = !needsProfile(group, plan)
         ? ""
         : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(group) + "]\n";
     const std::string variables =
-        (hasZones(plan) ? fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}}) : "") +
+        (hasZones(plan) ? fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", deploy::zoneVariable}}) : "") +
         formatEnvironment(group, "      @K@: '@V@'\n");
     return fillPlaceholders(isPrometheus ? multiMachinePrometheusTemplate : multiMachineAlertmanagerTemplate,
         {{"ENV", (isPrometheus || variables.empty() ? "" : "    environment:\n") + variables},
@@ -201,7 +201,7 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         if (!group->empty()) {
             text += renderMultiMachineService(*group, plan);
-            volumes += group->kind == ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
+            volumes += group->kind == deploy::ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
         }
     if (std::ranges::any_of(
             plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; })) {
@@ -242,4 +242,4 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay.", {}, all});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

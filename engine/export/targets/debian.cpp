@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -68,7 +68,7 @@ std::string withoutQuoting(std::string_view text) { return std::string(text); }
 /// `group`.
 std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group, std::size_t i)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string address = plan.machineHost(group.members[i].machineIndex);
     const std::string& zone = plan.machinePlacements[group.members[i].machineIndex].zone;
     std::string peers;
@@ -94,12 +94,12 @@ std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group,
         formatEnvironment(group, "@K@=@V@\n");
     return zone.empty()
         ? text
-        : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + zoneVariable + "=" + zone + "\n";
+        : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + deploy::zoneVariable + "=" + zone + "\n";
 }
 
 std::string renderUnitOverride(const ExportPlan& plan, const ServerGroup& group)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     std::string out(isPrometheus ? prometheusUnitOverride : alertmanagerUnitOverride);
     if (const ServerGroup& other = isPrometheus ? plan.alertmanager : plan.prometheus; !other.secretFiles.empty())
         out += "# Both programs run as the same user. This hides the secrets of the other one.\nInaccessiblePaths=-" +
@@ -122,7 +122,7 @@ void addSecretSteps(const ExportPlan& plan, const ServerGroup& group, const Plan
             {"install -D --owner=prometheus --mode=400 --target-directory=" + place + " " + folder + "*",
                 "Installs the secret files, which only the server may read.", {}, machine});
     for (const GivenSecret& secret : plan.givenSecrets)
-        if (group.kind == ServerKind::Alertmanager && secret.path.starts_with(folder))
+        if (group.kind == deploy::ServerKind::Alertmanager && secret.path.starts_with(folder))
             runbook.installation.push_back(
                 {fillPlaceholders("chgrp prometheus @F@ && chmod 640 @F@ && URL=$(cat " + secret.path +
                          ") perl -pi -e 's|" + secret.reference + "|$ENV{URL}|' @F@",
@@ -138,7 +138,8 @@ void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook
     const std::vector machine{plan.machineNames[index]};
     std::vector<std::string> names, checks;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        if (const bool isPrometheus = group->kind == ServerKind::Prometheus; group->memberOnMachine(index) != nullptr) {
+        if (const bool isPrometheus = group->kind == deploy::ServerKind::Prometheus;
+            group->memberOnMachine(index) != nullptr) {
             names.emplace_back(isPrometheus ? "prometheus" : "prometheus-alertmanager");
             checks.emplace_back(isPrometheus ? "promtool check config /etc/prometheus/prometheus.yml"
                                              : "amtool check-config /etc/prometheus/alertmanager.yml");
@@ -174,7 +175,7 @@ void writeDebian(const ExportPlan& plan, ExportResult& out)
 {
     addGeneratedFile(out, "hosts", renderHostsFile(plan));
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
-        const bool isPrometheus = group->kind == ServerKind::Prometheus;
+        const bool isPrometheus = group->kind == deploy::ServerKind::Prometheus;
         const std::string service = isPrometheus ? "prometheus" : "prometheus-alertmanager";
         for (std::size_t i = 0; i < group->size(); ++i) {
             const std::string etc = plan.machineNames[group->members[i].machineIndex] + "/etc/";
@@ -206,4 +207,4 @@ void writeDebian(const ExportPlan& plan, ExportResult& out)
     addOutageSteps(plan, out, "systemctl stop prometheus", "systemctl start prometheus", true);
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -17,7 +17,7 @@
 #include <optional>
 #include <span>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -68,9 +68,9 @@ std::optional<UnknownFieldError> parseUnknownFieldError(std::string_view message
 }
 
 /// Loads `text` as `release` would. Returns the error, or an empty string on success.
-std::string loadErrorInRelease(const std::string& text, ServerKind kind, bool isRules, std::string_view release)
+std::string loadErrorInRelease(const std::string& text, deploy::ServerKind kind, bool isRules, std::string_view release)
 {
-    if (kind == ServerKind::Alertmanager) {
+    if (kind == deploy::ServerKind::Alertmanager) {
         const auto read = alertmanager::loadConfig(text, "alertmanager.yml", alertmanager::releaseFor(release));
         return read ? "" : read.error().message;
     }
@@ -84,22 +84,23 @@ std::string loadErrorInRelease(const std::string& text, ServerKind kind, bool is
 }
 
 /// Returns true for a setting that Debian's builds lack, even if the upstream release has it.
-bool isMissingFromDebianBuild(const yaml::Node& key, ServerKind kind)
+bool isMissingFromDebianBuild(const yaml::Node& key, deploy::ServerKind kind)
 {
     const std::string_view name = key.text();
     if (containsKeyName(otherUnsupportedKeys, name))
         return true;
-    return kind == ServerKind::Prometheus ? name.ends_with("_sd_configs") && !containsKeyName(debianDiscoveryKeys, name)
-                                          : name.ends_with("_configs") && !containsKeyName(debianIntegrationKeys, name);
+    return kind == deploy::ServerKind::Prometheus
+        ? name.ends_with("_sd_configs") && !containsKeyName(debianDiscoveryKeys, name)
+        : name.ends_with("_configs") && !containsKeyName(debianIntegrationKeys, name);
 }
 
 /// Returns the first rule whose expression Prometheus 2.42 cannot parse, or std::nullopt.
 std::optional<YamlElement> findUnsupportedRule(const yaml::Node& root)
 {
-    for (const yaml::Node& group : itemsOf(memberOf(&root, "groups")))
-        if (const yaml::Node* rules = memberOf(&group, "rules"))
-            for (const yaml::Node& rule : itemsOf(rules))
-                if (const yaml::Node* expression = memberOf(&rule, "expr");
+    for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&root, "groups")))
+        if (const yaml::Node* rules = deploy::memberOf(&group, "rules"))
+            for (const yaml::Node& rule : deploy::itemsOf(rules))
+                if (const yaml::Node* expression = deploy::memberOf(&rule, "expr");
                     expression != nullptr && !promql::parseExpr(expression->scalar, promql::Semantics::v2_42))
                     return YamlElement{.key = nullptr, .value = &rule, .parent = rules};
     return std::nullopt;
@@ -108,21 +109,21 @@ std::optional<YamlElement> findUnsupportedRule(const yaml::Node& root)
 } // namespace
 
 void commentOutKeysUnknownToDebian(
-    AnnotatedLines& lines, ExportPlan& plan, ServerKind kind, const std::string& displayName)
+    deploy::AnnotatedLines& lines, ExportPlan& plan, deploy::ServerKind kind, const std::string& displayName)
 {
-    const bool isPrometheus = kind == ServerKind::Prometheus;
+    const bool isPrometheus = kind == deploy::ServerKind::Prometheus;
     const std::string program = isPrometheus ? "Prometheus" : "Alertmanager";
     const std::string_view oldest = isPrometheus ? "2.42" : "0.25", newest = isPrometheus ? "2.53" : "0.28";
     std::string loadError;
     for (std::size_t steps = 0; steps < lines.size() + 100; ++steps) { // one edit per pass, since positions shift
-        const std::string text = textOf(lines);
+        const std::string text = deploy::textOf(lines);
         const auto root = yaml::load(text, displayName, yaml::Dialect::GoV2);
         if (!root)
             return;
         const bool isRules = isPrometheus && root->find("groups") != nullptr;
         if (const auto rule = isRules ? findUnsupportedRule(*root) : std::nullopt) {
-            const yaml::Node* name = memberOf(rule->value, "alert");
-            name = name != nullptr ? name : memberOf(rule->value, "record");
+            const yaml::Node* name = deploy::memberOf(rule->value, "alert");
+            name = name != nullptr ? name : deploy::memberOf(rule->value, "record");
             addNoteOnce(plan.omissionNotes,
                 "`" + (name == nullptr ? "" : name->scalar) + "` in " + displayName +
                     ": Debian 12 does not know what its expression uses. The rule is a comment now.");
@@ -156,4 +157,4 @@ void commentOutKeysUnknownToDebian(
             plan.omissionNotes, program + " of Debian 12 does not accept " + displayName + " yet: " + loadError);
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

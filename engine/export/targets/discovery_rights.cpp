@@ -6,7 +6,7 @@
 #include <functional>
 #include <set>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -42,9 +42,10 @@ struct DiscoveryPermissions {
 
 void addDiscoveryPermissions(const yaml::Node& discovery, DiscoveryPermissions& permissions)
 {
-    if (memberOf(&discovery, "api_server") != nullptr || memberOf(&discovery, "kubeconfig_file") != nullptr)
+    if (deploy::memberOf(&discovery, "api_server") != nullptr ||
+        deploy::memberOf(&discovery, "kubeconfig_file") != nullptr)
         return; // another cluster, with its own credentials
-    const yaml::Node* roleNode = memberOf(&discovery, "role");
+    const yaml::Node* roleNode = deploy::memberOf(&discovery, "role");
     const std::string role = roleNode != nullptr ? roleNode->scalar : "";
     if (role == "ingress") {
         permissions.groupedResources.insert("networking.k8s.io/ingresses");
@@ -57,9 +58,10 @@ void addDiscoveryPermissions(const yaml::Node& discovery, DiscoveryPermissions& 
     } else if (!role.empty()) {
         permissions.coreResources.insert(role + "s");
     }
-    if (const yaml::Node* metadata = memberOf(&discovery, "attach_metadata"))
+    if (const yaml::Node* metadata = deploy::memberOf(&discovery, "attach_metadata"))
         for (const char* resource : {"node", "namespace"})
-            if (const yaml::Node* value = memberOf(metadata, resource); value != nullptr && value->scalar == "true")
+            if (const yaml::Node* value = deploy::memberOf(metadata, resource);
+                value != nullptr && value->scalar == "true")
                 permissions.coreResources.insert(std::string(resource) + "s");
 }
 
@@ -71,7 +73,7 @@ DiscoveryPermissions requiredPermissions(const ExportPlan& plan)
             visit(item);
         for (const yaml::Member& member : node.members) {
             if (member.key.text() == "kubernetes_sd_configs")
-                for (const yaml::Node& discovery : itemsOf(&member.value))
+                for (const yaml::Node& discovery : deploy::itemsOf(&member.value))
                     addDiscoveryPermissions(discovery, out);
             out.scrapesClusterComponents = out.scrapesClusterComponents ||
                 member.value.scalar.find("kubernetes.io/serviceaccount/token") != std::string::npos;
@@ -80,7 +82,7 @@ DiscoveryPermissions requiredPermissions(const ExportPlan& plan)
     };
     if (!plan.prometheus.empty())
         for (const ExportedFile& file : plan.prometheus.files.front())
-            if (const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2))
+            if (const auto root = yaml::load(deploy::textOf(file.lines), file.path, yaml::Dialect::GoV2))
                 visit(*root);
     if (plan.selection.selectsMonitors()) {
         out.hasMonitors = true;
@@ -125,4 +127,4 @@ std::string discoveryRbacManifests(const ExportPlan& plan, const std::string& ac
                   {"NAMESPACE", plan.platform.nameSpace}, {"RULES", renderRbacRules(permissions)}});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

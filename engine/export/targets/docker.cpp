@@ -3,7 +3,7 @@
 #include "export/targets/writers.h"
 #include "export/versions.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -71,7 +71,7 @@ docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @N
 
 std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const bool isNumbered = hasSequentialNames(group);
     const std::size_t firstPort = localPort(plan, group, 0);
     const std::string name = !isNumbered ? "$name" : isPrometheus ? "prometheus-$n" : "alertmanager-$n";
@@ -152,4 +152,4 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
             "Removes the containers and their network. The volumes stay."});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

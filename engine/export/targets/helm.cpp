@@ -15,7 +15,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -189,23 +189,23 @@ std::string chartSpecYaml(const ServerGroup& group)
 {
     yaml::Node fields = group.operatorFields;
     for (const std::string label : {"replicaExternalLabelName", "prometheusExternalLabelName"})
-        if (memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
+        if (deploy::memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
             takeMember(fields, label);
             ensureMember(fields, label + "Clear") = parseResolvedYaml("true");
         }
     if (yaml::Node alerting = takeMember(fields, "alerting"); !alerting.isNull())
         ensureMember(fields, "alertingEndpoints") = takeMember(alerting, "alertmanagers");
-    const char* const withoutValue = group.kind == ServerKind::Prometheus ? "rules" : "enableFeatures";
+    const char* const withoutValue = group.kind == deploy::ServerKind::Prometheus ? "rules" : "enableFeatures";
     if (yaml::Node value = takeMember(fields, withoutValue); !value.isNull())
         ensureMember(ensureMember(fields, "additionalConfig"), withoutValue) = std::move(value);
-    return textOf(embeddableLines({}, fields));
+    return deploy::textOf(embeddableLines({}, fields));
 }
 
 /// Returns whether a job has only static targets, and all of them are exported servers.
 bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
 {
-    for (const yaml::Node& config : itemsOf(memberOf(&job, "static_configs")))
-        for (const yaml::Node& target : itemsOf(memberOf(&config, "targets")))
+    for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
+        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&config, "targets")))
             if (!isAddressOfGroup(plan.prometheus, target.scalar) &&
                 !isAddressOfGroup(plan.alertmanager, target.scalar))
                 return false;
@@ -219,12 +219,12 @@ std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>
     const auto& setup = plan.prometheus.members.front().server->prometheus;
     const std::string expressions = !setup ? ""
                                            : joined(setup->recordingRules) +
-            joined(setup->alerts, "\n", [](const AlertRule& rule) { return rule.expression.value; });
+            joined(setup->alerts, "\n", [](const deploy::AlertRule& rule) { return rule.expression.value; });
     std::string out;
     for (const EmbeddedJob& job : jobs) {
         const auto isNamed = [&](char before) { return expressions.find(before + job.name) != std::string::npos; };
         if (!isSelfMonitoringJob(plan, job.node) || std::ranges::any_of(std::string_view("\"'|*"), isNamed))
-            out += textOf(job.lines);
+            out += deploy::textOf(job.lines);
     }
     return out.empty() ? out : "additionalScrapeConfigs:\n" + out;
 }
@@ -233,23 +233,25 @@ std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>
 std::string chartMonitorYaml(const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
 {
     const std::string& host = group.members.front().host;
-    const auto job = std::ranges::find_if(
-        jobs, [&](const EmbeddedJob& candidate) { return textOf(candidate.lines).find(host) != std::string::npos; });
+    const auto job = std::ranges::find_if(jobs,
+        [&](const EmbeddedJob& candidate) { return deploy::textOf(candidate.lines).find(host) != std::string::npos; });
     if (!group.web.hasTls || job == jobs.end())
         return {};
-    yaml::Node tls = toOperatorTlsConfig(memberOf(&job->node, "tls_config"));
-    if (memberOf(&tls, "serverName") == nullptr)
+    yaml::Node tls = toOperatorTlsConfig(deploy::memberOf(&job->node, "tls_config"));
+    if (deploy::memberOf(&tls, "serverName") == nullptr)
         ensureMember(tls, "serverName") = makeStringNode(host);
     return "  serviceMonitor:\n    scheme: https\n    tlsConfig:\n" + indentedText(formatYaml(tls), 6);
 }
 
 /// Returns the `prometheus` or `alertmanager` section of values.yaml.
-AnnotatedLines programValues(const ExportPlan& plan, const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
+deploy::AnnotatedLines programValues(
+    const ExportPlan& plan, const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
 {
     if (group.empty())
-        return linesOf("\n# The chart starts one by default.\n" + programName(group.kind) + ":\n  enabled: false\n");
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
-    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(
+        return deploy::linesOf(
+            "\n# The chart starts one by default.\n" + programName(group.kind) + ":\n  enabled: false\n");
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
+    deploy::AnnotatedLines out = annotateGeneratedText(fillPlaceholders(
         isPrometheus ? prometheusValuesTemplate : alertmanagerValuesTemplate,
         {{"NAME", plan.platform.name},
             {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
@@ -266,19 +268,20 @@ AnnotatedLines programValues(const ExportPlan& plan, const ServerGroup& group, c
     if (isPrometheus)
         return out;
     const ConfigFiles& files = group.files.front();
-    AnnotatedLines configuration = files.back().lines;
+    deploy::AnnotatedLines configuration = files.back().lines;
     std::erase_if(
-        configuration, [](const AnnotatedLine& line) { return line.reason.text == reasons::sharedFile.text; });
-    appendLines(out, indented(embeddableLines(configuration, parseResolvedYaml(textOf(configuration))), 4));
+        configuration, [](const deploy::AnnotatedLine& line) { return line.reason.text == reasons::sharedFile.text; });
+    appendLines(
+        out, deploy::indented(embeddableLines(configuration, parseResolvedYaml(deploy::textOf(configuration))), 4));
     if (files.size() > 1)
         out.push_back({.text = "  templateFiles:"});
     for (std::size_t i = 0; i + 1 < files.size(); ++i)
-        appendLines(out, indented(fileEntry(files[i].path, files[i].lines), 2));
+        appendLines(out, deploy::indented(fileEntry(files[i].path, files[i].lines), 2));
     return out;
 }
 
 /// `hasChartRules` means that the chart's own rules watch the servers and send the heartbeat.
-AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
+deploy::AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
 {
     auto files = collectRuleFiles(plan);
     std::erase_if(files, [&](const EmbeddedRuleFile& file) { return file.isGenerated && hasChartRules; });
@@ -287,17 +290,17 @@ AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
     for (const EmbeddedRuleFile& file : files) {
         names.insert(file.name);
         countsServers =
-            countsServers || textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos;
+            countsServers || deploy::textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos;
     }
     if (plan.prometheus.size() > 1 && !countsServers)
         files.push_back({.name = claimResourceName("servers", names),
-            .groups = linesOf(fillPlaceholders(chartPrometheusDownRule,
+            .groups = deploy::linesOf(fillPlaceholders(chartPrometheusDownRule,
                 {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}}))});
     std::ranges::sort(files, {}, &EmbeddedRuleFile::name);
-    AnnotatedLines out = linesOf(files.empty() ? "" : "\nadditionalPrometheusRulesMap:\n");
+    deploy::AnnotatedLines out = deploy::linesOf(files.empty() ? "" : "\nadditionalPrometheusRulesMap:\n");
     for (EmbeddedRuleFile& file : files) {
-        appendLines(out, linesOf("  " + quotedForYaml(file.name) + ":\n    groups:\n"));
-        appendLines(out, indented(std::move(file.groups), 4));
+        appendLines(out, deploy::linesOf("  " + quotedForYaml(file.name) + ":\n    groups:\n"));
+        appendLines(out, deploy::indented(std::move(file.groups), 4));
     }
     return out;
 }
@@ -309,8 +312,8 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
     const PlatformTraits& platform = plan.platform;
     const std::string version(versions::kubePrometheusStack);
     const yaml::Node components = componentValues(plan);
-    const bool hasChartRules = memberText(memberOf(&components, "defaultRules"), "create") != "false";
-    AnnotatedLines values = linesOf(fillPlaceholders(releaseValuesTemplate,
+    const bool hasChartRules = memberText(deploy::memberOf(&components, "defaultRules"), "create") != "false";
+    deploy::AnnotatedLines values = deploy::linesOf(fillPlaceholders(releaseValuesTemplate,
         {{"CHART", version}, {"NAME", platform.name}, {"FULLNAME", platform.chartFullName},
             {"NAMESPACE", platform.nameSpace},
             {"COMPONENTS",
@@ -321,10 +324,10 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
         appendLines(values, programValues(plan, *group, jobs));
     if (!plan.prometheus.empty()) {
         appendLines(values, ruleValues(plan, hasChartRules));
-        if (const AnnotatedLines lists = targetFileEntries(plan.prometheus); !lists.empty())
+        if (const deploy::AnnotatedLines lists = targetFileEntries(plan.prometheus); !lists.empty())
             appendLines(values,
-                linesOf(fillPlaceholders(targetsConfigMapHeader, {{"NAME", platform.name}}) +
-                    indentedText(escapeHelmTemplate(textOf(lists)), 2)));
+                deploy::linesOf(fillPlaceholders(targetsConfigMapHeader, {{"NAME", platform.name}}) +
+                    indentedText(escapeHelmTemplate(deploy::textOf(lists)), 2)));
         out.omissionNotes.emplace_back(
             "A fixed list of the servers: the chart discovers them, so `up == 0` does not notice a missing pod. With "
             "several replicas, the alert `PrometheusDown` in values.yaml does.");
@@ -340,7 +343,7 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
             "twice. "
             "To upgrade that release instead, export again with " +
             markdownCode("--name=" + former) + ".");
-    if (memberText(memberOf(&components, "nodeExporter"), "enabled") != "false")
+    if (memberText(deploy::memberOf(&components, "nodeExporter"), "enabled") != "false")
         out.runbook.prerequisites.emplace_back(
             "A namespace that allows privileged pods, for the chart's node exporter.");
     const std::string release = platform.name +
@@ -354,4 +357,4 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
             .remove = "helm uninstall " + platform.name + " --namespace " + platform.nameSpace});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

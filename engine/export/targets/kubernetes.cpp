@@ -4,7 +4,7 @@
 #include "export/targets/writers.h"
 #include "export/versions.h"
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -332,7 +332,8 @@ std::string podExternalUrl(const ExportPlan& plan, const ServerGroup& group)
     if (!url.empty() || path.empty())
         return url;
     return group.web.urlPrefix() +
-        plan.platform.hostNameOf(group.kind, group.kind == ServerKind::Prometheus ? "$(REPLICA)" : "$(POD_NAME)") +
+        plan.platform.hostNameOf(
+            group.kind, group.kind == deploy::ServerKind::Prometheus ? "$(REPLICA)" : "$(POD_NAME)") +
         ":" + std::to_string(defaultWebPort(group.kind)) + path;
 }
 
@@ -351,14 +352,14 @@ void addManifestFile(const ExportPlan& plan, ExportResult& out, const std::strin
     addGeneratedFile(out, path,
         fillPlaceholders(text,
             {{"PREFIX", platform.namePrefix}, {"NAMESPACE", platform.nameSpace},
-                {"PROMETHEUS-PODS", platform.selectorOf(ServerKind::Prometheus)},
-                {"ALERTMANAGER-PODS", platform.selectorOf(ServerKind::Alertmanager)}}));
+                {"PROMETHEUS-PODS", platform.selectorOf(deploy::ServerKind::Prometheus)},
+                {"ALERTMANAGER-PODS", platform.selectorOf(deploy::ServerKind::Alertmanager)}}));
 }
 
 std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group)
 {
     const std::string url = podExternalUrl(plan, group);
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string size = group.flagValue("storage.tsdb.retention.size", "");
     std::string pods, peers;
     for (const PlannedServer& member : group.members) {
@@ -395,7 +396,7 @@ void reportOversizedFiles(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         std::size_t size = 0;
         for (const ExportedFile& file : group->empty() ? ConfigFiles() : group->files.front())
-            size += textOf(file.lines).size();
+            size += deploy::textOf(file.lines).size();
         if (size > objectSizeMax)
             out.newErrors.push_back("The files of " + programName(group->kind) +
                 " are larger than the 1 MiB that Kubernetes allows for one object. The targets operator and helm "
@@ -411,9 +412,10 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus}) {
         if (group->empty())
             continue;
-        const std::string name = group->kind == ServerKind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
+        const std::string name =
+            group->kind == deploy::ServerKind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
         resources += "- " + name + "\n";
-        const bool isPrometheus = group->kind == ServerKind::Prometheus;
+        const bool isPrometheus = group->kind == deploy::ServerKind::Prometheus;
         addManifestFile(plan, out, name,
             renderGroupManifest(plan, *group) +
                 (isPrometheus ? discoveryRbacManifests(plan, plan.platform.statefulSetOf(group->kind), true) : ""));
@@ -441,4 +443,4 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
             .remove = "kubectl delete --kustomize ."});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -98,7 +98,7 @@ void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const Kuberne
     PlatformCommands checks{.execPrefix = kubectl + "exec @NAME@ -c @PROGRAM@ -- "};
     if (!platform.hasOperator && !plan.prometheus.empty()) { // the operator would undo the scaling
         const std::string scale =
-            kubectl + "scale statefulset/" + platform.statefulSetOf(ServerKind::Prometheus) + " --replicas=";
+            kubectl + "scale statefulset/" + platform.statefulSetOf(deploy::ServerKind::Prometheus) + " --replicas=";
         checks.stop = scale + std::to_string(plan.prometheus.size() - 1);
         checks.start =
             scale + std::to_string(plan.prometheus.size()) + " && " + waitForPodsCommand(plan, plan.prometheus);
@@ -116,4 +116,4 @@ void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const Kuberne
             "Lists what is left, in case you want to delete it."});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

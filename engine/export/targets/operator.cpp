@@ -13,7 +13,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -170,13 +170,13 @@ std::string selectorsYaml(const ExportPlan& plan)
     const KeptSelection& kept = plan.selection;
     std::string out = kept.selectors.isNull() ? "" : "# The selectors of your input.\n" + formatYaml(kept.selectors);
     for (const std::string field : {"ruleSelector", "scrapeConfigSelector"})
-        if (memberOf(&kept.selectors, field) == nullptr)
+        if (deploy::memberOf(&kept.selectors, field) == nullptr)
             out += field + ":\n  matchLabels: {app.kubernetes.io/instance: halab-" + plan.platform.name + "}\n";
     return indentedText(out, 2);
 }
 
 /// Fills in a template for the resource of `group`.
-AnnotatedLines renderOperatorTemplate(
+deploy::AnnotatedLines renderOperatorTemplate(
     const ExportPlan& plan, const ServerGroup& group, std::string_view text, const yaml::Node& fields)
 {
     const std::string pods = plan.platform.selectorOf(group.kind);
@@ -190,22 +190,23 @@ AnnotatedLines renderOperatorTemplate(
             {"WRITABLE", std::string(podSecurityContext)}, {"ZONES", zoneSpreadYaml(group, pods, 2)},
             {"RESOURCES", kubernetesResourcesYaml(group, 2)}, {"CLAIM", claimSpecYaml(group, 8)},
             {"VERSION",
-                std::string(group.kind == ServerKind::Prometheus ? versions::prometheus : versions::alertmanager)},
+                std::string(
+                    group.kind == deploy::ServerKind::Prometheus ? versions::prometheus : versions::alertmanager)},
             {"SELECTORS", selectorsYaml(plan)}, {"FIELDS", indentedText(formatYaml(fields), 2)}}));
 }
 
 /// Returns an object that belongs to the Prometheus resource, with `body` under the top-level key `section`.
-AnnotatedLines renderOwnedObject(const ExportPlan& plan, const std::string& apiVersion, const std::string& kind,
-    const std::string& name, const std::string& section, AnnotatedLines body)
+deploy::AnnotatedLines renderOwnedObject(const ExportPlan& plan, const std::string& apiVersion, const std::string& kind,
+    const std::string& name, const std::string& section, deploy::AnnotatedLines body)
 {
     auto labels = plan.selection.objectLabels;
     labels.try_emplace("app.kubernetes.io/instance", "halab-" + plan.platform.name);
     const auto formatLabel = [](const auto& label) {
         return quotedForYaml(label.first) + ": " + quotedForYaml(label.second);
     };
-    AnnotatedLines out = linesOf("apiVersion: " + apiVersion + "\nkind: " + kind + "\nmetadata:\n  name: " + name +
-        "\n  namespace: " + plan.platform.nameSpace + "\n  labels: {" + joined(labels, ", ", formatLabel) + "}\n" +
-        section + ":\n");
+    deploy::AnnotatedLines out = deploy::linesOf("apiVersion: " + apiVersion + "\nkind: " + kind +
+        "\nmetadata:\n  name: " + name + "\n  namespace: " + plan.platform.nameSpace + "\n  labels: {" +
+        joined(labels, ", ", formatLabel) + "}\n" + section + ":\n");
     appendLines(out, std::move(body));
     out.push_back({.text = "---"});
     return out;
@@ -223,23 +224,25 @@ std::optional<yaml::Node> toScrapeConfigSpec(yaml::Node job)
             ensureMember(spec, field) = std::move(value);
     // The resource needs a non-empty set of targets, and its jobName would overwrite a label `job`.
     const auto fitsResource = [](const yaml::Node& config) {
-        const auto& targets = itemsOf(memberOf(&config, "targets"));
+        const auto& targets = deploy::itemsOf(deploy::memberOf(&config, "targets"));
         std::set<std::string> distinct;
         for (const yaml::Node& target : targets)
             distinct.insert(target.scalar);
         return !targets.empty() && distinct.size() == targets.size() && memberAt(&config, "labels.job") == nullptr &&
-            config.find("labels") == memberOf(&config, "labels");
+            config.find("labels") == deploy::memberOf(&config, "labels");
     };
-    if (!job.members.empty() || !std::ranges::all_of(itemsOf(memberOf(&spec, "staticConfigs")), fitsResource))
+    if (!job.members.empty() ||
+        !std::ranges::all_of(deploy::itemsOf(deploy::memberOf(&spec, "staticConfigs")), fitsResource))
         return std::nullopt;
     convertToStrings(spec);
     return spec;
 }
 
-AnnotatedLines renderAlertmanagerResources(const ExportPlan& plan)
+deploy::AnnotatedLines renderAlertmanagerResources(const ExportPlan& plan)
 {
     const ServerGroup& group = plan.alertmanager;
-    AnnotatedLines out = renderOperatorTemplate(plan, group, alertmanagerResourceTemplate, group.operatorFields);
+    deploy::AnnotatedLines out =
+        renderOperatorTemplate(plan, group, alertmanagerResourceTemplate, group.operatorFields);
     const ConfigFiles& files = group.files.front();
     appendLines(out, fileEntry("alertmanager.yaml", files.back().lines));
     for (std::size_t i = 0; i + 1 < files.size(); ++i)
@@ -247,22 +250,22 @@ AnnotatedLines renderAlertmanagerResources(const ExportPlan& plan)
     return out;
 }
 
-AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
+deploy::AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
 {
     const ServerGroup& group = plan.prometheus;
     const std::string name = plan.platform.name, account = "prometheus-" + name;
-    AnnotatedLines objects, otherJobs, secretEntries;
+    deploy::AnnotatedLines objects, otherJobs, secretEntries;
     std::set<std::string> jobNames;
     for (const EmbeddedJob& job : collectScrapeJobs(plan))
         if (const auto spec = toScrapeConfigSpec(job.node))
             appendLines(objects,
                 renderOwnedObject(plan, "monitoring.coreos.com/v1alpha1", "ScrapeConfig",
                     name + "-" + claimResourceName(job.name, jobNames), "spec",
-                    indented(linesOf(formatYaml(*spec)), 2)));
+                    deploy::indented(deploy::linesOf(formatYaml(*spec)), 2)));
         else
             appendLines(otherJobs, job.lines);
     yaml::Node fields = group.operatorFields;
-    const auto storeInSecret = [&](const std::string& field, const std::string& key, AnnotatedLines list) {
+    const auto storeInSecret = [&](const std::string& field, const std::string& key, deploy::AnnotatedLines list) {
         if (list.empty())
             return;
         appendLines(secretEntries, fileEntry(key, std::move(list)));
@@ -270,23 +273,23 @@ AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
     };
     storeInSecret("additionalScrapeConfigs", "jobs.yaml", std::move(otherJobs));
     for (const std::string field : {"additionalAlertRelabelConfigs", "additionalAlertManagerConfigs"})
-        storeInSecret(field, field + ".yaml", linesOf(formatYaml(takeMember(fields, field))));
+        storeInSecret(field, field + ".yaml", deploy::linesOf(formatYaml(takeMember(fields, field))));
     if (!secretEntries.empty())
         appendLines(objects,
             renderOwnedObject(plan, "v1", "Secret", account + "-jobs", "stringData", std::move(secretEntries)));
-    if (AnnotatedLines lists = targetFileEntries(group); !lists.empty())
+    if (deploy::AnnotatedLines lists = targetFileEntries(group); !lists.empty())
         appendLines(
             objects, renderOwnedObject(plan, "v1", "ConfigMap", account + "-targets", "data", std::move(lists)));
     for (EmbeddedRuleFile& file : collectRuleFiles(plan)) {
         file.groups.insert(file.groups.begin(), {.text = "groups:"});
         appendLines(objects,
             renderOwnedObject(plan, "monitoring.coreos.com/v1", "PrometheusRule",
-                file.isGenerated ? name : name + "-" + file.name, "spec", indented(std::move(file.groups), 2)));
+                file.isGenerated ? name : name + "-" + file.name, "spec", deploy::indented(std::move(file.groups), 2)));
     }
-    AnnotatedLines out = renderOperatorTemplate(plan, group, prometheusResourceTemplate, fields);
+    deploy::AnnotatedLines out = renderOperatorTemplate(plan, group, prometheusResourceTemplate, fields);
     appendLines(out, std::move(objects));
     appendLines(out, renderOperatorTemplate(plan, group, serviceAccountManifests, {}));
-    appendLines(out, linesOf(discoveryRbacManifests(plan, account, false)));
+    appendLines(out, deploy::linesOf(discoveryRbacManifests(plan, account, false)));
     return out;
 }
 
@@ -312,4 +315,4 @@ void writeOperator(const ExportPlan& plan, ExportResult& out)
             .remove = "kubectl delete" + files});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

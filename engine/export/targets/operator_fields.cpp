@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -51,7 +51,7 @@ struct OperatorField {
 };
 
 /// If a setting has several rows, an export writes the first.
-const OperatorFields& operatorFieldsOf(ServerKind kind)
+const OperatorFields& operatorFieldsOf(deploy::ServerKind kind)
 {
     using Type = OperatorField::Type;
     constexpr Type text = Type::Text, literal = Type::Literal, keyword = Type::Keyword, file = Type::SecretFile,
@@ -149,7 +149,7 @@ const OperatorFields& operatorFieldsOf(ServerKind kind)
             {"flags/silences.max-silences", literal, "limits/maxSilences"},
             {"gossip/tls_server_config", text, "clusterTLS/server", &serverTls},
             {"gossip/tls_client_config", text, "clusterTLS/client", &clientTls}});
-    return kind == ServerKind::Prometheus ? prometheusFields : alertmanagerFields;
+    return kind == deploy::ServerKind::Prometheus ? prometheusFields : alertmanagerFields;
 }
 
 /// The servers' spelling of a keyword, and the operator's.
@@ -182,7 +182,7 @@ void removeMappedFields(yaml::Node& node, const OperatorFields& fields)
 
 void removeMappedField(yaml::Node& node, std::span<const std::string> path, const OperatorFields* members)
 {
-    if (memberOf(&node, path.front()) == nullptr)
+    if (deploy::memberOf(&node, path.front()) == nullptr)
         return;
     yaml::Node& child = ensureMember(node, path.front());
     if (path.size() > 1)
@@ -195,7 +195,7 @@ void removeMappedField(yaml::Node& node, std::span<const std::string> path, cons
 
 /// Converts in the direction of the spec if `provideSecret` is set, and otherwise back.
 struct OperatorFieldMapper {
-    ServerKind kind;
+    deploy::ServerKind kind;
     const SecretFileProvider* provideSecret = nullptr;
 
     yaml::Node convert(const yaml::Node& from, const OperatorFields& fields) const
@@ -211,7 +211,7 @@ struct OperatorFieldMapper {
                 std::swap(source, destination);
             const yaml::Node* value = &from;
             for (const std::string& key : source)
-                value = memberOf(value, key);
+                value = deploy::memberOf(value, key);
             if (value == nullptr || row.setting == writtenSetting)
                 continue;
             yaml::Node converted = row.members != nullptr ? convert(*value, *row.members) : convertValue(*value, row);
@@ -266,12 +266,13 @@ struct OperatorFieldMapper {
 
 } // namespace
 
-yaml::Node toOperatorFields(ServerKind kind, const yaml::Node& settings, const SecretFileProvider& provideSecret)
+yaml::Node toOperatorFields(
+    deploy::ServerKind kind, const yaml::Node& settings, const SecretFileProvider& provideSecret)
 {
     return OperatorFieldMapper{kind, &provideSecret}.convert(settings, operatorFieldsOf(kind));
 }
 
-yaml::Node fromOperatorFields(ServerKind kind, const yaml::Node& spec)
+yaml::Node fromOperatorFields(deploy::ServerKind kind, const yaml::Node& spec)
 {
     return OperatorFieldMapper{kind}.convert(spec, operatorFieldsOf(kind));
 }
@@ -282,20 +283,20 @@ yaml::Node toOperatorTlsConfig(const yaml::Node* config)
         return {};
     yaml::Node settings; // all clients have the same TLS fields, and none of them needs a new secret file
     ensureMember(ensureMember(settings, "remote_read"), "tls_config") = *config;
-    yaml::Node fields = toOperatorFields(ServerKind::Prometheus, settings, {});
+    yaml::Node fields = toOperatorFields(deploy::ServerKind::Prometheus, settings, {});
     return takeMember(ensureMember(fields, "remoteRead"), "tlsConfig");
 }
 
-bool hasOperatorField(ServerKind kind, const std::string& flag)
+bool hasOperatorField(deploy::ServerKind kind, const std::string& flag)
 {
     return std::ranges::any_of(
         operatorFieldsOf(kind), [&](const OperatorField& row) { return row.setting == "flags/" + flag; });
 }
 
-yaml::Node withoutMappedFields(ServerKind kind, yaml::Node spec)
+yaml::Node withoutMappedFields(deploy::ServerKind kind, yaml::Node spec)
 {
     removeMappedFields(spec, operatorFieldsOf(kind));
     return spec;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

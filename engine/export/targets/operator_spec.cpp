@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -81,10 +81,11 @@ std::vector<yaml::Node> takeForeignAlertmanagers(const ExportPlan& plan, yaml::N
         for (yaml::Node& config : configs)
             ownCount += std::erase_if(ensureMember(config, "targets").items,
                 [&](const yaml::Node& target) { return isAddressOfGroup(plan.alertmanager, target.scalar); });
-        std::erase_if(configs, [](const yaml::Node& config) { return itemsOf(memberOf(&config, "targets")).empty(); });
+        std::erase_if(configs,
+            [](const yaml::Node& config) { return deploy::itemsOf(deploy::memberOf(&config, "targets")).empty(); });
         if (memberText(&entry, "path_prefix") == "/")
             takeMember(entry, "path_prefix");
-        if (ownCount > 0 && memberOf(&alerting, "alertmanagers") == nullptr)
+        if (ownCount > 0 && deploy::memberOf(&alerting, "alertmanagers") == nullptr)
             ensureMember(alerting, "alertmanagers") = makeListNode({entry});
         if (!configs.empty())
             ensureMember(entry, "static_configs") = makeListNode(configs);
@@ -113,18 +114,18 @@ yaml::Node toPrometheusFields(const ExportPlan& plan, yaml::Node settings, const
     std::erase_if(rules, [&](const yaml::Node& rule) { // the operator adds this one
         return memberText(&rule, "action") == "labeldrop" && memberText(&rule, "regex") == replicaLabel;
     });
-    yaml::Node out = toOperatorFields(ServerKind::Prometheus, settings, provideSecret);
+    yaml::Node out = toOperatorFields(deploy::ServerKind::Prometheus, settings, provideSecret);
     ensureMember(out, "replicaExternalLabelName") = makeStringNode(replicaLabel);
     const auto& original = plan.prometheus.members.front().server->platform.operatorSpec;
-    if (!original || memberOf(original.get(), "prometheusExternalLabelName") != nullptr)
+    if (!original || deploy::memberOf(original.get(), "prometheusExternalLabelName") != nullptr)
         ensureMember(out, "prometheusExternalLabelName") =
             makeStringNode(memberText(original.get(), "prometheusExternalLabelName"));
-    if (memberOf(&out, "alerting") != nullptr) {
+    if (deploy::memberOf(&out, "alerting") != nullptr) {
         yaml::Node& endpoint = ensureMember(ensureMember(out, "alerting"), "alertmanagers").items.front();
         ensureMember(endpoint, "namespace") = makeStringNode(platform.nameSpace);
         ensureMember(endpoint, "name") =
-            makeStringNode(platform.isForChart() ? platform.instanceOf(ServerKind::Alertmanager)
-                                                 : platform.statefulSetOf(ServerKind::Alertmanager));
+            makeStringNode(platform.isForChart() ? platform.instanceOf(deploy::ServerKind::Alertmanager)
+                                                 : platform.statefulSetOf(deploy::ServerKind::Alertmanager));
         ensureMember(endpoint, "port") = makeStringNode(platform.isForChart() ? "http-web" : "web");
         // Discovery yields the addresses of the pods, which no certificate has.
         if (plan.alertmanager.web.hasTls && memberAt(&endpoint, "tlsConfig.serverName") == nullptr)
@@ -142,9 +143,10 @@ yaml::Node toPrometheusFields(const ExportPlan& plan, yaml::Node settings, const
 
 void planOperatorFields(ExportPlan& plan, ServerGroup& group)
 {
-    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string program = programName(group.kind);
-    yaml::Node settings = isPrometheus ? parseResolvedYaml(textOf(group.files.front().back().lines)) : yaml::Node{};
+    yaml::Node settings =
+        isPrometheus ? parseResolvedYaml(deploy::textOf(group.files.front().back().lines)) : yaml::Node{};
     for (const auto& [key, content] : group.securitySettings.members)
         ensureMember(settings, key.scalar) = content;
     auto additionalArgs = sortOperatorFlags(plan, group, settings);
@@ -165,4 +167,4 @@ void planOperatorFields(ExportPlan& plan, ServerGroup& group)
                 "name: " + program + "\nenv:\n" + formatEnvironment(group, "- {name: @K@, value: '@V@'}\n"))});
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

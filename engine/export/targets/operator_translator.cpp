@@ -8,16 +8,16 @@
 #include <iterator>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
 /// Splits the lines of a list into its items. Each item includes the comments above it.
-std::vector<AnnotatedLines> splitListItems(AnnotatedLines items)
+std::vector<deploy::AnnotatedLines> splitListItems(deploy::AnnotatedLines items)
 {
-    std::vector<AnnotatedLines> out;
-    AnnotatedLines pendingLines;
-    for (AnnotatedLine& line : items) {
+    std::vector<deploy::AnnotatedLines> out;
+    deploy::AnnotatedLines pendingLines;
+    for (deploy::AnnotatedLine& line : items) {
         const bool startsItem = line.text.starts_with("- ") || line.text == "-";
         const bool isBlankOrComment = line.text.empty() || line.text.starts_with('#');
         if (startsItem)
@@ -28,22 +28,22 @@ std::vector<AnnotatedLines> splitListItems(AnnotatedLines items)
         }
         (isBlankOrComment || out.empty() ? pendingLines : out.back()).push_back(std::move(line));
     }
-    for (AnnotatedLines& item : out)
+    for (deploy::AnnotatedLines& item : out)
         while (!item.empty() && item.front().text.empty())
             item.erase(item.begin());
     return out;
 }
 
 /// Returns the lines of the block list under the top-level `key`, without their common indentation.
-AnnotatedLines topLevelListItems(const AnnotatedLines& file, std::string_view key)
+deploy::AnnotatedLines topLevelListItems(const deploy::AnnotatedLines& file, std::string_view key)
 {
     const std::string head = std::string(key) + ":";
-    const auto isHead = [&](const AnnotatedLine& line) {
+    const auto isHead = [&](const deploy::AnnotatedLine& line) {
         const auto rest = line.text.starts_with(head) ? line.text.find_first_not_of(' ', head.size()) : 0;
         return rest == std::string::npos || (rest != 0 && line.text[rest] == '#');
     };
     auto at = std::ranges::find_if(file, isHead);
-    AnnotatedLines out;
+    deploy::AnnotatedLines out;
     for (at = at == file.end() ? at : at + 1; at != file.end(); ++at) {
         const bool isNextKey =
             !at->text.empty() && std::string_view(" -#").find(at->text.front()) == std::string_view::npos;
@@ -54,28 +54,29 @@ AnnotatedLines topLevelListItems(const AnnotatedLines& file, std::string_view ke
     while (!out.empty() && (out.back().text.empty() || out.back().text.starts_with('#')))
         out.pop_back();
     const auto first = std::ranges::find_if(
-        out, [](const AnnotatedLine& line) { return !line.text.empty() && !isComment(line.text); });
-    const std::size_t indent = first == out.end() ? 0 : indentOf(first->text);
-    for (AnnotatedLine& line : out)
-        line.text.erase(0, std::min(indent, indentOf(line.text)));
+        out, [](const deploy::AnnotatedLine& line) { return !line.text.empty() && !deploy::isComment(line.text); });
+    const std::size_t indent = first == out.end() ? 0 : deploy::indentOf(first->text);
+    for (deploy::AnnotatedLine& line : out)
+        line.text.erase(0, std::min(indent, deploy::indentOf(line.text)));
     return out;
 }
 
 /// Distributes rule groups over resources. Fills only half of each, because the operator measures its own notation.
-std::vector<AnnotatedLines> splitLargeRuleFile(AnnotatedLines groups)
+std::vector<deploy::AnnotatedLines> splitLargeRuleFile(deploy::AnnotatedLines groups)
 {
     constexpr std::size_t sizeMax = ruleResourceSizeMax / 2;
-    const std::string text = textOf(groups);
+    const std::string text = deploy::textOf(groups);
     if (text.size() <= sizeMax)
-        return groups.empty() ? std::vector<AnnotatedLines>() : std::vector<AnnotatedLines>(1, groups);
+        return groups.empty() ? std::vector<deploy::AnnotatedLines>() : std::vector<deploy::AnnotatedLines>(1, groups);
     const yaml::Node list = parseResolvedYaml(text);
     auto items = splitListItems(std::move(groups));
     items.resize(list.items.size());
-    std::vector<AnnotatedLines> out;
+    std::vector<deploy::AnnotatedLines> out;
     std::size_t size = 0;
     for (std::size_t i = 0; i < items.size(); ++i) {
-        AnnotatedLines group = embeddableLines(std::move(items[i]), makeListNode({list.items[i]})); // resolves aliases
-        const std::size_t groupSize = textOf(group).size();
+        deploy::AnnotatedLines group =
+            embeddableLines(std::move(items[i]), makeListNode({list.items[i]})); // resolves aliases
+        const std::size_t groupSize = deploy::textOf(group).size();
         if (out.empty() || size + groupSize > sizeMax) {
             out.emplace_back();
             size = 0;
@@ -88,14 +89,17 @@ std::vector<AnnotatedLines> splitLargeRuleFile(AnnotatedLines groups)
 
 } // namespace
 
-void appendLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
+void appendLines(deploy::AnnotatedLines& to, deploy::AnnotatedLines more)
+{
+    std::ranges::move(more, std::back_inserter(to));
+}
 
 std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan)
 {
     std::vector<EmbeddedJob> out;
     for (const ExportedFile& file : plan.prometheus.files.front()) {
-        const yaml::Node root = parseResolvedYaml(textOf(file.lines));
-        const auto& jobs = itemsOf(memberOf(&root, "scrape_configs"));
+        const yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
+        const auto& jobs = deploy::itemsOf(deploy::memberOf(&root, "scrape_configs"));
         auto texts = splitListItems(topLevelListItems(file.lines, "scrape_configs"));
         texts.resize(jobs.size());
         for (std::size_t i = 0; i < jobs.size(); ++i)
@@ -107,11 +111,11 @@ std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan)
     return out;
 }
 
-AnnotatedLines embeddableRuleGroups(const ExportedFile& file)
+deploy::AnnotatedLines embeddableRuleGroups(const ExportedFile& file)
 {
-    yaml::Node root = parseResolvedYaml(textOf(file.lines));
+    yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
     yaml::Node groups = takeMember(root, "groups");
-    return groups.items.empty() ? AnnotatedLines()
+    return groups.items.empty() ? deploy::AnnotatedLines()
                                 : embeddableLines(topLevelListItems(file.lines, "groups"), std::move(groups));
 }
 
@@ -121,7 +125,7 @@ std::vector<EmbeddedRuleFile> collectRuleFiles(const ExportPlan& plan)
     std::set<std::string> names;
     for (const ExportedFile& file : plan.prometheus.files.front())
         if (!plan.selection.ruleFiles.contains(file.path))
-            for (AnnotatedLines& groups : splitLargeRuleFile(embeddableRuleGroups(file)))
+            for (deploy::AnnotatedLines& groups : splitLargeRuleFile(embeddableRuleGroups(file)))
                 out.push_back({.name = claimResourceName(file.path.substr(0, file.path.rfind('.')), names),
                     .groups = std::move(groups),
                     .isGenerated = file.isGenerated});
@@ -132,8 +136,8 @@ std::vector<EmbeddedRuleFile> collectRuleFiles(const ExportPlan& plan)
 void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out)
 {
     for (const ExportedFile& file : plan.prometheus.files.front()) {
-        const yaml::Node root = parseResolvedYaml(textOf(file.lines));
-        for (const yaml::Node& group : itemsOf(memberOf(&root, "groups")))
+        const yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
+        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&root, "groups")))
             if (formatYaml(group).size() > ruleResourceSizeMax)
                 out.newErrors.push_back("The operator skips the rule group " +
                     markdownCode(memberText(&group, "name")) +
@@ -141,20 +145,21 @@ void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out)
     }
 }
 
-AnnotatedLines fileEntry(const std::string& key, AnnotatedLines content)
+deploy::AnnotatedLines fileEntry(const std::string& key, deploy::AnnotatedLines content)
 {
-    const auto first = std::ranges::find_if(content, [](const AnnotatedLine& line) { return !line.text.empty(); });
+    const auto first =
+        std::ranges::find_if(content, [](const deploy::AnnotatedLine& line) { return !line.text.empty(); });
     const bool startsIndented = first != content.end() && first->text.find_first_of(" \t") == 0;
-    AnnotatedLines out = linesOf("  " + yaml::quoteScalar(key) + (startsIndented ? ": |2" : ": |"));
-    appendLines(out, indented(std::move(content), 4));
+    deploy::AnnotatedLines out = deploy::linesOf("  " + yaml::quoteScalar(key) + (startsIndented ? ": |2" : ": |"));
+    appendLines(out, deploy::indented(std::move(content), 4));
     return out;
 }
 
-AnnotatedLines targetFileEntries(const ServerGroup& prometheus)
+deploy::AnnotatedLines targetFileEntries(const ServerGroup& prometheus)
 {
-    AnnotatedLines out;
+    deploy::AnnotatedLines out;
     for (const ExportedFile& file : prometheus.files.front())
-        if (!file.isGenerated && parseResolvedYaml(textOf(file.lines)).kind == yaml::Node::Kind::Sequence)
+        if (!file.isGenerated && parseResolvedYaml(deploy::textOf(file.lines)).kind == yaml::Node::Kind::Sequence)
             appendLines(out, fileEntry(file.path, file.lines));
     return out;
 }
@@ -194,4 +199,4 @@ std::string threeReplicasComment(const ServerGroup& alertmanagers)
                                      : "";
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -11,19 +11,19 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 /// One entry of scrape_configs.
 struct EmbeddedJob {
     std::string name;
     yaml::Node node;
-    AnnotatedLines lines; ///< Starting at "- job_name: …".
+    deploy::AnnotatedLines lines; ///< Starting at "- job_name: …".
 };
 /// Returns the jobs of prometheus.yml and of its scrape_config_files, except those in ExportPlan::selection.
 std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan);
 
 /// Returns the list of groups of a rule file, for use in a PrometheusRule.
-AnnotatedLines embeddableRuleGroups(const ExportedFile& file);
+deploy::AnnotatedLines embeddableRuleGroups(const ExportedFile& file);
 
 /// The operator skips a PrometheusRule whose rules have more bytes than this.
 inline constexpr std::size_t ruleResourceSizeMax = std::size_t{512} * 1024;
@@ -31,7 +31,7 @@ inline constexpr std::size_t ruleResourceSizeMax = std::size_t{512} * 1024;
 /// The content of one PrometheusRule. Each file needs its own, because group names must be unique in a resource.
 struct EmbeddedRuleFile {
     std::string name; ///< Unique, and valid in the name of a resource.
-    AnnotatedLines groups;
+    deploy::AnnotatedLines groups;
     bool isGenerated = false;
 };
 /// Returns the rule files that the export owns, sorted by name. Splits a large file between its groups.
@@ -40,9 +40,9 @@ std::vector<EmbeddedRuleFile> collectRuleFiles(const ExportPlan& plan);
 void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out);
 
 /// Returns a file as an entry of a ConfigMap or Secret: "  nodes.yml: |" followed by the content.
-AnnotatedLines fileEntry(const std::string& key, AnnotatedLines content);
+deploy::AnnotatedLines fileEntry(const std::string& key, deploy::AnnotatedLines content);
 /// Returns the file_sd target files as ConfigMap entries.
-AnnotatedLines targetFileEntries(const ServerGroup& prometheus);
+deploy::AnnotatedLines targetFileEntries(const ServerGroup& prometheus);
 
 /// Converts `text` to a part of a resource name that is not in `taken`, and adds it there.
 std::string claimResourceName(std::string_view text, std::set<std::string>& taken);
@@ -51,6 +51,6 @@ bool isAddressOfGroup(const ServerGroup& group, const std::string& address);
 bool usesServiceDiscovery(const yaml::Node& job);
 /// Returns a YAML comment that explains why there are three Alertmanagers, or an empty string for any other count.
 std::string threeReplicasComment(const ServerGroup& alertmanagers);
-void appendLines(AnnotatedLines& to, AnnotatedLines more);
+void appendLines(deploy::AnnotatedLines& to, deploy::AnnotatedLines more);
 
-} // namespace halab::deploy
+} // namespace halab::exports

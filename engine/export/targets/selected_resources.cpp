@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -32,11 +32,11 @@ bool belongsToExport(const LabelMap& labels)
 }
 
 /// Returns whether the selector chooses only the objects of an earlier export, which this one replaces.
-bool selectsOnlyExport(const yaml::Node& selector, const PlatformSettings& input)
+bool selectsOnlyExport(const yaml::Node& selector, const deploy::PlatformSettings& input)
 {
-    const LabelMap labels = stringMapOf(memberOf(&selector, "matchLabels"));
+    const LabelMap labels = deploy::stringMapOf(deploy::memberOf(&selector, "matchLabels"));
     const bool isExportedRelease =
-        memberText(memberOf(input.chartValues.get(), "prometheusOperator"), "prometheusInstanceSelector")
+        memberText(deploy::memberOf(input.chartValues.get(), "prometheusOperator"), "prometheusInstanceSelector")
             .starts_with("release=");
     return selector.members.size() == 1 && labels.size() == 1 &&
         (belongsToExport(labels) || (isExportedRelease && labels.contains("release")));
@@ -47,7 +47,7 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
 {
     auto expressions = takeMember(selector, "matchExpressions").items;
     yaml::Node labels = takeMember(selector, "matchLabels");
-    if (const yaml::Node* required = memberOf(&labels, key); required != nullptr && required->scalar != value) {
+    if (const yaml::Node* required = deploy::memberOf(&labels, key); required != nullptr && required->scalar != value) {
         expressions.push_back(parseResolvedYaml("{key: " + key + ", operator: In}"));
         ensureMember(expressions.back(), "values") = makeListNode({takeMember(labels, key)});
     }
@@ -71,21 +71,21 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
 /// Returns labels with which an object matches the selector.
 LabelMap labelsSelectedBy(const yaml::Node& selector)
 {
-    LabelMap out = stringMapOf(memberOf(&selector, "matchLabels"));
-    for (const yaml::Node& expression : itemsOf(memberOf(&selector, "matchExpressions"))) {
-        const auto& values = itemsOf(memberOf(&expression, "values"));
+    LabelMap out = deploy::stringMapOf(deploy::memberOf(&selector, "matchLabels"));
+    for (const yaml::Node& expression : deploy::itemsOf(deploy::memberOf(&selector, "matchExpressions"))) {
+        const auto& values = deploy::itemsOf(deploy::memberOf(&expression, "values"));
         if (const std::string how = memberText(&expression, "operator"); how == "In" || how == "Exists")
             out.try_emplace(memberText(&expression, "key"), values.empty() ? "halab" : values.front().scalar);
     }
     return out;
 }
 
-void keepSelectors(const ExportPlan& plan, const PlatformSettings& input, KeptSelection& out)
+void keepSelectors(const ExportPlan& plan, const deploy::PlatformSettings& input, KeptSelection& out)
 {
     const PlatformTraits& platform = plan.platform;
     for (const auto& [kind, prefix] : selectableKinds) {
         const std::string field = std::string(prefix) + "Selector", scope = std::string(prefix) + "NamespaceSelector";
-        const yaml::Node* written = memberOf(input.operatorSpec.get(), field);
+        const yaml::Node* written = deploy::memberOf(input.operatorSpec.get(), field);
         if (written == nullptr || selectsOnlyExport(*written, input))
             continue;
         yaml::Node selector = *written;
@@ -94,7 +94,7 @@ void keepSelectors(const ExportPlan& plan, const PlatformSettings& input, KeptSe
             out.formerRelease = former;
         if (platform.isForChart() || kind == "PrometheusRule" || kind == "ScrapeConfig")
             out.objectLabels.merge(labelsSelectedBy(selector));
-        const yaml::Node* writtenScope = memberOf(input.operatorSpec.get(), scope);
+        const yaml::Node* writtenScope = deploy::memberOf(input.operatorSpec.get(), scope);
         yaml::Node namespaces = writtenScope != nullptr ? *writtenScope : yaml::Node{};
         if (writtenScope == nullptr) // it means the namespace of the resource
             ensureMember(ensureMember(namespaces, "matchLabels"), namespaceNameLabel) =
@@ -111,16 +111,18 @@ void keepSelectors(const ExportPlan& plan, const PlatformSettings& input, KeptSe
 }
 
 /// Returns the monitors that kube-prometheus-stack makes from the user's values.
-std::vector<SelectedResource> monitorsInChartValues(const PlatformSettings& input, const LabelMap& labels)
+std::vector<deploy::SelectedResource> monitorsInChartValues(
+    const deploy::PlatformSettings& input, const LabelMap& labels)
 {
-    std::vector<SelectedResource> out;
+    std::vector<deploy::SelectedResource> out;
     for (const std::string kind : {"ServiceMonitor", "PodMonitor"})
-        for (yaml::Node spec : itemsOf(memberAt(input.chartValues.get(), "prometheus.additional" + kind + "s"))) {
-            SelectedResource& monitor = out.emplace_back();
+        for (yaml::Node spec :
+            deploy::itemsOf(memberAt(input.chartValues.get(), "prometheus.additional" + kind + "s"))) {
+            deploy::SelectedResource& monitor = out.emplace_back();
             monitor.kind = kind;
             monitor.name = takeMember(spec, "name").scalar;
             const yaml::Node ownLabels = takeMember(spec, "additionalLabels");
-            monitor.labels = stringMapOf(&ownLabels);
+            monitor.labels = deploy::stringMapOf(&ownLabels);
             monitor.labels.insert(labels.begin(), labels.end());
             yaml::Node root;
             ensureMember(root, "spec") = std::move(spec);
@@ -130,7 +132,8 @@ std::vector<SelectedResource> monitorsInChartValues(const PlatformSettings& inpu
 }
 
 /// Returns the spec of `resource`. Its rules and static targets come from the exported files, which may have edits.
-AnnotatedLines renderSelectedSpec(ExportPlan& plan, const SelectedResource& resource, KeptSelection& out)
+deploy::AnnotatedLines renderSelectedSpec(
+    ExportPlan& plan, const deploy::SelectedResource& resource, KeptSelection& out)
 {
     if (resource.kind == "PrometheusRule") {
         const auto& files = plan.prometheus.files.front();
@@ -138,11 +141,11 @@ AnnotatedLines renderSelectedSpec(ExportPlan& plan, const SelectedResource& reso
         if (file == files.end())
             return {};
         out.ruleFiles.insert(file->path);
-        AnnotatedLines lines = linesOf("groups:");
+        deploy::AnnotatedLines lines = deploy::linesOf("groups:");
         appendLines(lines, embeddableRuleGroups(*file));
         return lines;
     }
-    yaml::Node spec = *memberOf(resource.root.get(), "spec");
+    yaml::Node spec = *deploy::memberOf(resource.root.get(), "spec");
     if (!resource.generatedName.empty()) {
         out.jobs.insert(resource.generatedName);
         auto jobs = collectScrapeJobs(plan);
@@ -152,7 +155,7 @@ AnnotatedLines renderSelectedSpec(ExportPlan& plan, const SelectedResource& reso
             convertToStrings(ensureMember(spec, "staticConfigs"));
         }
     }
-    AnnotatedLines lines = embeddableLines({}, std::move(spec));
+    deploy::AnnotatedLines lines = embeddableLines({}, std::move(spec));
     redactRemainingSecrets(lines, plan, selectedResourcesFileName);
     return lines;
 }
@@ -160,7 +163,7 @@ AnnotatedLines renderSelectedSpec(ExportPlan& plan, const SelectedResource& reso
 /// Adds the names in all references of the form {name: …, key: …}.
 void collectReferencedNames(const yaml::Node& node, std::set<std::string>& out)
 {
-    if (memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
+    if (deploy::memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
         out.insert(memberText(&node, "name"));
     for (const yaml::Node& item : node.items)
         collectReferencedNames(item, out);
@@ -168,20 +171,20 @@ void collectReferencedNames(const yaml::Node& node, std::set<std::string>& out)
         collectReferencedNames(member.value, out);
 }
 
-void addSelectedManifest(
-    ExportPlan& plan, const PlatformSettings& input, const SelectedResource& resource, KeptSelection& out)
+void addSelectedManifest(ExportPlan& plan, const deploy::PlatformSettings& input,
+    const deploy::SelectedResource& resource, KeptSelection& out)
 {
-    AnnotatedLines spec = renderSelectedSpec(plan, resource, out);
+    deploy::AnnotatedLines spec = renderSelectedSpec(plan, resource, out);
     if (spec.empty())
         return;
     std::string nameSpace = resource.nameSpace.empty() ? input.nameSpace : resource.nameSpace;
-    if (nameSpace.empty() || isTemplate(nameSpace))
+    if (nameSpace.empty() || deploy::isTemplate(nameSpace))
         nameSpace = plan.platform.nameSpace;
     if (nameSpace != plan.platform.nameSpace)
         out.namespaces.insert(nameSpace);
     std::set<std::string> references;
     if (resource.kind != "PrometheusRule")
-        collectReferencedNames(*memberOf(resource.root.get(), "spec"), references);
+        collectReferencedNames(*deploy::memberOf(resource.root.get(), "spec"), references);
     for (const std::string& name : references)
         out.monitorsByReference[nameSpace + "/" + name].insert(resource.name);
     yaml::Node head = parseResolvedYaml("{apiVersion: monitoring.coreos.com/" +
@@ -192,11 +195,12 @@ void addSelectedManifest(
     for (const auto& [name, value] : resource.labels)
         ensureMember(ensureMember(metadata, "labels"), name) = makeStringNode(value);
     appendLines(out.manifests,
-        linesOf((out.manifests.empty() ? "# The rules and monitors of your input, under their own names. Removing the "
-                                         "export leaves them.\n"
-                                       : "---\n") +
+        deploy::linesOf(
+            (out.manifests.empty() ? "# The rules and monitors of your input, under their own names. Removing the "
+                                     "export leaves them.\n"
+                                   : "---\n") +
             formatYaml(head) + "spec:\n"));
-    appendLines(out.manifests, indented(std::move(spec), 2));
+    appendLines(out.manifests, deploy::indented(std::move(spec), 2));
 }
 
 } // namespace
@@ -205,7 +209,7 @@ bool KeptSelection::keepsSelectorOf(std::string_view kind) const
 {
     const auto* found = std::ranges::find(selectableKinds, kind, &SelectableKind::kind);
     return found != selectableKinds.end() &&
-        memberOf(&selectors, std::string(found->selectorPrefix) + "Selector") != nullptr;
+        deploy::memberOf(&selectors, std::string(found->selectorPrefix) + "Selector") != nullptr;
 }
 
 bool KeptSelection::selectsMonitors() const
@@ -217,22 +221,22 @@ bool KeptSelection::selectsMonitors() const
 KeptSelection planKeptSelection(ExportPlan& plan)
 {
     KeptSelection out;
-    const PlatformSettings& input = plan.prometheus.members.front().server->platform;
+    const deploy::PlatformSettings& input = plan.prometheus.members.front().server->platform;
     if (!input.operatorSpec || !input.selectedResources)
         return out;
     keepSelectors(plan, input, out);
-    std::vector<SelectedResource> resources = *input.selectedResources;
+    std::vector<deploy::SelectedResource> resources = *input.selectedResources;
     if (!plan.platform.isForChart()) { // the values keep these otherwise
-        const yaml::Node* selector = memberOf(&out.selectors, "serviceMonitorSelector");
+        const yaml::Node* selector = deploy::memberOf(&out.selectors, "serviceMonitorSelector");
         for (auto& monitor :
             monitorsInChartValues(input, selector != nullptr ? labelsSelectedBy(*selector) : LabelMap()))
             resources.push_back(std::move(monitor));
     }
-    for (const SelectedResource& resource : resources)
+    for (const deploy::SelectedResource& resource : resources)
         if (out.keepsSelectorOf(resource.kind) && !resource.isFromChart && !resource.watchesServers &&
-            !belongsToExport(resource.labels) && memberOf(resource.root.get(), "spec") != nullptr)
+            !belongsToExport(resource.labels) && deploy::memberOf(resource.root.get(), "spec") != nullptr)
             addSelectedManifest(plan, input, resource, out);
     return out;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

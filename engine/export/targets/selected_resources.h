@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 struct ExportPlan;
 
@@ -26,7 +26,7 @@ struct KeptSelection {
     std::map<std::string, std::string> namespaceLabels = {}; ///< Likewise for the export's namespace.
     std::string formerRelease = {}; ///< Another release of the chart whose resources stay selected.
 
-    AnnotatedLines manifests = {}; ///< The content of selectedResourcesFileName.
+    deploy::AnnotatedLines manifests = {}; ///< The content of selectedResourcesFileName.
     std::set<std::string> namespaces = {}; ///< Those of the manifests, apart from the export's own.
     /// The monitors that read each Secret or ConfigMap, by its "namespace/name". The export does not have these.
     std::map<std::string, std::set<std::string>> monitorsByReference = {};
@@ -40,4 +40,4 @@ struct KeptSelection {
 /// Call it after the Prometheus files have been planned. The result is empty unless the input has an operator.
 KeptSelection planKeptSelection(ExportPlan& plan);
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -10,19 +10,21 @@
 #include <algorithm>
 #include <map>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
 /// Returns the labels of a target of each monitor that scrapes servers, by the label `job` and the kind of server.
-std::map<std::pair<std::string, ServerKind>, model::Labels> findMonitoredServers(const PrometheusConfigEditor& editor)
+std::map<std::pair<std::string, deploy::ServerKind>, model::Labels> findMonitoredServers(
+    const PrometheusConfigEditor& editor)
 {
-    std::map<std::pair<std::string, ServerKind>, model::Labels> out;
-    for (const ScrapeJob& job : editor.server.prometheus->jobs)
-        for (const MonitorEndpoint& endpoint : job.monitorEndpoints.value_or(std::vector<MonitorEndpoint>()))
-            for (const MonitorTarget& target : endpoint.targets)
-                if (const DeployedServer* server = editor.deployment.server(target.server);
-                    server != nullptr && server->kind != ServerKind::Other && !target.isSidecar)
+    std::map<std::pair<std::string, deploy::ServerKind>, model::Labels> out;
+    for (const deploy::ScrapeJob& job : editor.server.prometheus->jobs)
+        for (const deploy::MonitorEndpoint& endpoint :
+            job.monitorEndpoints.value_or(std::vector<deploy::MonitorEndpoint>()))
+            for (const deploy::MonitorTarget& target : endpoint.targets)
+                if (const deploy::DeployedServer* server = editor.deployment.server(target.server);
+                    server != nullptr && server->kind != deploy::ServerKind::Other && !target.isSidecar)
                     out.try_emplace({std::string(target.labels.get("job")), server->kind}, target.labels);
     return out;
 }
@@ -50,18 +52,18 @@ Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)
 {
     if (!editor.server.prometheus)
         return {};
-    const PrometheusSetup& setup = *editor.server.prometheus;
+    const deploy::PrometheusSetup& setup = *editor.server.prometheus;
     const ExportPlan& plan = editor.plan;
-    YamlEditor& file = editor.file;
-    const YamlPath jobs{"scrape_configs"};
+    deploy::YamlEditor& file = editor.file;
+    const deploy::YamlPath jobs{"scrape_configs"};
     const auto indexOfJob = [&](std::string_view name) {
-        const auto& items = itemsOf(file.at(jobs));
+        const auto& items = deploy::itemsOf(file.at(jobs));
         const auto found =
             std::ranges::find_if(items, [&](const yaml::Node& job) { return memberText(&job, "job_name") == name; });
         return found == items.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - items.begin()));
     };
     const std::string expressions = joined(setup.recordingRules) +
-        joined(setup.alerts, "\n", [](const AlertRule& rule) { return rule.expression.value; });
+        joined(setup.alerts, "\n", [](const deploy::AlertRule& rule) { return rule.expression.value; });
     bool hasAdded = false;
     for (const auto& [key, labels] : findMonitoredServers(editor)) {
         const auto& [job, kind] = key;
@@ -69,16 +71,16 @@ Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)
         if (job.empty() || isChartJob || indexOfJob(job) || expressions.find(job) == std::string::npos)
             continue;
         const std::string text =
-            renderServerJob(kind == ServerKind::Prometheus ? plan.prometheus : plan.alertmanager, job, labels);
+            renderServerJob(kind == deploy::ServerKind::Prometheus ? plan.prometheus : plan.alertmanager, job, labels);
         HALAB_TRY(file.at(jobs) != nullptr ? file.addItem(jobs, text, reasons::selfMonitoring)
                                            : file.addMembers({}, "\nscrape_configs:" + text, reasons::selfMonitoring));
         hasAdded = true;
     }
     // Servers that lose their job here get another one from addSelfMonitoringTargets().
-    const auto replaced = indexOfJob(kubernetes::selfMonitoringJobName);
-    const bool isUsersJob = std::ranges::any_of(
-        setup.jobs, [](const ScrapeJob& job) { return job.name.value == kubernetes::selfMonitoringJobName; });
+    const auto replaced = indexOfJob(deploy::kubernetes::selfMonitoringJobName);
+    const bool isUsersJob = std::ranges::any_of(setup.jobs,
+        [](const deploy::ScrapeJob& job) { return job.name.value == deploy::kubernetes::selfMonitoringJobName; });
     return hasAdded && replaced && !isUsersJob ? file.removeItem(jobs / *replaced, reasons::selfMonitoring) : Status();
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

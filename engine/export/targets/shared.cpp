@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -53,23 +53,25 @@ std::uint16_t localPort(const ExportPlan& plan, const ServerGroup& group, std::s
 {
     // The first server keeps its published port, and the others get the following ports.
     const auto firstPortOf = [](const ServerGroup& servers) -> std::size_t {
-        const DeployedServer* server = servers.empty() ? nullptr : servers.members.front().server;
-        for (const PublishedPort& port : server != nullptr ? server->publishedPorts : std::vector<PublishedPort>{})
+        const deploy::DeployedServer* server = servers.empty() ? nullptr : servers.members.front().server;
+        for (const deploy::PublishedPort& port :
+            server != nullptr ? server->publishedPorts : std::vector<deploy::PublishedPort>{})
             if (port.port == defaultWebPort(servers.kind) && port.hostPort != 0)
                 return port.hostPort;
         return defaultWebPort(servers.kind);
     };
     std::size_t first = firstPortOf(group);
     if (const std::size_t end = firstPortOf(plan.prometheus) + plan.prometheus.size();
-        group.kind == ServerKind::Alertmanager && first < end && first + group.size() > firstPortOf(plan.prometheus))
+        group.kind == deploy::ServerKind::Alertmanager && first < end &&
+        first + group.size() > firstPortOf(plan.prometheus))
         first = end;
     return static_cast<std::uint16_t>(first + member);
 }
 
 std::string externalUrlPath(const ServerGroup& group)
 {
-    const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
-    const SourceValue* url = server != nullptr ? server->flag("web.external-url") : nullptr;
+    const deploy::DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
+    const deploy::SourceValue* url = server != nullptr ? server->flag("web.external-url") : nullptr;
     const auto host = url != nullptr ? url->value.find("://") : std::string::npos;
     const auto path = host != std::string::npos ? url->value.find('/', host + 3) : std::string::npos;
     return path == std::string::npos || path + 1 == url->value.size() ? "" : url->value.substr(path);
@@ -91,8 +93,8 @@ std::string retentionTime(const ServerGroup& group)
 
 std::string customExternalUrl(const ServerGroup& group, std::size_t member)
 {
-    const DeployedServer* server = group.members[member].server;
-    const SourceValue* text = server != nullptr ? server->flag("web.external-url") : nullptr;
+    const deploy::DeployedServer* server = group.members[member].server;
+    const deploy::SourceValue* text = server != nullptr ? server->flag("web.external-url") : nullptr;
     const auto url = text != nullptr && text->known ? parseUrl(text->value) : fail(ErrorKind::NotFound, {});
     const auto isServerHost = [&](const std::string& host) {
         return host.empty() || lint::isLoopback(host) || lint::isIpLiteral(host) || host == server->name ||
@@ -188,4 +190,4 @@ bool hasSequentialNames(const ServerGroup& group)
     return true;
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

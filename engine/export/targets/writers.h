@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 void writeDocker(const ExportPlan& plan, ExportResult& out);
 void writeCompose(const ExportPlan& plan, ExportResult& out);
@@ -137,4 +137,4 @@ bool hasSequentialNames(const ServerGroup& group);
 /// Fills in the parts of the runbook that all targets share.
 void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook& runbook);
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy {
+namespace halab::exports {
 
 namespace {
 
@@ -48,7 +48,8 @@ bool quoteStringSettings(yaml::Node& node, bool isString)
 yaml::Node parseResolvedYaml(const std::string& text)
 {
     yaml::Node out = yaml::load(text, {}, yaml::Dialect::GoV2).value_or(yaml::Node{});
-    if (memberOf(&out, "groups") != nullptr && text.find("<<") != std::string::npos) // rule files merge differently
+    if (deploy::memberOf(&out, "groups") != nullptr &&
+        text.find("<<") != std::string::npos) // rule files merge differently
         out = yaml::load(text, {}, yaml::Dialect::GoV3).value_or(out);
     removeOverriddenMembers(out);
     return out;
@@ -66,7 +67,7 @@ yaml::Node makeListNode(std::vector<yaml::Node> items)
 
 yaml::Node takeMember(yaml::Node& map, std::string_view key)
 {
-    const yaml::Node* found = memberOf(&map, key);
+    const yaml::Node* found = deploy::memberOf(&map, key);
     yaml::Node out = found != nullptr ? *found : yaml::Node{};
     std::erase_if(map.members, [&](const yaml::Member& member) { return member.key.scalar == key; });
     return out;
@@ -76,36 +77,42 @@ void convertToStrings(yaml::Node& node) { quoteStringSettings(node, true); }
 
 std::string formatYaml(const yaml::Node& node)
 {
-    const std::string text = toBlockYaml(node);
+    const std::string text = deploy::toBlockYaml(node);
     std::string compact;
     bool followsDash = false;
-    for (const std::string& line : splitLines(text)) {
-        const std::string content = line.substr(std::min(indentOf(line), line.size()));
+    for (const std::string& line : deploy::splitLines(text)) {
+        const std::string content = line.substr(std::min(deploy::indentOf(line), line.size()));
         compact += (followsDash ? content : line) + (content == "-" ? " " : "\n");
         followsDash = content == "-";
     }
-    return canonicalYaml(parseResolvedYaml(compact)) == canonicalYaml(node) ? compact
-                                                                            : text; // a text may have such lines
+    return deploy::canonicalYaml(parseResolvedYaml(compact)) == deploy::canonicalYaml(node)
+        ? compact
+        : text; // a text may have such lines
 }
 
-std::string indentedText(std::string_view text, std::size_t spaces) { return textOf(indented(linesOf(text), spaces)); }
-
-AnnotatedLines embeddableLines(AnnotatedLines lines, yaml::Node node)
+std::string indentedText(std::string_view text, std::size_t spaces)
 {
-    std::erase_if(lines, [](const AnnotatedLine& line) { return line.text == "---"; });
-    yaml::Node embedded = parseResolvedYaml("value:\n" + indentedText(textOf(lines), 2));
-    if (quoteStringSettings(node, false) || canonicalYaml(takeMember(embedded, "value")) != canonicalYaml(node))
-        return linesOf(formatYaml(node));
+    return deploy::textOf(deploy::indented(deploy::linesOf(text), spaces));
+}
+
+deploy::AnnotatedLines embeddableLines(deploy::AnnotatedLines lines, yaml::Node node)
+{
+    std::erase_if(lines, [](const deploy::AnnotatedLine& line) { return line.text == "---"; });
+    yaml::Node embedded = parseResolvedYaml("value:\n" + indentedText(deploy::textOf(lines), 2));
+    if (quoteStringSettings(node, false) ||
+        deploy::canonicalYaml(takeMember(embedded, "value")) != deploy::canonicalYaml(node))
+        return deploy::linesOf(formatYaml(node));
     return lines;
 }
 
-Status addMissingMembers(YamlEditor& file, const yaml::Node& defaults, const EditReason& reason, const YamlPath& path)
+Status addMissingMembers(deploy::YamlEditor& file, const yaml::Node& defaults, const deploy::EditReason& reason,
+    const deploy::YamlPath& path)
 {
     for (const auto& [key, value] : defaults.members) {
-        const YamlPath member = path / key.scalar;
+        const deploy::YamlPath member = path / key.scalar;
         if (file.at(member) != nullptr || (file.has(member) && !value.members.empty())) {
             HALAB_TRY(addMissingMembers(file, value, reason, member));
-        } else if (!file.has(member) && memberOf(file.at(path), key.scalar) == nullptr) {
+        } else if (!file.has(member) && deploy::memberOf(file.at(path), key.scalar) == nullptr) {
             yaml::Node added;
             ensureMember(added, key.scalar) = value;
             HALAB_TRY(file.addMembers(path, formatYaml(added), reason));
@@ -114,4 +121,4 @@ Status addMissingMembers(YamlEditor& file, const yaml::Node& defaults, const Edi
     return {};
 }
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -12,11 +12,11 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::deploy {
+namespace halab::exports {
 
-using kubernetes::ensureMember;
-using kubernetes::memberAt;
-using kubernetes::memberText;
+using deploy::kubernetes::ensureMember;
+using deploy::kubernetes::memberAt;
+using deploy::kubernetes::memberText;
 
 /// Parses `text` and resolves its merge keys. Returns a null node if it is invalid.
 yaml::Node parseResolvedYaml(const std::string& text);
@@ -34,10 +34,10 @@ std::string indentedText(std::string_view text, std::size_t spaces);
 
 /// Returns the text of `node` for use inside a manifest or chart values, where types are strict and the file's anchors
 /// are missing. Returns the user's `lines`, with their comments, if they mean the same there.
-AnnotatedLines embeddableLines(AnnotatedLines lines, yaml::Node node);
+deploy::AnnotatedLines embeddableLines(deploy::AnnotatedLines lines, yaml::Node node);
 
 /// Adds the members of `defaults` that the map at `path` lacks, recursively.
-Status addMissingMembers(
-    YamlEditor& file, const yaml::Node& defaults, const EditReason& reason, const YamlPath& path = {});
+Status addMissingMembers(deploy::YamlEditor& file, const yaml::Node& defaults, const deploy::EditReason& reason,
+    const deploy::YamlPath& path = {});
 
-} // namespace halab::deploy
+} // namespace halab::exports

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <memory>
 
-namespace halab::lab::drill {
+namespace halab::lab {
 
 namespace {
 
@@ -19,8 +19,8 @@ constexpr Duration simulatedTimePerStep = std::chrono::seconds{5};
 /// Replays one drill run in a lab session, in order to record it.
 class DrillReplay {
 public:
-    DrillReplay(const Scenario& scenario, const DrillRun& run, const std::string& title)
-        : m_actions(scheduleActions(scenario, run))
+    DrillReplay(const drill::Scenario& scenario, const drill::DrillRun& run, const std::string& title)
+        : m_actions(drill::scheduleActions(scenario, run))
         , m_runDuration(run.end)
     {
         m_lab.id = labIdFromTitle(title);
@@ -31,7 +31,7 @@ public:
     }
 
     /// Replays the scripted trial of `trialLab`, which comes from makeTrialExercise().
-    DrillReplay(const Exercise& trialLab, const DrillRun& run, const std::string& title)
+    DrillReplay(const Exercise& trialLab, const drill::DrillRun& run, const std::string& title)
         : m_script(trialLab.steps.front().solve)
         , m_runDuration(run.end)
     {
@@ -77,20 +77,20 @@ private:
         return m_script.empty() ? Status() : m_session->tryFork(0);
     }
 
-    void perform(const ScheduledAction& action)
+    void perform(const drill::ScheduledAction& action)
     {
         if (action.silenceJson.empty())
             return (void)m_session->perform(action.command, Actor::Lab); // errors are ignored, as in the drill
         http::Request request;
         request.method = "POST";
-        request.path = silencesPath;
+        request.path = drill::silencesPath;
         request.headers.add("Content-Type", "application/json");
         request.body = action.silenceJson;
         m_session->request(action.command.node, std::move(request), simulatedTimePerStep,
             [](const Result<http::Response>& /*response*/) {});
     }
 
-    std::vector<ScheduledAction> m_actions;
+    std::vector<drill::ScheduledAction> m_actions;
     std::vector<Action> m_script;
     std::size_t m_nextAction = 0;
     Duration m_runDuration;
@@ -101,9 +101,9 @@ private:
 /// Simulates a finding's run with all test alerts and with only its own, and then records one of the two.
 class FindingReplay {
 public:
-    FindingReplay(const Scenario& scenario, DrillFinding finding)
+    FindingReplay(const drill::Scenario& scenario, drill::DrillFinding finding)
         : m_finding(std::move(finding))
-        , m_scenarios{scenario, withOnlyAlert(scenario, m_finding.alertIndex)}
+        , m_scenarios{scenario, drill::withOnlyAlert(scenario, m_finding.alertIndex)}
     {
     }
 
@@ -112,9 +112,9 @@ public:
         if (m_replay)
             return m_replay->advance();
         if (!m_simulator)
-            m_simulator = std::make_unique<RunSimulator>(m_scenarios.at(m_outcomes.size()));
+            m_simulator = std::make_unique<drill::RunSimulator>(m_scenarios.at(m_outcomes.size()));
         HALAB_TRY(m_simulator->startStatus());
-        if (!m_simulator->advance(m_finding.run, [](const DrillRun&, const RunResult&) { return false; }))
+        if (!m_simulator->advance(m_finding.run, [](const drill::DrillRun&, const drill::RunResult&) { return false; }))
             return std::nullopt;
         auto& outcome = m_outcomes.emplace_back();
         for (const auto& sent : m_simulator->result().notifications)
@@ -129,16 +129,16 @@ public:
     }
 
 private:
-    DrillFinding m_finding;
-    std::array<Scenario, 2> m_scenarios;
+    drill::DrillFinding m_finding;
+    std::array<drill::Scenario, 2> m_scenarios;
     std::vector<std::vector<bool>> m_outcomes; ///< For each scenario, whether each delivered notification was firing.
-    std::unique_ptr<RunSimulator> m_simulator;
+    std::unique_ptr<drill::RunSimulator> m_simulator;
     std::unique_ptr<DrillReplay> m_replay;
 };
 
 } // namespace
 
-RecordingSteps beginRecording(const Scenario& scenario, const DrillFinding& finding)
+RecordingSteps beginRecording(const drill::Scenario& scenario, const drill::DrillFinding& finding)
 {
     return [replay = std::make_shared<FindingReplay>(scenario, finding)] { return replay->advance(); };
 }
@@ -151,7 +151,7 @@ RecordingSteps beginRecording(const TrialReplay& trial)
     return [replay] { return replay->advance(); };
 }
 
-Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title)
+Result<std::string> recordRun(const drill::Scenario& scenario, const drill::DrillRun& run, const std::string& title)
 {
     DrillReplay replay(scenario, run, title);
     for (;;)
@@ -159,4 +159,4 @@ Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, con
             return std::move(*bytes);
 }
 
-} // namespace halab::lab::drill
+} // namespace halab::lab

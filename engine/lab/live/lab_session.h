@@ -109,7 +109,7 @@ private:
     PaceLog m_pace{*m_world};
     Host* m_student = nullptr;
     EventLog m_events;
-    NodeLintCache m_linted;
+    lint::NodeLintCache m_linted;
     int m_subscription = 0;
     Time m_startedAt = zeroTime;
     std::string m_error;

@@ -238,7 +238,7 @@ void checkNarrowWindows(const AdviceContext& context)
 /// rule is not listed. Also warns about each listed rule that has no finding.
 void checkExpectedFindings(const AdviceContext& context)
 {
-    const auto findings = lintNodes(context.exercise.nodes);
+    const auto findings = lint::lintNodes(context.exercise.nodes);
     const auto& expected = context.exercise.expected;
     const LintFilter unexpectedErrors{
         .rules = {}, .excludedRules = expected, .minSeverity = LintFinding::Severity::Error};

@@ -336,9 +336,9 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 /// These rules must be listed if and only if the lab violates them. Violations of other rules are left to `halab lint`.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
-    const auto findings = lintNodes(exercise.nodes);
+    const auto findings = lint::lintNodes(exercise.nodes);
     const auto isBreaking = [](const std::string& flaw) {
-        const auto* rule = deploy::lint::findRule(flaw);
+        const auto* rule = lint::findRule(flaw);
         return rule != nullptr && rule->breaksLessons;
     };
     for (const auto& one : findings) {
@@ -347,7 +347,7 @@ void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exer
             reading.complain(node ? *node : nodes, one.message + " (" + one.rule + ")");
     }
     for (const auto& flaw : exercise.expected) {
-        if (!isLintRule(flaw))
+        if (!lint::isLintRule(flaw))
             reading.complain(*root.find("expect"),
                 "“expect” names “" + flaw + "”, which is not a rule of halab check; --explain lists the rules");
         else if (isBreaking(flaw) && std::ranges::find(findings, flaw, &LintFinding::rule) == findings.end())

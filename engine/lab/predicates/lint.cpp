@@ -18,7 +18,7 @@ namespace {
 void reportUnknownLintRules(const std::vector<std::string>& rules, const yaml::Node& where, Reading& reading)
 {
     for (const auto& rule : rules) {
-        if (!isLintRule(rule))
+        if (!lint::isLintRule(rule))
             reading.complain(where, "the linter has no rule “" + rule + "”; halab check --explain lists all rules");
     }
 }

@@ -74,7 +74,7 @@ private:
     const Recording& m_recording;
     /// The exercise being graded. Its nodes' files and flags are updated as the recording is replayed.
     Exercise m_exercise;
-    NodeLintCache m_linted;
+    lint::NodeLintCache m_linted;
     std::size_t m_nextEntry = 0;
     Time m_now;
     EventLog m_events;

@@ -12,15 +12,15 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// One Alertmanager target of a Prometheus, and the servers that it resolves to.
 struct AlertDestination {
-    const DeployedServer& prometheus;
-    const AlertmanagerTargets& entry;
-    const SourceValue& target;
+    const deploy::DeployedServer& prometheus;
+    const deploy::AlertmanagerTargets& entry;
+    const deploy::SourceValue& target;
     /// True if `target` is a name from DNS service discovery. Alerts then go to all addresses of that name.
     bool isDnsDiscovered;
     ResolvedAddress resolved;
@@ -30,19 +30,20 @@ struct AlertDestination {
 /// `alerting.alertmanagers` entry if it relabels its targets.
 void forEachAlertDestination(const DeploymentView& view, const std::function<void(const AlertDestination&)>& visit)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
-        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
+        for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
             if (entry.relabelsTargets)
                 continue;
-            for (SourceValue target : entry.targets.staticTargets) {
+            for (deploy::SourceValue target : entry.targets.staticTargets) {
                 if (target.known && target.value.find(':') == std::string::npos) // Prometheus adds the scheme's port
                     target.value += entry.scheme == "https" ? ":443" : ":80";
-                visit({server, entry, target, false, view.resolveAddress(server, target, ServerKind::Alertmanager)});
+                visit({server, entry, target, false,
+                    view.resolveAddress(server, target, deploy::ServerKind::Alertmanager)});
             }
-            for (const SourceValue& name : entry.targets.dnsTargets)
-                visit({server, entry, name, true, view.resolveAddress(server, name, ServerKind::Alertmanager)});
+            for (const deploy::SourceValue& name : entry.targets.dnsTargets)
+                visit({server, entry, name, true, view.resolveAddress(server, name, deploy::ServerKind::Alertmanager)});
         }
     }
 }
@@ -50,21 +51,21 @@ void forEachAlertDestination(const DeploymentView& view, const std::function<voi
 /// Returns true if each alert reaches only one of the Alertmanagers behind `destination`.
 bool isLoadBalanced(const AlertDestination& destination)
 {
-    const ServiceFrontend* frontend = destination.resolved.frontend;
+    const deploy::ServiceFrontend* frontend = destination.resolved.frontend;
     return frontend != nullptr && destination.resolved.servers.size() > 1 &&
-        (!destination.isDnsDiscovered || frontend->routing == ServiceFrontend::Routing::LoadBalanced);
+        (!destination.isDnsDiscovered || frontend->routing == deploy::ServiceFrontend::Routing::LoadBalanced);
 }
 
 void checkAlertsThroughLoadBalancer(const DeploymentView& view, RuleReporter& report)
 {
-    std::set<std::pair<const DeployedServer*, const DeployedServer*>> directLinks;
+    std::set<std::pair<const deploy::DeployedServer*, const deploy::DeployedServer*>> directLinks;
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
-        for (const DeployedServer* member : destination.resolved.servers)
+        for (const deploy::DeployedServer* member : destination.resolved.servers)
             if (!isLoadBalanced(destination) && destination.resolved.port == webPortOf(*member))
                 directLinks.emplace(&destination.prometheus, member);
     });
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
-        const auto isReachedDirectly = [&](const DeployedServer* member) {
+        const auto isReachedDirectly = [&](const deploy::DeployedServer* member) {
             return directLinks.contains({&destination.prometheus, member});
         };
         if (isLoadBalanced(destination) && !std::ranges::all_of(destination.resolved.servers, isReachedDirectly))
@@ -77,20 +78,20 @@ void checkAlertsThroughLoadBalancer(const DeploymentView& view, RuleReporter& re
 }
 
 /// Returns the Alertmanagers that a Prometheus sends alerts to, or std::nullopt if the list is not fully known.
-std::optional<std::vector<const DeployedServer*>> alertmanagersTargetedBy(
-    const DeploymentView& view, const DeployedServer& server)
+std::optional<std::vector<const deploy::DeployedServer*>> alertmanagersTargetedBy(
+    const DeploymentView& view, const deploy::DeployedServer& server)
 {
-    std::vector<const DeployedServer*> out;
-    for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
+    std::vector<const deploy::DeployedServer*> out;
+    for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
         const bool usesOnlyDns = entry.targets.discoveryKeys.size() == 1 && !entry.targets.dnsTargets.empty();
         if (entry.relabelsTargets || (!entry.targets.discoveryKeys.empty() && !usesOnlyDns))
             return std::nullopt;
         auto targets = entry.targets.staticTargets;
         targets.insert(targets.end(), entry.targets.dnsTargets.begin(), entry.targets.dnsTargets.end());
-        for (const SourceValue& target : targets) {
-            const ResolvedAddress resolved = view.resolveAddress(server, target, ServerKind::Alertmanager);
-            const auto isOther = [](const DeployedServer* candidate) {
-                return candidate->kind != ServerKind::Alertmanager;
+        for (const deploy::SourceValue& target : targets) {
+            const ResolvedAddress resolved = view.resolveAddress(server, target, deploy::ServerKind::Alertmanager);
+            const auto isOther = [](const deploy::DeployedServer* candidate) {
+                return candidate->kind != deploy::ServerKind::Alertmanager;
             };
             if (!resolved.isKnown || resolved.servers.empty() || std::ranges::any_of(resolved.servers, isOther))
                 return std::nullopt; // if this target is wrong, another rule reports it
@@ -102,7 +103,7 @@ std::optional<std::vector<const DeployedServer*>> alertmanagersTargetedBy(
 
 /// Returns a host name of `server` in the same style as the host in `target`, or an empty string if there is none. The
 /// same style means the same number of dots. An IP address matches only another IP address.
-std::string hostNameInStyleOf(const std::string& target, const DeployedServer& server)
+std::string hostNameInStyleOf(const std::string& target, const deploy::DeployedServer& server)
 {
     const auto host = parseHostAndPort(target).host;
     const auto dots = std::ranges::count(host, '.');
@@ -120,10 +121,11 @@ std::string hostNameInStyleOf(const std::string& target, const DeployedServer& s
 
 /// Reports a Prometheus with alerting rules but no Alertmanager. This is only a warning, because it may be intended,
 /// for example if a ruler sends the alerts.
-void checkNoAlertmanagerTargets(const DeploymentView& view, const DeployedServer& server, RuleReporter& report)
+void checkNoAlertmanagerTargets(const DeploymentView& view, const deploy::DeployedServer& server, RuleReporter& report)
 {
-    const auto members = view.deployment().serversOfKind(ServerKind::Alertmanager);
-    const bool hasAlertmanagerInSite = std::ranges::find(members, server.site, &DeployedServer::site) != members.end();
+    const auto members = view.deployment().serversOfKind(deploy::ServerKind::Alertmanager);
+    const bool hasAlertmanagerInSite =
+        std::ranges::find(members, server.site, &deploy::DeployedServer::site) != members.end();
     if (hasAlertmanagerInSite && !view.deployment().isLab && !view.deployment().isRunning &&
         !server.prometheus->alerts.empty() &&
         std::ranges::none_of(server.prometheus->alertmanagers, hasAlertmanagerTargets))
@@ -136,7 +138,7 @@ void checkNoAlertmanagerTargets(const DeploymentView& view, const DeployedServer
 
 void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (server.prometheus)
             checkNoAlertmanagerTargets(view, server, report);
         if (!server.prometheus || server.prometheus->alertmanagers.empty() ||
@@ -145,11 +147,11 @@ void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& repo
         const auto targeted = alertmanagersTargetedBy(view, server);
         if (!targeted || targeted->empty())
             continue;
-        for (const DeployedServer* member : view.groupOf(*targeted->front()).servers) {
+        for (const deploy::DeployedServer* member : view.groupOf(*targeted->front()).servers) {
             if (std::ranges::find(*targeted, member) != targeted->end())
                 continue;
-            const AlertmanagerTargets& entry = server.prometheus->alertmanagers.front();
-            const SourceValue* last =
+            const deploy::AlertmanagerTargets& entry = server.prometheus->alertmanagers.front();
+            const deploy::SourceValue* last =
                 entry.targets.staticTargets.empty() ? nullptr : &entry.targets.staticTargets.back();
             CheckFinding& finding = report.add({&server, member}, last == nullptr ? entry.location : last->location,
                 formatMessage(
@@ -167,10 +169,11 @@ void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& repo
 void checkGossipPortAsTarget(const DeploymentView& view, RuleReporter& report)
 {
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
-        for (const DeployedServer* member : destination.resolved.servers) {
+        for (const deploy::DeployedServer* member : destination.resolved.servers) {
             const auto gossip = gossipPortOf(*member);
             const auto web = webPortOf(*member);
-            if (member->kind != ServerKind::Alertmanager || destination.resolved.port != gossip || gossip == web)
+            if (member->kind != deploy::ServerKind::Alertmanager || destination.resolved.port != gossip ||
+                gossip == web)
                 continue;
             CheckFinding& finding = report.add({&destination.prometheus, member}, destination.target.location,
                 formatMessage(isGossipOff(*member)
@@ -182,7 +185,7 @@ void checkGossipPortAsTarget(const DeploymentView& view, RuleReporter& report)
             const auto correctTarget = host + ":" + std::to_string(web);
             const auto& staticTargets = destination.entry.targets.staticTargets;
             // If the corrected target is already listed, this target probably means another Alertmanager.
-            if (std::ranges::find(staticTargets, correctTarget, &SourceValue::value) == staticTargets.end())
+            if (std::ranges::find(staticTargets, correctTarget, &deploy::SourceValue::value) == staticTargets.end())
                 finding.repair =
                     view.files().replace(destination.target.location, destination.target.value, correctTarget);
         }
@@ -201,9 +204,9 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
 {
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
         const std::string prefix = normalizePathPrefix(destination.entry.pathPrefix);
-        for (const DeployedServer* member : destination.resolved.servers) {
+        for (const deploy::DeployedServer* member : destination.resolved.servers) {
             const std::string path = webPathOf(*member);
-            const bool isKnown = member->kind == ServerKind::Alertmanager && member->areFlagsKnown &&
+            const bool isKnown = member->kind == deploy::ServerKind::Alertmanager && member->areFlagsKnown &&
                 path.find('$') == std::string::npos;
             if (!isKnown || path == prefix ||
                 (destination.resolved.frontend != nullptr && !destination.isDnsDiscovered))
@@ -213,10 +216,10 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
                     asSubject(member->name), (path.empty() ? "/" : path), asSubject(destination.prometheus.name),
                     (prefix.empty() ? "/" : prefix)));
             const bool allUseSamePath =
-                std::ranges::all_of(destination.entry.targets.staticTargets, [&](const SourceValue& target) {
+                std::ranges::all_of(destination.entry.targets.staticTargets, [&](const deploy::SourceValue& target) {
                     const auto others =
-                        view.resolveAddress(destination.prometheus, target, ServerKind::Alertmanager).servers;
-                    return !others.empty() && std::ranges::all_of(others, [&](const DeployedServer* candidate) {
+                        view.resolveAddress(destination.prometheus, target, deploy::ServerKind::Alertmanager).servers;
+                    return !others.empty() && std::ranges::all_of(others, [&](const deploy::DeployedServer* candidate) {
                         return webPathOf(*candidate) == path;
                     });
                 });
@@ -238,9 +241,9 @@ FindingMessage deliveryFailureReason(const DeploymentView& view, const AlertDest
     if (destination.resolved.frontend != nullptr || destination.resolved.servers.size() != 1 ||
         view.deployment().isRunning)
         return {};
-    const DeployedServer& member = *destination.resolved.servers.front();
+    const deploy::DeployedServer& member = *destination.resolved.servers.front();
     const bool isWeb = destination.resolved.port == webPortOf(member);
-    if (member.kind != ServerKind::Alertmanager || !member.areFlagsKnown ||
+    if (member.kind != deploy::ServerKind::Alertmanager || !member.areFlagsKnown ||
         destination.resolved.port == gossipPortOf(member))
         return {};
     if (view.isKnownNotToListen(member, parseHostAndPort(destination.target.value).host, destination.resolved.port))
@@ -294,12 +297,12 @@ const LintRule alertsThroughLoadBalancer{
                         "Service or, in a Swarm, tasks.NAME."),
     .evidence = "AM#787 AM#2198 AM#4249 https://prometheus.io/docs/alerting/latest/high_availability/",
     .requirements = RuleRequirements(
-        {needs::alertingSection, needs::alertmanagerNetwork, needs::alertmanager(ServerAspect::Replicas)}),
+        {needs::alertingSection, needs::alertmanagerNetwork, needs::alertmanager(deploy::ServerAspect::Replicas)}),
     .check = checkAlertsThroughLoadBalancer,
 };
 
 constexpr auto alertmanagerNotTargetedAdvice = std::to_array<SyntaxAdvice>({
-    {ServerSyntax::Operator,
+    {deploy::ServerSyntax::Operator,
         I18n::trNoop(
             "In the spec of the %1 resource, name the Service of all Alertmanagers below alerting.alertmanagers.")},
 });
@@ -312,7 +315,7 @@ const LintRule alertmanagerNotTargeted{
     .fix = I18n::trNoop("List every Alertmanager below alerting in every prometheus.yml."),
     .evidence = "AM#4249 https://prometheus.io/docs/alerting/latest/high_availability/",
     .requirements = RuleRequirements({needs::complete(needs::alertingSection), needs::alertmanagerCluster,
-        needs::complete(needs::alertmanagerNetwork), needs::prometheus(ServerAspect::State, "alertmanagers")}),
+        needs::complete(needs::alertmanagerNetwork), needs::prometheus(deploy::ServerAspect::State, "alertmanagers")}),
     .check = checkAlertmanagerNotTargeted,
     .missingLink = MissingLink::Alerts,
     .syntaxAdvice = alertmanagerNotTargetedAdvice,
@@ -328,7 +331,8 @@ const LintRule gossipPortAsTarget{
     .fix = I18n::trNoop("Use the web port. It is 9093 by default."),
     .evidence = "PO#2231",
     .requirements = RuleRequirements({needs::alertingSection,
-        needs::complete(needs::alertmanager(ServerAspect::Flags, "web.listen-address cluster.listen-address"))}),
+        needs::complete(
+            needs::alertmanager(deploy::ServerAspect::Flags, "web.listen-address cluster.listen-address"))}),
     .check = checkGossipPortAsTarget,
     .breaksLessons = true,
 };
@@ -344,7 +348,7 @@ const LintRule pathPrefixMissing{
         "Set path_prefix below alertmanagers in prometheus.yml, or start Alertmanager with --web.route-prefix=/."),
     .evidence = "P#3890",
     .requirements = RuleRequirements({needs::complete(needs::alertingSection),
-        needs::complete(needs::alertmanager(ServerAspect::Flags, needs::pathFlags))}),
+        needs::complete(needs::alertmanager(deploy::ServerAspect::Flags, needs::pathFlags))}),
     .check = checkPathPrefixMissing,
 };
 
@@ -357,10 +361,11 @@ const LintRule alertmanagerUnknown{
         "of Prometheus looks normal.",
     .fix = I18n::trNoop("Use the name and web port of an Alertmanager."),
     .evidence = "",
-    .requirements = RuleRequirements({needs::alertingSection, needs::complete(needs::prometheus(ServerAspect::Network)),
-        needs::complete(needs::alertmanager(ServerAspect::Flags, "web.listen-address"))}),
+    .requirements =
+        RuleRequirements({needs::alertingSection, needs::complete(needs::prometheus(deploy::ServerAspect::Network)),
+            needs::complete(needs::alertmanager(deploy::ServerAspect::Flags, "web.listen-address"))}),
     .check = checkAlertmanagerUnknown,
     .breaksLessons = true,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -13,41 +13,41 @@
 #include <array>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// Returns true if the job's service discovery drops targets that no longer exist. File and HTTP discovery do not,
 /// because somebody maintains their lists.
-bool canTargetsVanish(const ScrapeJob& job)
+bool canTargetsVanish(const deploy::ScrapeJob& job)
 {
-    return std::ranges::any_of(job.targets.discoveryKeys, [](const SourceValue& discovery) {
+    return std::ranges::any_of(job.targets.discoveryKeys, [](const deploy::SourceValue& discovery) {
         const std::string kind = lowerAscii(discovery.value);
         return !kind.starts_with("file") && !kind.starts_with("http");
     });
 }
 
-bool hasAbsenceAlert(const DeploymentView& view, const PrometheusSetup& setup, const ScrapeJob& job)
+bool hasAbsenceAlert(const DeploymentView& view, const deploy::PrometheusSetup& setup, const deploy::ScrapeJob& job)
 {
-    return std::ranges::any_of(setup.alerts, [&](const AlertRule& alert) {
+    return std::ranges::any_of(setup.alerts, [&](const deploy::AlertRule& alert) {
         const auto* expression = view.expressionOf(alert);
         return expression != nullptr && detectsMissingJob(*expression, job);
     });
 }
 
 /// Returns the `up` selector of an alert that tests for down targets, or nullptr for any other alert.
-const promql::VectorSelector* downSelector(const DeploymentView& view, const AlertRule& alert)
+const promql::VectorSelector* downSelector(const DeploymentView& view, const deploy::AlertRule& alert)
 {
     const auto* expression = view.expressionOf(alert);
     return expression != nullptr ? findTargetDownSelector(*expression) : nullptr;
 }
 
 /// Returns the Prometheus servers to check. The pods of one resource behave alike, so only the first pod is included.
-std::vector<const DeployedServer*> distinctPrometheusServers(const DeploymentView& view)
+std::vector<const deploy::DeployedServer*> distinctPrometheusServers(const DeploymentView& view)
 {
-    std::vector<const DeployedServer*> out;
+    std::vector<const deploy::DeployedServer*> out;
     std::set<std::string> resources;
-    for (const DeployedServer& server : view.deployment().servers)
+    for (const deploy::DeployedServer& server : view.deployment().servers)
         if (server.prometheus &&
             (server.resource.empty() || resources.insert(server.site + "/" + server.resource).second))
             out.push_back(&server);
@@ -56,13 +56,13 @@ std::vector<const DeployedServer*> distinctPrometheusServers(const DeploymentVie
 
 void checkVanishingTargets(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer* server : distinctPrometheusServers(view)) {
-        const PrometheusSetup& setup = *server->prometheus;
-        for (const AlertRule& alert : setup.alerts) {
+    for (const deploy::DeployedServer* server : distinctPrometheusServers(view)) {
+        const deploy::PrometheusSetup& setup = *server->prometheus;
+        for (const deploy::AlertRule& alert : setup.alerts) {
             const auto* up = downSelector(view, alert);
             if (up == nullptr)
                 continue;
-            const auto job = std::ranges::find_if(setup.jobs, [&](const ScrapeJob& candidate) {
+            const auto job = std::ranges::find_if(setup.jobs, [&](const deploy::ScrapeJob& candidate) {
                 return canTargetsVanish(candidate) && mayMatchJob(*up, candidate) &&
                     !hasAbsenceAlert(view, setup, candidate);
             });
@@ -75,17 +75,17 @@ void checkVanishingTargets(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-Duration scrapeIntervalOf(const PrometheusSetup& setup, const ScrapeJob& job)
+Duration scrapeIntervalOf(const deploy::PrometheusSetup& setup, const deploy::ScrapeJob& job)
 {
     return job.interval.value_or(setup.scrapeInterval);
 }
 
 /// Returns the shortest scrape interval among the jobs that the PromQL `selector` may match. Returns zero if the
 /// interval is unknown.
-Duration scrapeIntervalOf(const PrometheusSetup& setup, const promql::VectorSelector& selector)
+Duration scrapeIntervalOf(const deploy::PrometheusSetup& setup, const promql::VectorSelector& selector)
 {
     std::optional<Duration> out;
-    for (const ScrapeJob& job : setup.jobs)
+    for (const deploy::ScrapeJob& job : setup.jobs)
         if (mayMatchJob(selector, job))
             out = std::min(out.value_or(Duration::max()), scrapeIntervalOf(setup, job));
     return out.value_or(setup.jobs.empty() && setup.areJobsKnown ? setup.scrapeInterval : Duration{});
@@ -93,7 +93,7 @@ Duration scrapeIntervalOf(const PrometheusSetup& setup, const promql::VectorSele
 
 constexpr Duration defaultLookback = std::chrono::minutes{5};
 
-std::optional<Duration> lookbackOf(const DeployedServer& server)
+std::optional<Duration> lookbackOf(const deploy::DeployedServer& server)
 {
     return durationOfFlag(server, "query.lookback-delta", defaultLookback);
 }
@@ -108,13 +108,14 @@ bool followsLatestSamples(const promql::Expr& expression)
 }
 
 /// Returns the scrape interval of the alert's series if each sample expires before `for` is over, otherwise zero.
-Duration findStarvingInterval(const DeploymentView& view, const DeployedServer& server, const AlertRule& alert)
+Duration findStarvingInterval(
+    const DeploymentView& view, const deploy::DeployedServer& server, const deploy::AlertRule& alert)
 {
     const auto* expression = view.expressionOf(alert);
     const auto lookback = lookbackOf(server);
     if (expression == nullptr || !lookback || alert.forDuration < lookback || !followsLatestSamples(*expression))
         return {};
-    const PrometheusSetup& setup = *server.prometheus;
+    const deploy::PrometheusSetup& setup = *server.prometheus;
     const auto selectors = instantSelectors(*expression);
     if (selectors.empty() || selectors.size() != allSelectors(*expression).size())
         return {};
@@ -129,8 +130,8 @@ Duration findStarvingInterval(const DeploymentView& view, const DeployedServer& 
 
 void checkAlertNeverFires(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer* server : distinctPrometheusServers(view))
-        for (const AlertRule& alert : server->prometheus->alerts)
+    for (const deploy::DeployedServer* server : distinctPrometheusServers(view))
+        for (const deploy::AlertRule& alert : server->prometheus->alerts)
             if (const Duration interval = findStarvingInterval(view, *server, alert); interval > Duration{})
                 report.add({server}, alert.forLocation,
                     formatText(I18n::tr("%1 can never fire. Its `for` is %2, but its series is scraped every %3 and "
@@ -141,10 +142,10 @@ void checkAlertNeverFires(const DeploymentView& view, RuleReporter& report)
 
 /// Reports `alert` if its `for` is shorter than two scrape intervals, so that a single scrape can make it fire. A
 /// missing or zero `for` is reported only if the alert tests for down targets.
-void checkForDuration(
-    const DeploymentView& view, const DeployedServer& server, const AlertRule& alert, RuleReporter& report)
+void checkForDuration(const DeploymentView& view, const deploy::DeployedServer& server, const deploy::AlertRule& alert,
+    RuleReporter& report)
 {
-    const PrometheusSetup& setup = *server.prometheus;
+    const deploy::PrometheusSetup& setup = *server.prometheus;
     const auto* expression = view.expressionOf(alert);
     if (expression == nullptr || findStarvingInterval(view, server, alert) > Duration{})
         return;
@@ -175,15 +176,16 @@ void checkForDuration(
 
 /// Reports jobs whose scrape interval is too long to tolerate one failed scrape. A series ends when it has no sample
 /// within the lookback period. Only jobs that have an alert for down targets are reported.
-void checkIntervalsAgainstLookback(const DeploymentView& view, const DeployedServer& server, RuleReporter& report)
+void checkIntervalsAgainstLookback(
+    const DeploymentView& view, const deploy::DeployedServer& server, RuleReporter& report)
 {
     const auto lookback = lookbackOf(server);
     if (!lookback)
         return;
-    const PrometheusSetup& setup = *server.prometheus;
-    for (const ScrapeJob& job : setup.jobs) {
+    const deploy::PrometheusSetup& setup = *server.prometheus;
+    for (const deploy::ScrapeJob& job : setup.jobs) {
         const Duration interval = scrapeIntervalOf(setup, job);
-        const bool hasDownAlert = std::ranges::any_of(setup.alerts, [&](const AlertRule& alert) {
+        const bool hasDownAlert = std::ranges::any_of(setup.alerts, [&](const deploy::AlertRule& alert) {
             const auto* up = downSelector(view, alert);
             return up != nullptr && mayMatchJob(*up, job);
         });
@@ -198,8 +200,8 @@ void checkIntervalsAgainstLookback(const DeploymentView& view, const DeployedSer
 
 void checkShortForDurations(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer* server : distinctPrometheusServers(view)) {
-        for (const AlertRule& alert : server->prometheus->alerts)
+    for (const deploy::DeployedServer* server : distinctPrometheusServers(view)) {
+        for (const deploy::AlertRule& alert : server->prometheus->alerts)
             checkForDuration(view, *server, alert, report);
         checkIntervalsAgainstLookback(view, *server, report);
     }
@@ -207,10 +209,10 @@ void checkShortForDurations(const DeploymentView& view, RuleReporter& report)
 
 void checkMissingRuleFiles(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
-        for (const SourceValue& file : server.prometheus->missingRuleFiles) {
+        for (const deploy::SourceValue& file : server.prometheus->missingRuleFiles) {
             if (file.value.find_first_of("*?[") == std::string::npos)
                 report.add({&server}, file.location,
                     formatText(I18n::tr("The rule file %1 does not exist, so its alerts never fire."), {file.value}));
@@ -226,16 +228,16 @@ void checkMissingRuleFiles(const DeploymentView& view, RuleReporter& report)
 
 /// Reports the rule files that are mounted for `server`, but whose alerts are all missing from `loadedAlerts`.
 void checkUnlistedRuleFiles(
-    const DeployedServer& server, const std::set<std::string>& loadedAlerts, RuleReporter& report)
+    const deploy::DeployedServer& server, const std::set<std::string>& loadedAlerts, RuleReporter& report)
 {
-    for (const ServerFile& file : server.files) {
+    for (const deploy::ServerFile& file : server.files) {
         const bool hasRuleExtension =
             file.path.ends_with(".yml") || file.path.ends_with(".yaml") || file.path.ends_with(".rules");
-        if (!file.document.root || !hasRuleExtension || isSamplePath({}, file.path))
+        if (!file.document.root || !hasRuleExtension || deploy::isSamplePath({}, file.path))
             continue;
-        PrometheusSetup content;
-        addRules(*file.document.root, file.document.location.file, content);
-        const auto isLoaded = [&](const AlertRule& alert) { return loadedAlerts.contains(alert.name.value); };
+        deploy::PrometheusSetup content;
+        deploy::addRules(*file.document.root, file.document.location.file, content);
+        const auto isLoaded = [&](const deploy::AlertRule& alert) { return loadedAlerts.contains(alert.name.value); };
         if (!content.alerts.empty() && std::ranges::none_of(content.alerts, isLoaded))
             report.add({&server}, content.alerts.front().location,
                 formatText(I18n::tr("No entry of rule_files matches %1, so its alerts never fire."), {file.path}));
@@ -244,19 +246,19 @@ void checkUnlistedRuleFiles(
 
 void checkRulesNotLoaded(const DeploymentView& view, RuleReporter& report)
 {
-    const Deployment& deployment = view.deployment();
-    for (const IgnoredSetting& ignored : deployment.ignoredSettings)
+    const deploy::Deployment& deployment = view.deployment();
+    for (const deploy::IgnoredSetting& ignored : deployment.ignoredSettings)
         if (const auto* server = deployment.server(ignored.subject);
-            server != nullptr && ignored.reason == IgnoredSetting::Reason::RulesNotSelected)
+            server != nullptr && ignored.reason == deploy::IgnoredSetting::Reason::RulesNotSelected)
             report.add({server}, ignored.key.location,
                 formatText(I18n::tr("No Prometheus selects the PrometheusRule %1, so its alerts never fire."),
                     {ignored.key.value}));
     std::set<std::string> loadedAlerts;
-    for (const DeployedServer* server : distinctPrometheusServers(view))
-        for (const AlertRule& alert : server->prometheus->alerts)
+    for (const deploy::DeployedServer* server : distinctPrometheusServers(view))
+        for (const deploy::AlertRule& alert : server->prometheus->alerts)
             loadedAlerts.insert(alert.name.value);
     // A wrong entry of rule_files is reported by rule-file-missing.
-    for (const DeployedServer* server : distinctPrometheusServers(view))
+    for (const deploy::DeployedServer* server : distinctPrometheusServers(view))
         if (server->areNamesKnown && !deployment.isLab && areAllRulesLoaded(*server->prometheus))
             checkUnlistedRuleFiles(*server, loadedAlerts, report);
 }
@@ -279,8 +281,8 @@ bool printsAlertValue(std::string_view text)
 
 void checkValuesInLabels(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer* server : distinctPrometheusServers(view))
-        for (const AlertRule& alert : server->prometheus->alerts)
+    for (const deploy::DeployedServer* server : distinctPrometheusServers(view))
+        for (const deploy::AlertRule& alert : server->prometheus->alerts)
             for (const auto& [name, text] : alert.labels)
                 if (printsAlertValue(text))
                     report.add(alert.location,
@@ -330,12 +332,12 @@ const LintRule alertNeverFires{
         "Scrape at least every 2 minutes, or read the series with last_over_time() over two scrape intervals."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/querying/basics/",
     .requirements = RuleRequirements({needs::prometheusYml, needs::complete(needs::jobs), needs::expressions,
-        needs::complete(needs::prometheus(ServerAspect::Flags, "query.lookback-delta"))}),
+        needs::complete(needs::prometheus(deploy::ServerAspect::Flags, "query.lookback-delta"))}),
     .check = checkAlertNeverFires,
 };
 
 constexpr auto ruleNotLoadedAdvice = std::to_array<SyntaxAdvice>({
-    {ServerSyntax::Operator,
+    {deploy::ServerSyntax::Operator,
         I18n::trNoop("Give it the labels and the namespace that ruleSelector and ruleNamespaceSelector of the %1 "
                      "resource ask for.")},
 });
@@ -381,4 +383,4 @@ const LintRule ruleFileMissing{
     .check = checkMissingRuleFiles,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -15,18 +15,18 @@ namespace {
 template <class Visitor>
 void forEachIntegrationOfType(const DeploymentView& view, std::string_view type, const Visitor& visit)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager)
             continue;
-        for (const DeployedReceiver& receiver : server.alertmanager->receivers)
-            for (const DeployedIntegration& integration : receiver.integrations)
+        for (const deploy::DeployedReceiver& receiver : server.alertmanager->receivers)
+            for (const deploy::DeployedIntegration& integration : receiver.integrations)
                 if (integration.type == type)
                     visit(receiver.name.value, integration);
     }
 }
 
 /// Returns the host of the integration's URL, or an empty string if it has none.
-std::string integrationHost(const DeployedIntegration& integration)
+std::string integrationHost(const deploy::DeployedIntegration& integration)
 {
     const auto url = parseUrl(integration.url.value);
     return url ? url->host : std::string();
@@ -40,7 +40,7 @@ bool isInDomain(const std::string& host, std::string_view domain)
 void checkOpsgenie(const DeploymentView& view, RuleReporter& report)
 {
     forEachIntegrationOfType(
-        view, "opsgenie", [&report](const std::string& receiver, const DeployedIntegration& integration) {
+        view, "opsgenie", [&report](const std::string& receiver, const deploy::DeployedIntegration& integration) {
             // Jira Service Management accepts the same requests at a different address.
             const bool isOpsgenie = integration.url.known &&
                 (integration.url.value.empty() || isInDomain(integrationHost(integration), "opsgenie.com"));
@@ -57,7 +57,7 @@ void checkOpsgenie(const DeploymentView& view, RuleReporter& report)
 void checkTeamsWebhooks(const DeploymentView& view, RuleReporter& report)
 {
     forEachIntegrationOfType(
-        view, "msteams", [&report](const std::string& receiver, const DeployedIntegration& integration) {
+        view, "msteams", [&report](const std::string& receiver, const deploy::DeployedIntegration& integration) {
             const std::string host = integrationHost(integration);
             const bool isOfficeConnector = isInDomain(host, "office.com");
             // Any other host may be a proxy that converts the messages.
@@ -100,4 +100,4 @@ const LintRule teamsWebhooksEnded{
     .check = checkTeamsWebhooks,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

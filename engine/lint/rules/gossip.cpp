@@ -9,14 +9,14 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// A --cluster.peer address that a cluster member cannot reach.
 struct UnreachablePeer {
-    const DeployedServer* member;
-    const SourceValue* peer;
+    const deploy::DeployedServer* member;
+    const deploy::SourceValue* peer;
     /// What the peer address resolves to.
     ResolvedAddress resolved;
 };
@@ -25,26 +25,27 @@ struct UnreachablePeer {
 struct GossipConnectivity {
     /// The cluster's Alertmanagers, split into sets that are connected by gossip. A single set means that all are
     /// connected.
-    std::vector<std::set<const DeployedServer*>> partitions;
+    std::vector<std::set<const deploy::DeployedServer*>> partitions;
     std::vector<UnreachablePeer> unreachablePeers;
     /// True if all gossip connections are known. False if there may be connections that the deployment's files do not
     /// show.
     bool isKnown = true;
 };
 
-bool isGossipPortOpen(const DeployedServer& from, const DeployedServer& to)
+bool isGossipPortOpen(const deploy::DeployedServer& from, const deploy::DeployedServer& to)
 {
     const bool isSameMachine = !from.machine.empty() && from.machine == to.machine;
     return isSameMachine || to.gossipIngressPorts.empty() ||
-        std::ranges::any_of(to.gossipIngressPorts, [](const PublishedPort& port) { return port.tcp || port.udp; });
+        std::ranges::any_of(
+            to.gossipIngressPorts, [](const deploy::PublishedPort& port) { return port.tcp || port.udp; });
 }
 
 /// Merges the two sets in `partitions` that contain `a` and `b`. Each set holds Alertmanagers that are connected by
 /// gossip.
-void mergePartitions(
-    std::vector<std::set<const DeployedServer*>>& partitions, const DeployedServer* a, const DeployedServer* b)
+void mergePartitions(std::vector<std::set<const deploy::DeployedServer*>>& partitions, const deploy::DeployedServer* a,
+    const deploy::DeployedServer* b)
 {
-    const auto partitionOf = [&](const DeployedServer* server) {
+    const auto partitionOf = [&](const deploy::DeployedServer* server) {
         return std::ranges::find_if(partitions, [&](const auto& partition) { return partition.contains(server); });
     };
     const auto partitionA = partitionOf(a);
@@ -61,17 +62,17 @@ GossipConnectivity analyzeGossipConnectivity(
     const DeploymentView& view, const ReplicaGroup& group, bool assumePortsOpen = false)
 {
     GossipConnectivity out;
-    for (const DeployedServer* member : group.servers)
+    for (const deploy::DeployedServer* member : group.servers)
         out.partitions.push_back({member});
-    for (const DeployedServer* member : group.servers) {
+    for (const deploy::DeployedServer* member : group.servers) {
         out.isKnown = out.isKnown && member->areFlagsKnown;
-        for (const SourceValue* peer : member->flagsNamed("cluster.peer")) {
-            const ResolvedAddress resolved = view.resolveAddress(*member, *peer, ServerKind::Alertmanager);
+        for (const deploy::SourceValue* peer : member->flagsNamed("cluster.peer")) {
+            const ResolvedAddress resolved = view.resolveAddress(*member, *peer, deploy::ServerKind::Alertmanager);
             const bool isLoadBalanced = resolved.frontend != nullptr && resolved.servers.size() > 1 &&
-                resolved.frontend->routing == ServiceFrontend::Routing::LoadBalanced;
+                resolved.frontend->routing == deploy::ServiceFrontend::Routing::LoadBalanced;
             out.isKnown = out.isKnown && resolved.isKnown && !isLoadBalanced;
             bool isFound = false;
-            for (const DeployedServer* other : resolved.servers) {
+            for (const deploy::DeployedServer* other : resolved.servers) {
                 if ((resolved.port != 0 && resolved.port != gossipPortOf(*other)) ||
                     !(assumePortsOpen || isGossipPortOpen(*member, *other)))
                     continue;
@@ -87,22 +88,22 @@ GossipConnectivity analyzeGossipConnectivity(
 
 bool isAlertmanagerCluster(const ReplicaGroup& group)
 {
-    return group.kind == ServerKind::Alertmanager && group.servers.size() > 1;
+    return group.kind == deploy::ServerKind::Alertmanager && group.servers.size() > 1;
 }
 
 /// Returns the group's gossip port, such as "9094", or the placeholder "PORT" if members use different ports.
 std::string gossipPortText(const ReplicaGroup& group)
 {
     const auto port = gossipPortOf(*group.servers.front());
-    const bool isSamePort =
-        std::ranges::all_of(group.servers, [&](const DeployedServer* member) { return gossipPortOf(*member) == port; });
+    const bool isSamePort = std::ranges::all_of(
+        group.servers, [&](const deploy::DeployedServer* member) { return gossipPortOf(*member) == port; });
     return isSamePort ? std::to_string(port) : "PORT";
 }
 
 void checkGossipPortUnpublished(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
-        if (server.kind != ServerKind::Alertmanager ||
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        if (server.kind != deploy::ServerKind::Alertmanager ||
             externalGossipAccessOf(view, server) != ExternalGossipAccess::Closed)
             continue;
         const std::string port = std::to_string(gossipPortOf(server)), externalPort = advertisedGossipPort(server);
@@ -118,13 +119,14 @@ void checkGossipPortUnpublished(const DeploymentView& view, RuleReporter& report
 
 /// Returns an Alertmanager pod in `group` that a peer cannot reach, because a NetworkPolicy blocks the pod's gossip
 /// port. Returns nullptr if there is no such pod.
-const DeployedServer* findPodBlockedByPolicy(const DeploymentView& view, const ReplicaGroup& group)
+const deploy::DeployedServer* findPodBlockedByPolicy(const DeploymentView& view, const ReplicaGroup& group)
 {
-    const auto found = std::ranges::find_if(group.servers, [&](const DeployedServer* member) {
-        const WorkloadResource* resource = view.resourceOf(*member);
+    const auto found = std::ranges::find_if(group.servers, [&](const deploy::DeployedServer* member) {
+        const deploy::WorkloadResource* resource = view.resourceOf(*member);
         return resource != nullptr && resource->isKubernetes &&
-            std::ranges::any_of(group.servers,
-                [&](const DeployedServer* other) { return other != member && !isGossipPortOpen(*other, *member); });
+            std::ranges::any_of(group.servers, [&](const deploy::DeployedServer* other) {
+                return other != member && !isGossipPortOpen(*other, *member);
+            });
     });
     return found == group.servers.end() ? nullptr : *found;
 }
@@ -134,14 +136,15 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
     checkGossipPortUnpublished(view, report);
     for (const ReplicaGroup& group : view.groups()) {
         if (!isAlertmanagerCluster(group) ||
-            std::ranges::any_of(group.servers, [](const DeployedServer* member) { return isGossipOff(*member); }))
+            std::ranges::any_of(
+                group.servers, [](const deploy::DeployedServer* member) { return isGossipOff(*member); }))
             continue;
         const GossipConnectivity connectivity = analyzeGossipConnectivity(view, group);
         if (!connectivity.isKnown || connectivity.partitions.size() < 2)
             continue;
-        const DeployedServer* a = group.servers.front();
-        const DeployedServer* b = *std::ranges::find_if_not(group.servers,
-            [&](const DeployedServer* member) { return connectivity.partitions.front().contains(member); });
+        const deploy::DeployedServer* a = group.servers.front();
+        const deploy::DeployedServer* b = *std::ranges::find_if_not(group.servers,
+            [&](const deploy::DeployedServer* member) { return connectivity.partitions.front().contains(member); });
         const FindingMessage message =
             formatMessage(I18n::tr("%1 and %2 are not connected, so each of them sends every notification."),
                 asSubject(a->name), asSubject(b->name));
@@ -149,7 +152,7 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
             I18n::tr(
                 "Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them."),
             {gossipPortText(group)});
-        if (const DeployedServer* closed = findPodBlockedByPolicy(view, group)) {
+        if (const deploy::DeployedServer* closed = findPodBlockedByPolicy(view, group)) {
             const std::string port = std::to_string(gossipPortOf(*closed));
             report
                 .add(group.servers, closed->gossipIngressPorts.front().location,
@@ -184,7 +187,7 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
 void checkPeerNotResolvable(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups()) {
-        if (group.kind != ServerKind::Alertmanager)
+        if (group.kind != deploy::ServerKind::Alertmanager)
             continue;
         const GossipConnectivity connectivity = analyzeGossipConnectivity(view, group);
         if (connectivity.partitions.size() > 1)
@@ -198,7 +201,7 @@ void checkPeerNotResolvable(const DeploymentView& view, RuleReporter& report)
 }
 
 /// Returns the ports through which peers on other machines reach the server's gossip listener.
-std::vector<PublishedPort> inboundGossipPorts(const DeploymentView& view, const DeployedServer& server)
+std::vector<deploy::PublishedPort> inboundGossipPorts(const DeploymentView& view, const deploy::DeployedServer& server)
 {
     if (!server.gossipIngressPorts.empty())
         return server.gossipIngressPorts;
@@ -207,20 +210,20 @@ std::vector<PublishedPort> inboundGossipPorts(const DeploymentView& view, const 
         resource != nullptr && resource->isKubernetes && server.flag("cluster.advertise-address") == nullptr)
         return {};
     const auto peers = server.flagsNamed("cluster.peer");
-    const bool hasPeersElsewhere = std::ranges::any_of(peers, [&](const SourceValue* peer) {
-        return view.resolveAddress(server, *peer, ServerKind::Alertmanager).isOutsideSiteOf(server);
+    const bool hasPeersElsewhere = std::ranges::any_of(peers, [&](const deploy::SourceValue* peer) {
+        return view.resolveAddress(server, *peer, deploy::ServerKind::Alertmanager).isOutsideSiteOf(server);
     });
-    return hasPeersElsewhere ? publishedGossipPorts(server) : std::vector<PublishedPort>{};
+    return hasPeersElsewhere ? publishedGossipPorts(server) : std::vector<deploy::PublishedPort>{};
 }
 
 void checkGossipHalfOpen(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
-        if (server.kind != ServerKind::Alertmanager || isGossipOff(server))
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        if (server.kind != deploy::ServerKind::Alertmanager || isGossipOff(server))
             continue;
         const auto ports = inboundGossipPorts(view, server);
-        const bool tcp = std::ranges::any_of(ports, &PublishedPort::tcp);
-        const bool udp = std::ranges::any_of(ports, &PublishedPort::udp);
+        const bool tcp = std::ranges::any_of(ports, &deploy::PublishedPort::tcp);
+        const bool udp = std::ranges::any_of(ports, &deploy::PublishedPort::udp);
         if (tcp == udp || (tcp && server.flag("cluster.tls-config") != nullptr))
             continue;
         report
@@ -238,7 +241,7 @@ void checkClusterSwitchedOff(const DeploymentView& view, RuleReporter& report)
     for (const ReplicaGroup& group : view.groups()) {
         if (!isAlertmanagerCluster(group))
             continue;
-        for (const DeployedServer* member : group.servers) {
+        for (const deploy::DeployedServer* member : group.servers) {
             if (!isGossipOff(*member))
                 continue;
             const SourceLocation& location = member->flag("cluster.listen-address")->location;
@@ -254,8 +257,8 @@ void checkClusterSwitchedOff(const DeploymentView& view, RuleReporter& report)
 
 void checkDuplicatePeerKey(const DeploymentView& view, RuleReporter& report)
 {
-    for (const IgnoredSetting& ignored : view.deployment().ignoredSettings)
-        if (ignored.reason == IgnoredSetting::Reason::DuplicateMapKey)
+    for (const deploy::IgnoredSetting& ignored : view.deployment().ignoredSettings)
+        if (ignored.reason == deploy::IgnoredSetting::Reason::DuplicateMapKey)
             report.add(ignored.key.location,
                 formatText(
                     I18n::tr("Only the last %1 takes effect, because a YAML map can contain each key only once."),
@@ -279,7 +282,7 @@ const LintRule clusterNotConnected{
         "Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:9094 for each of them."),
     .evidence = "AM#2681 PO#2175 PO#2400 https://github.com/grafana/jsonnet-libs/issues/294",
     .requirements = RuleRequirements({needs::alertmanagerCluster, needs::complete(needs::peerFlags),
-        needs::complete(needs::alertmanagerNetwork), needs::alertmanager(ServerAspect::State, "peers")}),
+        needs::complete(needs::alertmanagerNetwork), needs::alertmanager(deploy::ServerAspect::State, "peers")}),
     .check = checkClusterNotConnected,
     .missingLink = MissingLink::Gossip,
 };
@@ -299,9 +302,9 @@ const LintRule gossipHalfOpen{
     .fix = I18n::trNoop("Open port 9094 for both TCP and UDP. With --cluster.tls-config, TCP is enough."),
     .evidence = "AM#1909 AM#1550 PO#1574 https://github.com/cortexproject/cortex-helm-chart/issues/420 "
                 "https://prometheus.io/docs/alerting/latest/high_availability/",
-    .requirements =
-        RuleRequirements({needs::complete(needs::alertmanager(ServerAspect::Flags, "cluster.listen-address")),
-            needs::complete(needs::alertmanagerNetwork), needs::alertmanager(ServerAspect::State, "counters udp")}),
+    .requirements = RuleRequirements({needs::complete(
+                                          needs::alertmanager(deploy::ServerAspect::Flags, "cluster.listen-address")),
+        needs::complete(needs::alertmanagerNetwork), needs::alertmanager(deploy::ServerAspect::State, "counters udp")}),
     .check = checkGossipHalfOpen,
 };
 
@@ -317,7 +320,7 @@ const LintRule clusterSwitchedOff{
     .fix = I18n::trNoop("Remove the empty --cluster.listen-address."),
     .evidence = "HC#1452 PO#3233 PO#3382",
     .requirements = RuleRequirements(
-        {needs::alertmanagerCluster, needs::alertmanager(ServerAspect::Flags, "cluster.listen-address")}),
+        {needs::alertmanagerCluster, needs::alertmanager(deploy::ServerAspect::Flags, "cluster.listen-address")}),
     .check = checkClusterSwitchedOff,
 };
 
@@ -348,4 +351,4 @@ const LintRule peerNotResolvable{
     .check = checkPeerNotResolvable,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -10,23 +10,23 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
-bool alwaysFires(const DeploymentView& view, const AlertRule& alert)
+bool alwaysFires(const DeploymentView& view, const deploy::AlertRule& alert)
 {
     return prometheus::isHeartbeatRule(alert.name.value, view.expressionOf(alert));
 }
 
 void checkHeartbeatMissing(const DeploymentView& view, RuleReporter& report)
 {
-    const auto isHeartbeat = [&](const AlertRule& alert) { return alwaysFires(view, alert); };
-    const PrometheusSetup* first = nullptr;
-    for (const DeployedServer& server : view.deployment().servers) {
+    const auto isHeartbeat = [&](const deploy::AlertRule& alert) { return alwaysFires(view, alert); };
+    const deploy::PrometheusSetup* first = nullptr;
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
-        const PrometheusSetup& setup = *server.prometheus;
+        const deploy::PrometheusSetup& setup = *server.prometheus;
         if (!areAllRulesLoaded(setup) || std::ranges::any_of(setup.alerts, isHeartbeat))
             return;
         if (first == nullptr && maySendAlerts(setup))
@@ -40,7 +40,7 @@ void checkHeartbeatMissing(const DeploymentView& view, RuleReporter& report)
 /// Returns the alert's labels after external labels and relabelling are applied. Returns std::nullopt if a label is
 /// templated or unknown, or if relabelling drops the alert.
 std::optional<std::map<std::string, std::string>> labelsSentToAlertmanager(
-    const DeployedServer& server, const AlertRule& alert)
+    const deploy::DeployedServer& server, const deploy::AlertRule& alert)
 {
     auto out = externalLabelsOf(server);
     if (!out || !server.prometheus->isAlertRelabellingKnown)
@@ -62,10 +62,10 @@ std::optional<std::map<std::string, std::string>> labelsSentToAlertmanager(
 
 /// Returns why the route is unsuitable for a heartbeat, or an empty string if no problem is known.
 std::string describeHeartbeatRouteProblem(
-    const AlertRule& alert, const AlertmanagerSetup& setup, const DeployedRoute& route)
+    const deploy::AlertRule& alert, const deploy::AlertmanagerSetup& setup, const deploy::DeployedRoute& route)
 {
     constexpr Duration repeatIntervalMax = std::chrono::hours{1};
-    const DeployedReceiver* receiver = setup.receiver(route.receiver.value);
+    const deploy::DeployedReceiver* receiver = setup.receiver(route.receiver.value);
     if (receiver == nullptr || !route.receiver.known)
         return {};
     if (receiver->integrations.empty())
@@ -80,15 +80,15 @@ std::string describeHeartbeatRouteProblem(
 
 /// Checks how the Alertmanager `to` routes `alert`, the heartbeat of the Prometheus `from`. Reports a finding if every
 /// matching route notifies nobody or repeats too rarely.
-void checkHeartbeatRoutes(
-    const DeployedServer& from, const AlertRule& alert, const DeployedServer& to, RuleReporter& report)
+void checkHeartbeatRoutes(const deploy::DeployedServer& from, const deploy::AlertRule& alert,
+    const deploy::DeployedServer& to, RuleReporter& report)
 {
     const auto labels = labelsSentToAlertmanager(from, alert);
     if (!labels || !to.alertmanager)
         return;
     const auto routes = to.alertmanager->matchingRoutes(*labels);
     std::string problem;
-    for (const DeployedRoute* route : routes) {
+    for (const deploy::DeployedRoute* route : routes) {
         problem = describeHeartbeatRouteProblem(alert, *to.alertmanager, *route);
         if (problem.empty())
             return; // one working route is enough
@@ -99,18 +99,18 @@ void checkHeartbeatRoutes(
 
 void checkHeartbeatMuted(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         const auto alert = std::ranges::find_if(
-            server.prometheus->alerts, [&](const AlertRule& rule) { return alwaysFires(view, rule); });
+            server.prometheus->alerts, [&](const deploy::AlertRule& rule) { return alwaysFires(view, rule); });
         if (alert == server.prometheus->alerts.end())
             continue;
-        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+        for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             for (const auto* targets : {&entry.targets.staticTargets, &entry.targets.dnsTargets})
-                for (const SourceValue& target : *targets)
-                    for (const DeployedServer* member :
-                        view.resolveAddress(server, target, ServerKind::Alertmanager).servers)
+                for (const deploy::SourceValue& target : *targets)
+                    for (const deploy::DeployedServer* member :
+                        view.resolveAddress(server, target, deploy::ServerKind::Alertmanager).servers)
                         checkHeartbeatRoutes(server, *alert, *member, report);
     }
 }
@@ -141,9 +141,9 @@ const LintRule deadMansSwitchMuted{
     .evidence =
         "https://github.com/alexbakker/alertmanager-ntfy/issues/17 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
-    .requirements = RuleRequirements(
-        {needs::alertingSection, needs::expressions, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .requirements = RuleRequirements({needs::alertingSection, needs::expressions,
+        needs::alertmanager(deploy::ServerAspect::Configuration, "matchers")}),
     .check = checkHeartbeatMuted,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -9,21 +9,21 @@
 #include <algorithm>
 #include <functional>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
-constexpr Version clusterLabelMinVersion{.major = 0, .minor = 26};
-constexpr Version peerNameMinVersion{.major = 0, .minor = 30};
+constexpr deploy::Version clusterLabelMinVersion{.major = 0, .minor = 26};
+constexpr deploy::Version peerNameMinVersion{.major = 0, .minor = 30};
 
-bool runsVersionBefore(const DeployedServer& server, const Version& version)
+bool runsVersionBefore(const deploy::DeployedServer& server, const deploy::Version& version)
 {
     return server.version && *server.version < version;
 }
 
 /// Returns true if an address flag names a specific host, or if its value is unknown. Wildcard addresses such as
 /// "[::]:9094" and ":9094" name no host. Returns false for nullptr.
-bool hasSpecificHost(const SourceValue* value)
+bool hasSpecificHost(const deploy::SourceValue* value)
 {
     if (value == nullptr)
         return false;
@@ -34,20 +34,20 @@ bool hasSpecificHost(const SourceValue* value)
 void checkAdvertiseAddressMissing(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups())
-        for (const DeployedServer* member : group.servers) {
+        for (const deploy::DeployedServer* member : group.servers) {
             const bool hasPeers = group.servers.size() > 1 || member->flag("cluster.peer") != nullptr;
-            if (member->kind != ServerKind::Alertmanager || !hasPeers)
+            if (member->kind != deploy::ServerKind::Alertmanager || !hasPeers)
                 continue;
             const ExternalGossipAccess access = externalGossipAccessOf(view, *member);
             const bool detectsOwnAddress =
-                member->detectsOwnAddress != Tristate::No && access != ExternalGossipAccess::Published;
+                member->detectsOwnAddress != deploy::Tristate::No && access != ExternalGossipAccess::Published;
             // A closed port is a worse problem, and cluster-not-connected reports it.
             const bool isClosed = access == ExternalGossipAccess::Closed;
             if (detectsOwnAddress || isClosed || !member->areFlagsKnown || isGossipOff(*member) ||
                 hasSpecificHost(member->flag("cluster.advertise-address")) ||
                 hasSpecificHost(member->flag("cluster.listen-address")))
                 continue;
-            const WorkloadResource* resource = view.resourceOf(*member);
+            const deploy::WorkloadResource* resource = view.resourceOf(*member);
             const bool isInSwarm = member->machine.empty() && (resource == nullptr || !resource->isKubernetes);
             const auto fix = isInSwarm
                 ? I18n::tr("In a Swarm, let a shell find the address: set entrypoint: [/bin/sh, -c], and add "
@@ -66,9 +66,9 @@ void checkAdvertiseAddressMissing(const DeploymentView& view, RuleReporter& repo
 
 void checkAdvertiseAddressIsHostName(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
-        const SourceValue* advertised = server.flag("cluster.advertise-address");
-        if (server.kind != ServerKind::Alertmanager || advertised == nullptr || !advertised->known ||
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        const deploy::SourceValue* advertised = server.flag("cluster.advertise-address");
+        if (server.kind != deploy::ServerKind::Alertmanager || advertised == nullptr || !advertised->known ||
             advertised->value.find('$') != std::string::npos)
             continue;
         const auto [host, port] = parseHostAndPort(advertised->value);
@@ -90,9 +90,9 @@ void checkAdvertiseAddressIsHostName(const DeploymentView& view, RuleReporter& r
 enum class AdvertiseAddressProblem { None, WildcardAddress, Loopback, WebPort, NonGossipPort };
 
 /// Returns true if the Alertmanager `member` has a gossip peer that cannot reach it over the loopback interface.
-bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group, const DeployedServer& member)
+bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group, const deploy::DeployedServer& member)
 {
-    const auto sharesLoopback = [&](const DeployedServer* other) {
+    const auto sharesLoopback = [&](const deploy::DeployedServer* other) {
         const bool isSameMachine = !member.machine.empty() && member.machine == other->machine;
         return isSameMachine && (!isContainer(member) || isOnHostNetwork(member)) &&
             (!isContainer(*other) || isOnHostNetwork(*other));
@@ -101,7 +101,7 @@ bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group
         return false; // each lab node has its own address, and all run on one machine
     const auto peers = member.flagsNamed("cluster.peer");
     return !std::ranges::all_of(group.servers, sharesLoopback) ||
-        std::ranges::any_of(peers, [&](const SourceValue* peer) {
+        std::ranges::any_of(peers, [&](const deploy::SourceValue* peer) {
             const auto host = parseHostAndPort(peer->value).host;
             const bool isOwnAddress = std::ranges::find(member.names, host) != member.names.end();
             return peer->known && isIpLiteral(host) && !isLoopback(host) && !isOwnAddress;
@@ -109,9 +109,9 @@ bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group
 }
 
 /// Returns true if the host port `port` is, or may be, forwarded to the gossip port of the Alertmanager `member`.
-bool mayForwardToGossipPort(const DeployedServer& member, std::uint16_t port)
+bool mayForwardToGossipPort(const deploy::DeployedServer& member, std::uint16_t port)
 {
-    return std::ranges::any_of(member.publishedPorts, [&](const PublishedPort& mapping) {
+    return std::ranges::any_of(member.publishedPorts, [&](const deploy::PublishedPort& mapping) {
         return (mapping.hostPort == port || mapping.hostPort == 0) &&
             (mapping.port == gossipPortOf(member) || mapping.port == 0);
     });
@@ -119,19 +119,20 @@ bool mayForwardToGossipPort(const DeployedServer& member, std::uint16_t port)
 
 /// Returns true if any server in `group` has the flag --cluster.peer=HOST:PORT, where HOST is `host` and PORT is the
 /// gossip port of `member`. Such a flag implies that no port forwarding is in use.
-bool isListedAsPeerAtGossipPort(const ReplicaGroup& group, const DeployedServer& member, const std::string& host)
+bool isListedAsPeerAtGossipPort(
+    const ReplicaGroup& group, const deploy::DeployedServer& member, const std::string& host)
 {
-    return std::ranges::any_of(group.servers, [&](const DeployedServer* other) {
+    return std::ranges::any_of(group.servers, [&](const deploy::DeployedServer* other) {
         const auto peers = other->flagsNamed("cluster.peer");
-        return std::ranges::any_of(peers, [&](const SourceValue* peer) {
+        return std::ranges::any_of(peers, [&](const deploy::SourceValue* peer) {
             const auto peerAddress = parseHostAndPort(peer->value);
             return peer->known && peerAddress.host == host && peerAddress.port == gossipPortOf(member);
         });
     });
 }
 
-AdvertiseAddressProblem findAdvertiseAddressProblem(
-    const DeploymentView& view, const ReplicaGroup& group, const DeployedServer& member, const SourceValue& advertised)
+AdvertiseAddressProblem findAdvertiseAddressProblem(const DeploymentView& view, const ReplicaGroup& group,
+    const deploy::DeployedServer& member, const deploy::SourceValue& advertised)
 {
     // The port of "$(POD_IP):9093" is known even though the host is not.
     const auto colon = advertised.value.rfind(':');
@@ -153,10 +154,11 @@ AdvertiseAddressProblem findAdvertiseAddressProblem(
 void checkAdvertisedAddressUnreachable(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups())
-        for (const DeployedServer* member : group.servers) {
+        for (const deploy::DeployedServer* member : group.servers) {
             const bool hasPeers = group.servers.size() > 1 || member->flag("cluster.peer") != nullptr;
-            const SourceValue* advertised = member->flag("cluster.advertise-address");
-            if (member->kind != ServerKind::Alertmanager || !hasPeers || advertised == nullptr || isGossipOff(*member))
+            const deploy::SourceValue* advertised = member->flag("cluster.advertise-address");
+            if (member->kind != deploy::ServerKind::Alertmanager || !hasPeers || advertised == nullptr ||
+                isGossipOff(*member))
                 continue;
             const AdvertiseAddressProblem problem = findAdvertiseAddressProblem(view, group, *member, *advertised);
             const std::string port = std::to_string(gossipPortOf(*member));
@@ -169,7 +171,7 @@ void checkAdvertisedAddressUnreachable(const DeploymentView& view, RuleReporter&
                 ? formatText(I18n::tr("This is its web port. It gossips on port %1."), {port})
                 : formatText(I18n::tr("It gossips on port %1."), {port});
             const std::string ownLoopback = dedicatedLoopbackOf(*member);
-            const auto hasDistinctLoopback = [&](const DeployedServer* other) {
+            const auto hasDistinctLoopback = [&](const deploy::DeployedServer* other) {
                 return other == member ||
                     (!dedicatedLoopbackOf(*other).empty() && dedicatedLoopbackOf(*other) != ownLoopback);
             };
@@ -197,9 +199,9 @@ void checkAdvertisedAddressUnreachable(const DeploymentView& view, RuleReporter&
 void checkClusterWithoutLabel(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups())
-        for (const DeployedServer* member : group.servers) {
-            const WorkloadResource* resource = view.resourceOf(*member);
-            if (member->kind != ServerKind::Alertmanager || group.servers.size() < 2 || resource == nullptr ||
+        for (const deploy::DeployedServer* member : group.servers) {
+            const deploy::WorkloadResource* resource = view.resourceOf(*member);
+            if (member->kind != deploy::ServerKind::Alertmanager || group.servers.size() < 2 || resource == nullptr ||
                 !resource->isKubernetes || !member->areFlagsKnown || isGossipOff(*member))
                 continue;
             const bool hasLabel =
@@ -222,28 +224,30 @@ void checkClusterWithoutLabel(const DeploymentView& view, RuleReporter& report)
 
 /// Calls `checkPair` for each pair of Alertmanagers within a cluster, if the flags of both are known. When the callback
 /// returns true, the cluster's remaining pairs are skipped.
-void forEachMemberPair(
-    const DeploymentView& view, const std::function<bool(const DeployedServer& a, const DeployedServer& b)>& checkPair)
+void forEachMemberPair(const DeploymentView& view,
+    const std::function<bool(const deploy::DeployedServer& a, const deploy::DeployedServer& b)>& checkPair)
 {
-    const auto findIn = [&](const std::vector<const DeployedServer*>& members) {
+    const auto findIn = [&](const std::vector<const deploy::DeployedServer*>& members) {
         for (std::size_t i = 1; i < members.size(); ++i)
             for (std::size_t k = 0; k < i; ++k)
                 if (members[k]->areFlagsKnown && members[i]->areFlagsKnown && checkPair(*members[k], *members[i]))
                     return;
     };
     for (const ReplicaGroup& group : view.groups())
-        if (group.kind == ServerKind::Alertmanager)
+        if (group.kind == deploy::ServerKind::Alertmanager)
             findIn(group.servers);
 }
 
 void checkClusterLabelsDiffer(const DeploymentView& view, RuleReporter& report)
 {
-    forEachMemberPair(view, [&](const DeployedServer& first, const DeployedServer& other) {
-        const SourceValue* firstFlag = first.flag("cluster.label");
-        const SourceValue* otherFlag = other.flag("cluster.label");
-        const auto valueOf = [](const SourceValue* label) { return label == nullptr ? std::string() : label->value; };
+    forEachMemberPair(view, [&](const deploy::DeployedServer& first, const deploy::DeployedServer& other) {
+        const deploy::SourceValue* firstFlag = first.flag("cluster.label");
+        const deploy::SourceValue* otherFlag = other.flag("cluster.label");
+        const auto valueOf = [](const deploy::SourceValue* label) {
+            return label == nullptr ? std::string() : label->value;
+        };
         const bool areKnown = (firstFlag == nullptr || firstFlag->known) && (otherFlag == nullptr || otherFlag->known);
-        const SourceValue* reportedFlag = otherFlag != nullptr ? otherFlag : firstFlag;
+        const deploy::SourceValue* reportedFlag = otherFlag != nullptr ? otherFlag : firstFlag;
         if (!areKnown || reportedFlag == nullptr || valueOf(firstFlag) == valueOf(otherFlag))
             return false;
         CheckFinding& finding = report.add({&first, &other}, reportedFlag->location,
@@ -260,9 +264,9 @@ void checkClusterLabelsDiffer(const DeploymentView& view, RuleReporter& report)
 
 void checkPeerNamesEqual(const DeploymentView& view, RuleReporter& report)
 {
-    forEachMemberPair(view, [&](const DeployedServer& first, const DeployedServer& other) {
-        const SourceValue* firstFlag = first.flag("cluster.peer-name");
-        const SourceValue* otherFlag = other.flag("cluster.peer-name");
+    forEachMemberPair(view, [&](const deploy::DeployedServer& first, const deploy::DeployedServer& other) {
+        const deploy::SourceValue* firstFlag = first.flag("cluster.peer-name");
+        const deploy::SourceValue* otherFlag = other.flag("cluster.peer-name");
         if (firstFlag == nullptr || otherFlag == nullptr || !firstFlag->known || !otherFlag->known ||
             firstFlag->value.empty() || firstFlag->value != otherFlag->value ||
             runsVersionBefore(first, peerNameMinVersion) || runsVersionBefore(other, peerNameMinVersion))
@@ -304,7 +308,7 @@ const LintRule advertiseAddressIsAName{
     .isMeasured = true,
     .fix = I18n::trNoop("Use the IP address."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
-    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Flags, "cluster.advertise-address")}),
+    .requirements = RuleRequirements({needs::alertmanager(deploy::ServerAspect::Flags, "cluster.advertise-address")}),
     .check = checkAdvertiseAddressIsHostName,
     .preventsStart = true,
     .isMaskedByLab = true,
@@ -336,7 +340,7 @@ const LintRule clusterWithoutALabel{
     .consequence = "A pod of another cluster gets the IP address of a deleted pod, and the two clusters become one.",
     .fix = I18n::trNoop("Add --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m."),
     .evidence = "AM#2250 AM#2295 https://github.com/hashicorp/memberlist/issues/241",
-    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Flags, "cluster.reconnect-timeout")}),
+    .requirements = RuleRequirements({needs::alertmanager(deploy::ServerAspect::Flags, "cluster.reconnect-timeout")}),
     .check = checkClusterWithoutLabel,
 };
 
@@ -351,8 +355,8 @@ const LintRule clusterLabelsDiffer{
     .fix = I18n::trNoop(
         "Give all Alertmanagers of the cluster the same --cluster.label, and change it on all of them at once."),
     .evidence = "https://github.com/prometheus/alertmanager/releases/tag/v0.26.0",
-    .requirements = RuleRequirements(
-        {needs::alertmanagerCluster, needs::complete(needs::alertmanager(ServerAspect::Flags, "cluster.label"))}),
+    .requirements = RuleRequirements({needs::alertmanagerCluster,
+        needs::complete(needs::alertmanager(deploy::ServerAspect::Flags, "cluster.label"))}),
     .check = checkClusterLabelsDiffer,
 };
 
@@ -364,9 +368,9 @@ const LintRule peerNamesEqual{
     .isMeasured = true,
     .fix = I18n::trNoop("Use the name of the pod or machine, or remove --cluster.peer-name."),
     .evidence = "AM#4636",
-    .requirements =
-        RuleRequirements({needs::alertmanagerCluster, needs::alertmanager(ServerAspect::Flags, "cluster.peer-name")}),
+    .requirements = RuleRequirements(
+        {needs::alertmanagerCluster, needs::alertmanager(deploy::ServerAspect::Flags, "cluster.peer-name")}),
     .check = checkPeerNamesEqual,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

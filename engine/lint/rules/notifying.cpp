@@ -14,11 +14,11 @@
 #include <functional>
 #include <optional>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
-std::string sortedMatchersText(const DeployedRoute& route)
+std::string sortedMatchersText(const deploy::DeployedRoute& route)
 {
     auto matchers = route.matchers;
     alertmanager::sortMatchers(matchers);
@@ -33,11 +33,11 @@ std::vector<std::string> sorted(std::vector<std::string> texts)
 
 /// Returns the sorted integration types of the route's receiver. An integration's type and index are part of the
 /// notification log keys that Alertmanagers exchange.
-std::vector<std::string> integrationTypesOf(const AlertmanagerSetup& setup, const DeployedRoute& route)
+std::vector<std::string> integrationTypesOf(const deploy::AlertmanagerSetup& setup, const deploy::DeployedRoute& route)
 {
     std::vector<std::string> out;
-    if (const DeployedReceiver* receiver = setup.receiver(route.receiver.value))
-        for (const DeployedIntegration& integration : receiver->integrations)
+    if (const deploy::DeployedReceiver* receiver = setup.receiver(route.receiver.value))
+        for (const deploy::DeployedIntegration& integration : receiver->integrations)
             out.push_back(integration.type);
     return sorted(std::move(out));
 }
@@ -45,8 +45,8 @@ std::vector<std::string> integrationTypesOf(const AlertmanagerSetup& setup, cons
 /// Compares two route trees in the settings that determine notification log keys. Returns the location of the first
 /// differing route in `b`, or nullptr if no route differs. Timings are not compared. Clears `isKnown` if a compared
 /// value is unknown.
-const SourceLocation* findRouteDifference(const AlertmanagerSetup& a, const DeployedRoute& routeA,
-    const AlertmanagerSetup& b, const DeployedRoute& routeB, bool& isKnown)
+const SourceLocation* findRouteDifference(const deploy::AlertmanagerSetup& a, const deploy::DeployedRoute& routeA,
+    const deploy::AlertmanagerSetup& b, const deploy::DeployedRoute& routeB, bool& isKnown)
 {
     isKnown =
         isKnown && routeA.areMatchersKnown && routeB.areMatchersKnown && routeA.receiver.known && routeB.receiver.known;
@@ -69,17 +69,18 @@ struct RouteTimingDifference {
     SourceLocation location; ///< where one of the differing values is set
 };
 
-std::optional<RouteTimingDifference> findRouteTimingDifference(const DeployedRoute& routeA, const DeployedRoute& routeB)
+std::optional<RouteTimingDifference> findRouteTimingDifference(
+    const deploy::DeployedRoute& routeA, const deploy::DeployedRoute& routeB)
 {
     struct TimingField {
         std::string_view key;
-        Duration DeployedRoute::*value;
-        SourceLocation DeployedRoute::*location;
+        Duration deploy::DeployedRoute::*value;
+        SourceLocation deploy::DeployedRoute::*location;
     };
-    static constexpr std::array<TimingField, 3> timingFields{
-        {{"group_wait", &DeployedRoute::groupWait, &DeployedRoute::groupWaitLocation},
-            {"group_interval", &DeployedRoute::groupInterval, &DeployedRoute::groupIntervalLocation},
-            {"repeat_interval", &DeployedRoute::repeatInterval, &DeployedRoute::repeatIntervalLocation}}};
+    static constexpr std::array<TimingField, 3> timingFields{{{"group_wait", &deploy::DeployedRoute::groupWait,
+                                                                  &deploy::DeployedRoute::groupWaitLocation},
+        {"group_interval", &deploy::DeployedRoute::groupInterval, &deploy::DeployedRoute::groupIntervalLocation},
+        {"repeat_interval", &deploy::DeployedRoute::repeatInterval, &deploy::DeployedRoute::repeatIntervalLocation}}};
     for (const auto& [key, value, location] : timingFields)
         if (routeA.*value != routeB.*value)
             return RouteTimingDifference{.key = key,
@@ -96,7 +97,8 @@ std::optional<RouteTimingDifference> findRouteTimingDifference(const DeployedRou
 
 /// Reports a warning and returns true if the two Alertmanagers differ in a route timing, such as group_wait. Such
 /// Alertmanagers still deduplicate, but send at different times.
-bool reportRouteTimingDifference(const DeployedServer& first, const DeployedServer& other, RuleReporter& report)
+bool reportRouteTimingDifference(
+    const deploy::DeployedServer& first, const deploy::DeployedServer& other, RuleReporter& report)
 {
     const auto time = findRouteTimingDifference(first.alertmanager->route, other.alertmanager->route);
     if (!time)
@@ -115,13 +117,13 @@ void checkAlertmanagerConfigsDiffer(const DeploymentView& view, RuleReporter& re
 {
     for (const ReplicaGroup& group : view.groups()) {
         const auto first = std::ranges::find_if(
-            group.servers, [](const DeployedServer* server) { return server->alertmanager.has_value(); });
+            group.servers, [](const deploy::DeployedServer* server) { return server->alertmanager.has_value(); });
         for (auto other = first; other != group.servers.end(); ++other) {
             if (!(*other)->alertmanager || (*other)->alertmanager->location == (*first)->alertmanager->location)
                 continue;
             bool isKnown = true;
-            const AlertmanagerSetup& a = *(*first)->alertmanager;
-            const AlertmanagerSetup& b = *(*other)->alertmanager;
+            const deploy::AlertmanagerSetup& a = *(*first)->alertmanager;
+            const deploy::AlertmanagerSetup& b = *(*other)->alertmanager;
             const SourceLocation* location = findRouteDifference(a, a.route, b, b.route, isKnown);
             if (isKnown && location == nullptr && reportRouteTimingDifference(**first, **other, report))
                 break;
@@ -137,40 +139,41 @@ void checkAlertmanagerConfigsDiffer(const DeploymentView& view, RuleReporter& re
 }
 
 /// Calls `visit` with every route of the tree and its parent, which is nullptr for the root.
-void forEachRoute(const DeployedRoute& route, const DeployedRoute* parent,
-    const std::function<void(const DeployedRoute&, const DeployedRoute*)>& visit)
+void forEachRoute(const deploy::DeployedRoute& route, const deploy::DeployedRoute* parent,
+    const std::function<void(const deploy::DeployedRoute&, const deploy::DeployedRoute*)>& visit)
 {
     visit(route, parent);
-    for (const DeployedRoute& child : route.routes)
+    for (const deploy::DeployedRoute& child : route.routes)
         forEachRoute(child, &route, visit);
 }
 
 void checkRepeatBeyondRetention(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         const auto retention = durationOfFlag(server, "data.retention", alertmanager::defaultRetention);
         if (!server.alertmanager || !retention)
             continue;
-        forEachRoute(server.alertmanager->route, nullptr, [&](const DeployedRoute& route, const DeployedRoute* parent) {
-            if (route.repeatInterval <= *retention ||
-                (parent != nullptr && parent->repeatInterval == route.repeatInterval))
-                return;
-            const auto retained = formatDuration(*retention);
-            report.add(route.repeatIntervalLocation,
-                formatText(
-                    I18n::tr("The repeat_interval is %1, but the notification repeats after %2. Alertmanager only "
-                             "remembers it that long."),
-                    {formatDuration(route.repeatInterval), retained}));
-        });
+        forEachRoute(server.alertmanager->route, nullptr,
+            [&](const deploy::DeployedRoute& route, const deploy::DeployedRoute* parent) {
+                if (route.repeatInterval <= *retention ||
+                    (parent != nullptr && parent->repeatInterval == route.repeatInterval))
+                    return;
+                const auto retained = formatDuration(*retention);
+                report.add(route.repeatIntervalLocation,
+                    formatText(
+                        I18n::tr("The repeat_interval is %1, but the notification repeats after %2. Alertmanager only "
+                                 "remembers it that long."),
+                        {formatDuration(route.repeatInterval), retained}));
+            });
     }
 }
 
 /// Returns the integration with the longest timeout, or nullptr if no integration has a timeout.
-const DeployedIntegration* integrationWithLongestTimeout(const AlertmanagerSetup& setup)
+const deploy::DeployedIntegration* integrationWithLongestTimeout(const deploy::AlertmanagerSetup& setup)
 {
-    const DeployedIntegration* out = nullptr;
-    for (const DeployedReceiver& receiver : setup.receivers)
-        for (const DeployedIntegration& integration : receiver.integrations)
+    const deploy::DeployedIntegration* out = nullptr;
+    for (const deploy::DeployedReceiver& receiver : setup.receivers)
+        for (const deploy::DeployedIntegration& integration : receiver.integrations)
             if (integration.timeout && (out == nullptr || *integration.timeout > *out->timeout))
                 out = &integration;
     return out;
@@ -180,13 +183,13 @@ void checkPeerTimeoutTooShort(const DeploymentView& view, RuleReporter& report)
 {
     constexpr Duration peerTimeoutMin = std::chrono::seconds{10};
     for (const ReplicaGroup& group : view.groups())
-        for (const DeployedServer* member : group.servers) {
+        for (const deploy::DeployedServer* member : group.servers) {
             const bool isInCluster = group.servers.size() > 1 || member->flag("cluster.peer") != nullptr;
             const auto timeout = durationOfFlag(*member, "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
-            if (member->kind != ServerKind::Alertmanager || !isInCluster || !timeout || isGossipOff(*member))
+            if (member->kind != deploy::ServerKind::Alertmanager || !isInCluster || !timeout || isGossipOff(*member))
                 continue;
-            const SourceValue* timeoutFlag = member->flag("cluster.peer-timeout");
-            const DeployedIntegration* slow =
+            const deploy::SourceValue* timeoutFlag = member->flag("cluster.peer-timeout");
+            const deploy::DeployedIntegration* slow =
                 member->alertmanager ? integrationWithLongestTimeout(*member->alertmanager) : nullptr;
             const bool isSlower = slow != nullptr && *slow->timeout > *timeout;
             const SourceLocation* location = timeoutFlag != nullptr ? &timeoutFlag->location
@@ -206,14 +209,14 @@ void checkPeerTimeoutTooShort(const DeploymentView& view, RuleReporter& report)
 void checkPeerWaitExceedsGroupInterval(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups())
-        for (const DeployedServer* member : group.servers) {
+        for (const deploy::DeployedServer* member : group.servers) {
             const auto timeout = durationOfFlag(*member, "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
             if (!member->alertmanager || !group.isSizeKnown || !timeout || group.servers.size() < 2)
                 continue;
             const auto count = group.servers.size();
             const Duration wait = *timeout * static_cast<std::int64_t>(count - 1);
-            forEachRoute(
-                member->alertmanager->route, nullptr, [&](const DeployedRoute& route, const DeployedRoute* parent) {
+            forEachRoute(member->alertmanager->route, nullptr,
+                [&](const deploy::DeployedRoute& route, const deploy::DeployedRoute* parent) {
                     if (wait < route.groupInterval ||
                         (parent != nullptr && parent->groupInterval == route.groupInterval))
                         return;
@@ -245,8 +248,8 @@ const LintRule alertmanagerConfigsDiffer{
                         "detects differences: count(count_values(\"h\", alertmanager_config_hash)) > 1."),
     .evidence = "AM#4727 https://prometheus.io/docs/alerting/latest/high_availability/ "
                 "https://github.com/prometheus/alertmanager/tree/main/doc/alertmanager-mixin",
-    .requirements = RuleRequirements(
-        {needs::alertmanagerCluster, needs::complete(needs::alertmanager(ServerAspect::Configuration, "matchers"))}),
+    .requirements = RuleRequirements({needs::alertmanagerCluster,
+        needs::complete(needs::alertmanager(deploy::ServerAspect::Configuration, "matchers"))}),
     .check = checkAlertmanagerConfigsDiffer,
 };
 
@@ -260,7 +263,7 @@ const LintRule repeatBeyondRetention{
     .fix = I18n::trNoop("Use a shorter repeat_interval or a longer --data.retention."),
     .evidence = "AM#1806 AM#2096 AM#2934 AM#3473 https://github.com/grafana/grafana/issues/72308",
     .requirements =
-        RuleRequirements({needs::alertmanagerYml, needs::alertmanager(ServerAspect::Flags, "data.retention")}),
+        RuleRequirements({needs::alertmanagerYml, needs::alertmanager(deploy::ServerAspect::Flags, "data.retention")}),
     .check = checkRepeatBeyondRetention,
 };
 
@@ -277,8 +280,8 @@ const LintRule peerTimeoutTooShort{
     .fix = I18n::trNoop("Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should "
                         "accept duplicates: if one fails for longer, every Alertmanager notifies it."),
     .evidence = "AM#3865 AM#4108 AM#1718 AM#2222",
-    .requirements =
-        RuleRequirements({needs::alertmanagerYml, needs::alertmanager(ServerAspect::Flags, "cluster.peer-timeout")}),
+    .requirements = RuleRequirements(
+        {needs::alertmanagerYml, needs::alertmanager(deploy::ServerAspect::Flags, "cluster.peer-timeout")}),
     .check = checkPeerTimeoutTooShort,
 };
 
@@ -293,8 +296,8 @@ const LintRule peerWaitExceedsGroupInterval{
     .fix = I18n::trNoop("Use a longer group_interval."),
     .evidence = "AM#2033 AM#3283 AM#4008 https://github.com/grafana/alerting/pull/417",
     .requirements = RuleRequirements({needs::alertmanagerCluster, needs::alertmanagerYml,
-        needs::alertmanager(ServerAspect::Flags, "cluster.peer-timeout")}),
+        needs::alertmanager(deploy::ServerAspect::Flags, "cluster.peer-timeout")}),
     .check = checkPeerWaitExceedsGroupInterval,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

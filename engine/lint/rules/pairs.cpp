@@ -16,13 +16,13 @@
 #include <set>
 #include <utility>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// The rules and scrape jobs of one Prometheus, in a form that can be compared with those of its replicas.
 struct PrometheusWorkload {
-    const DeployedServer& server;
+    const deploy::DeployedServer& server;
     /// The server's alerting rules, by alert name. Each value holds the rule's definition, normalized for comparison,
     /// and its source location.
     std::map<std::string, std::pair<std::string, SourceLocation>> alerts;
@@ -36,7 +36,7 @@ struct PrometheusWorkload {
 };
 
 /// Replaces the names of both servers and their machines in `text` with "~".
-std::string maskServerNames(std::string text, const DeployedServer& a, const DeployedServer& b)
+std::string maskServerNames(std::string text, const deploy::DeployedServer& a, const deploy::DeployedServer& b)
 {
     auto names = a.names;
     names.insert(names.end(), b.names.begin(), b.names.end());
@@ -53,8 +53,8 @@ std::string maskServerNames(std::string text, const DeployedServer& a, const Dep
 
 /// Returns true if the texts `a` and `b` are equal apart from the names of the two servers. Each server may
 /// legitimately use its own name in addresses, sidecars and labels.
-bool areEqualIgnoringServerNames(
-    const std::string& a, const DeployedServer& first, const std::string& b, const DeployedServer& other)
+bool areEqualIgnoringServerNames(const std::string& a, const deploy::DeployedServer& first, const std::string& b,
+    const deploy::DeployedServer& other)
 {
     return a == b || maskServerNames(a, first, other) == maskServerNames(b, first, other);
 }
@@ -68,7 +68,7 @@ bool areEqualIgnoringServerNames(const PrometheusWorkload& a, const PrometheusWo
         });
 }
 
-std::string canonicalAlertText(const DeploymentView& view, const AlertRule& alert)
+std::string canonicalAlertText(const DeploymentView& view, const deploy::AlertRule& alert)
 {
     const auto* expression = view.expressionOf(alert);
     std::string out = expression != nullptr ? promql::printExpr(*expression) : alert.expression.value;
@@ -78,47 +78,48 @@ std::string canonicalAlertText(const DeploymentView& view, const AlertRule& aler
     return out;
 }
 
-PrometheusWorkload workloadOf(const DeploymentView& view, const ReplicaGroup& group, const DeployedServer& server)
+PrometheusWorkload workloadOf(
+    const DeploymentView& view, const ReplicaGroup& group, const deploy::DeployedServer& server)
 {
     PrometheusWorkload out{server, {}, {}, {}, {}, {}};
-    const PrometheusSetup& setup = *server.prometheus;
-    for (const AlertRule& alert : setup.alerts) {
+    const deploy::PrometheusSetup& setup = *server.prometheus;
+    for (const deploy::AlertRule& alert : setup.alerts) {
         auto& entry = out.alerts[alert.name.value];
         entry.first += canonicalAlertText(view, alert) + "\n";
         entry.second = alert.location;
     }
     out.recordingRules = setup.recordingRules;
-    const auto isReplicaTarget = [&](const SourceValue& target) {
-        const ResolvedAddress reach = view.resolveAddress(server, target, ServerKind::Prometheus);
-        const auto mayBeTarget = [&](const DeployedServer* candidate) {
+    const auto isReplicaTarget = [&](const deploy::SourceValue& target) {
+        const ResolvedAddress reach = view.resolveAddress(server, target, deploy::ServerKind::Prometheus);
+        const auto mayBeTarget = [&](const deploy::DeployedServer* candidate) {
             return !candidate->areNamesKnown && reach.port == webPortOf(*candidate);
         };
         return isLoopback(parseHostAndPort(target.value).host) ||
             (!reach.isKnown && std::ranges::any_of(group.servers, mayBeTarget)) ||
             std::ranges::any_of(reach.servers,
-                [&](const DeployedServer* candidate) {
+                [&](const deploy::DeployedServer* candidate) {
                     return std::ranges::find(group.servers, candidate) != group.servers.end();
                 }) ||
-            std::ranges::any_of(
-                view.resolveAddress(server, target, ServerKind::Other).servers, [](const DeployedServer* candidate) {
+            std::ranges::any_of(view.resolveAddress(server, target, deploy::ServerKind::Other).servers,
+                [](const deploy::DeployedServer* candidate) {
                     return candidate->flag("prometheus.url") != nullptr;
                 }); // its own sidecar
     };
-    for (const ScrapeJob& job : setup.jobs) {
+    for (const deploy::ScrapeJob& job : setup.jobs) {
         out.settingsByJob[job.name.value] += job.canonicalSettings;
         if (job.targets.discoveryKeys.empty() && std::ranges::all_of(job.targets.staticTargets, isReplicaTarget))
             out.selfMonitoringJobs.insert(job.name.value);
-        for (const SourceValue& target : job.targets.staticTargets)
+        for (const deploy::SourceValue& target : job.targets.staticTargets)
             if (!isReplicaTarget(target))
                 out.targetsByJob[job.name.value].insert(target.value);
     }
     return out;
 }
 
-FindingMessage listAsSubjects(const std::vector<const DeployedServer*>& servers)
+FindingMessage listAsSubjects(const std::vector<const deploy::DeployedServer*>& servers)
 {
     FindingMessage out(formatServerNames(servers));
-    for (const DeployedServer* server : servers)
+    for (const deploy::DeployedServer* server : servers)
         out.subjects.push_back(server->name);
     return out;
 }
@@ -126,15 +127,15 @@ FindingMessage listAsSubjects(const std::vector<const DeployedServer*>& servers)
 struct ReplicaDifference {
     SourceLocation location;
     FindingMessage message;
-    ServerAspect aspect = ServerAspect::Rules;
+    deploy::ServerAspect aspect = deploy::ServerAspect::Rules;
 };
 
 std::optional<ReplicaDifference> findAlertDifference(const PrometheusWorkload& a, const PrometheusWorkload& b)
 {
-    const DeployedServer& first = a.server;
-    const DeployedServer& other = b.server;
-    const auto missingAlertMessage = [](const std::string& name, const DeployedServer& has,
-                                         const DeployedServer& lacks) {
+    const deploy::DeployedServer& first = a.server;
+    const deploy::DeployedServer& other = b.server;
+    const auto missingAlertMessage = [](const std::string& name, const deploy::DeployedServer& has,
+                                         const deploy::DeployedServer& lacks) {
         return formatMessage(I18n::tr("The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire."),
             name, asSubject(has.name), asSubject(has.name), asSubject(lacks.name));
     };
@@ -155,7 +156,7 @@ std::optional<ReplicaDifference> findAlertDifference(const PrometheusWorkload& a
 }
 
 /// Returns a scrape job in which the two servers differ, or nullptr.
-const ScrapeJob* findDifferingJob(const PrometheusWorkload& a, const PrometheusWorkload& b)
+const deploy::ScrapeJob* findDifferingJob(const PrometheusWorkload& a, const PrometheusWorkload& b)
 {
     const auto isTheSame = [&](const std::string& name) {
         const auto jobA = a.settingsByJob.find(name);
@@ -173,7 +174,7 @@ const ScrapeJob* findDifferingJob(const PrometheusWorkload& a, const PrometheusW
         return areEqualIgnoringServerNames(a, b, targetsOf(a), targetsOf(b));
     };
     for (const PrometheusWorkload* workload : {&b, &a})
-        for (const ScrapeJob& job : workload->server.prometheus->jobs)
+        for (const deploy::ScrapeJob& job : workload->server.prometheus->jobs)
             if (!isTheSame(job.name.value))
                 return &job;
     return nullptr;
@@ -182,8 +183,8 @@ const ScrapeJob* findDifferingJob(const PrometheusWorkload& a, const PrometheusW
 std::optional<ReplicaDifference> findScrapeOrRecordingDifference(
     const PrometheusWorkload& a, const PrometheusWorkload& b)
 {
-    const PrometheusSetup& setupA = *a.server.prometheus;
-    const PrometheusSetup& setupB = *b.server.prometheus;
+    const deploy::PrometheusSetup& setupA = *a.server.prometheus;
+    const deploy::PrometheusSetup& setupB = *b.server.prometheus;
     const FindingMessage serverNames =
         formatMessage(I18n::tr("%1 and %2"), asSubject(a.server.name), asSubject(b.server.name));
     const auto differ = [](Duration x, Duration y) {
@@ -195,31 +196,31 @@ std::optional<ReplicaDifference> findScrapeOrRecordingDifference(
             .message = formatMessage(
                 I18n::tr("%1 have different scrape or evaluation intervals. Alerts may fire at different times."),
                 serverNames),
-            .aspect = ServerAspect::Jobs};
+            .aspect = deploy::ServerAspect::Jobs};
     if (areAllRulesLoaded(setupA) && areAllRulesLoaded(setupB) &&
         !areEqualIgnoringServerNames(a, b, a.recordingRules, b.recordingRules))
         return ReplicaDifference{.location = setupB.location,
             .message = formatMessage(
                 I18n::tr("%1 have different recording rules. Alerts that use them may fire on only one server."),
                 serverNames)};
-    const ScrapeJob* job = setupA.areJobsKnown && setupB.areJobsKnown ? findDifferingJob(a, b) : nullptr;
+    const deploy::ScrapeJob* job = setupA.areJobsKnown && setupB.areJobsKnown ? findDifferingJob(a, b) : nullptr;
     if (job == nullptr)
         return std::nullopt;
     return ReplicaDifference{.location = job->location,
         .message = formatMessage(I18n::tr("%1 differ in the scrape job %2. Some alerts may fire on only one server."),
             serverNames, job->name.value),
-        .aspect = ServerAspect::Jobs};
+        .aspect = deploy::ServerAspect::Jobs};
 }
 
 /// Returns whether relabelling drops the alert for all Alertmanagers, judging by the labels of its rule and the
 /// external labels.
-Tristate isDroppedByRelabelling(const DeployedServer& server, const AlertRule& alert)
+deploy::Tristate isDroppedByRelabelling(const deploy::DeployedServer& server, const deploy::AlertRule& alert)
 {
-    const PrometheusSetup& setup = *server.prometheus;
+    const deploy::PrometheusSetup& setup = *server.prometheus;
     auto knownLabels = externalLabelsOf(server);
     if (!knownLabels || !setup.isAlertRelabellingKnown ||
-        !std::ranges::all_of(setup.alertmanagers, &AlertmanagerTargets::isAlertRelabellingKnown))
-        return Tristate::Unknown;
+        !std::ranges::all_of(setup.alertmanagers, &deploy::AlertmanagerTargets::isAlertRelabellingKnown))
+        return deploy::Tristate::Unknown;
     for (const auto& label : alert.labels)
         (*knownLabels)[label.first] = label.second;
     (*knownLabels)["alertname"] = alert.name.value;
@@ -231,30 +232,34 @@ Tristate isDroppedByRelabelling(const DeployedServer& server, const AlertRule& a
                 rule.sourceLabels, [&](const std::string& name) { return !knownLabels->contains(name); });
     };
     if (std::ranges::any_of(setup.alertRelabelling, keepsBySeriesLabel))
-        return Tristate::Unknown;
-    const auto dropsAlert = [&](const AlertmanagerTargets& entry) {
+        return deploy::Tristate::Unknown;
+    const auto dropsAlert = [&](const deploy::AlertmanagerTargets& entry) {
         auto entryLabels = labels;
         return std::ranges::none_of(entry.alertRelabelling, keepsBySeriesLabel) &&
             !prometheus::relabel(entryLabels, entry.alertRelabelling);
     };
     return !prometheus::relabel(labels, setup.alertRelabelling) ||
             (!setup.alertmanagers.empty() && std::ranges::all_of(setup.alertmanagers, dropsAlert))
-        ? Tristate::Yes
-        : Tristate::No;
+        ? deploy::Tristate::Yes
+        : deploy::Tristate::No;
 }
 
-std::optional<ReplicaDifference> findRelabellingDifference(const DeployedServer& a, const DeployedServer& b)
+std::optional<ReplicaDifference> findRelabellingDifference(
+    const deploy::DeployedServer& a, const deploy::DeployedServer& b)
 {
-    for (const AlertRule& alert : a.prometheus->alerts) {
-        const Tristate droppedByA = isDroppedByRelabelling(a, alert), droppedByB = isDroppedByRelabelling(b, alert);
-        if (droppedByA == droppedByB || droppedByA == Tristate::Unknown || droppedByB == Tristate::Unknown)
+    for (const deploy::AlertRule& alert : a.prometheus->alerts) {
+        const deploy::Tristate droppedByA = isDroppedByRelabelling(a, alert),
+                               droppedByB = isDroppedByRelabelling(b, alert);
+        if (droppedByA == droppedByB || droppedByA == deploy::Tristate::Unknown ||
+            droppedByB == deploy::Tristate::Unknown)
             continue;
-        const DeployedServer &drops = droppedByA == Tristate::Yes ? a : b, &sends = droppedByA == Tristate::Yes ? b : a;
+        const deploy::DeployedServer &drops = droppedByA == deploy::Tristate::Yes ? a : b,
+                                     &sends = droppedByA == deploy::Tristate::Yes ? b : a;
         return ReplicaDifference{.location = drops.prometheus->location,
             .message = formatMessage(
                 I18n::tr("%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it."),
                 asSubject(drops.name), alert.name.value, asSubject(sends.name)),
-            .aspect = ServerAspect::Configuration};
+            .aspect = deploy::ServerAspect::Configuration};
     }
     return std::nullopt;
 }
@@ -262,11 +267,11 @@ std::optional<ReplicaDifference> findRelabellingDifference(const DeployedServer&
 void checkPrometheusServersDiffer(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups()) {
-        const DeployedServer& first = *group.servers.front();
-        if (group.kind != ServerKind::Prometheus || group.servers.size() < 2 || !first.prometheus)
+        const deploy::DeployedServer& first = *group.servers.front();
+        if (group.kind != deploy::ServerKind::Prometheus || group.servers.size() < 2 || !first.prometheus)
             continue;
         const PrometheusWorkload workload = workloadOf(view, group, first);
-        for (const DeployedServer* other : group.servers) {
+        for (const deploy::DeployedServer* other : group.servers) {
             const bool isOneResource = !first.resource.empty() && first.resource == other->resource;
             if (other == &first || isOneResource || !other->prometheus)
                 continue;
@@ -290,87 +295,91 @@ class ScrapeIndex {
 public:
     explicit ScrapeIndex(const DeploymentView& view)
     {
-        for (const DeployedServer& scraper : view.deployment().servers) {
+        for (const deploy::DeployedServer& scraper : view.deployment().servers) {
             if (!scraper.prometheus)
                 continue;
             if (!scraper.prometheus->areJobsKnown)
                 m_scrapersWithUnknownTargets.add(scraper);
-            for (const ScrapeJob& job : scraper.prometheus->jobs) {
+            for (const deploy::ScrapeJob& job : scraper.prometheus->jobs) {
                 if (!job.targets.discoveryKeys.empty())
                     m_scrapersWithUnknownTargets.add(scraper);
-                for (const SourceValue& target : job.targets.staticTargets)
-                    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+                for (const deploy::SourceValue& target : job.targets.staticTargets)
+                    for (const deploy::ServerKind kind :
+                        {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
                         add(scraper, kind, view.resolveAddress(scraper, target, kind));
             }
         }
     }
 
-    Tristate isScrapedByOther(const DeployedServer& server) const
+    deploy::Tristate isScrapedByOther(const deploy::DeployedServer& server) const
     {
         if (m_scrapedServers.contains(&server))
-            return Tristate::Yes;
+            return deploy::Tristate::Yes;
         const bool mayBeScraped = m_scrapersWithUnknownTargets.containsOtherThan(server) ||
             std::ranges::any_of(m_scrapersByUnresolvedPort, [&](const auto& entry) {
                 const auto& [kindAndPort, scrapers] = entry;
                 return kindAndPort.first == server.kind && scrapers.containsOtherThan(server) &&
                     DeploymentView::mayReferTo({.servers = {}, .port = kindAndPort.second, .isKnown = false}, server);
             });
-        return mayBeScraped ? Tristate::Unknown : Tristate::No;
+        return mayBeScraped ? deploy::Tristate::Unknown : deploy::Tristate::No;
     }
 
 private:
     /// Summarizes which Prometheus servers scrape a target: the first scraper, and whether there are others. That is
     /// enough for containsOtherThan(), which is used to ignore self-scrapes.
     struct ScraperSet {
-        const DeployedServer* first = nullptr;
+        const deploy::DeployedServer* first = nullptr;
         bool hasMultiple = false;
 
-        void add(const DeployedServer& scraper)
+        void add(const deploy::DeployedServer& scraper)
         {
             hasMultiple = hasMultiple || (first != nullptr && first != &scraper);
             first = first == nullptr ? &scraper : first;
         }
-        bool containsOtherThan(const DeployedServer& server) const
+        bool containsOtherThan(const deploy::DeployedServer& server) const
         {
             return first != nullptr && (hasMultiple || first != &server);
         }
     };
 
-    void add(const DeployedServer& scraper, ServerKind kind, const ResolvedAddress& reach)
+    void add(const deploy::DeployedServer& scraper, deploy::ServerKind kind, const ResolvedAddress& reach)
     {
-        for (const DeployedServer* server : reach.servers)
+        for (const deploy::DeployedServer* server : reach.servers)
             if (server != &scraper && server->kind == kind)
                 m_scrapedServers.insert(server);
         if (!reach.isKnown)
             m_scrapersByUnresolvedPort[{kind, reach.port}].add(scraper);
     }
 
-    std::set<const DeployedServer*> m_scrapedServers;
+    std::set<const deploy::DeployedServer*> m_scrapedServers;
     /// The Prometheus servers whose targets are not all known. They may scrape any server.
     ScraperSet m_scrapersWithUnknownTargets;
     /// The Prometheus servers that have a scrape target with an unresolved host. The key is the kind of server that the
     /// target might be, and the target's port.
-    std::map<std::pair<ServerKind, std::uint16_t>, ScraperSet> m_scrapersByUnresolvedPort;
+    std::map<std::pair<deploy::ServerKind, std::uint16_t>, ScraperSet> m_scrapersByUnresolvedPort;
 };
 
 void checkServerNotMonitored(const DeploymentView& view, RuleReporter& report)
 {
-    const bool hasPrometheusConfig = std::ranges::any_of(
-        view.deployment().servers, [](const DeployedServer& candidate) { return candidate.prometheus.has_value(); });
+    const bool hasPrometheusConfig = std::ranges::any_of(view.deployment().servers,
+        [](const deploy::DeployedServer& candidate) { return candidate.prometheus.has_value(); });
     const ScrapeIndex scrapeIndex(view);
     for (const ReplicaGroup& group : view.groups()) {
         // A lone Prometheus cannot report its own failure. The rule "single" covers that case.
-        if (!hasPrometheusConfig || (group.kind == ServerKind::Prometheus && group.servers.size() < 2))
+        if (!hasPrometheusConfig || (group.kind == deploy::ServerKind::Prometheus && group.servers.size() < 2))
             continue;
-        std::vector<const DeployedServer*> unscraped;
-        std::ranges::copy_if(group.servers, std::back_inserter(unscraped),
-            [&](const DeployedServer* candidate) { return scrapeIndex.isScrapedByOther(*candidate) == Tristate::No; });
+        std::vector<const deploy::DeployedServer*> unscraped;
+        std::ranges::copy_if(
+            group.servers, std::back_inserter(unscraped), [&](const deploy::DeployedServer* candidate) {
+                return scrapeIndex.isScrapedByOther(*candidate) == deploy::Tristate::No;
+            });
         if (unscraped.empty())
             continue;
         // A lab links each finding to the place to edit, which is the configuration of another Prometheus.
         const auto& servers = view.deployment().servers;
-        const auto scraper = std::ranges::find_if(servers,
-            [&](const DeployedServer& candidate) { return candidate.prometheus && &candidate != unscraped.front(); });
+        const auto scraper = std::ranges::find_if(servers, [&](const deploy::DeployedServer& candidate) {
+            return candidate.prometheus && &candidate != unscraped.front();
+        });
         report.add(view.deployment().isLab && scraper != servers.end() ? scraper->prometheus->location
                                                                        : unscraped.front()->location,
             formatMessage(I18n::tr("No other server scrapes %1, so nobody would notice a failure there."),
@@ -394,7 +403,7 @@ bool containsIdentifier(std::string_view text, std::string_view word)
 /// Returns true if the metric named `series` may depend on `up`. This holds for `up` itself, and for a recording rule
 /// that uses `up` directly. It is also assumed for an empty name, and for a recording rule that `setup` does not
 /// define.
-bool mayDeriveFromUp(const PrometheusSetup& setup, const std::string& series)
+bool mayDeriveFromUp(const deploy::PrometheusSetup& setup, const std::string& series)
 {
     if (series.empty() || series == "up")
         return true;
@@ -408,27 +417,27 @@ bool mayDeriveFromUp(const PrometheusSetup& setup, const std::string& series)
 
 /// Returns true if `kind` is Alertmanager and the metric `series` can reveal an Alertmanager's outage. These metrics
 /// are alertmanager_cluster_* on its peers and prometheus_notifications_* on Prometheus.
-bool isAlertmanagerLossMetric(ServerKind kind, std::string_view series)
+bool isAlertmanagerLossMetric(deploy::ServerKind kind, std::string_view series)
 {
-    return kind == ServerKind::Alertmanager &&
+    return kind == deploy::ServerKind::Alertmanager &&
         (series.starts_with("alertmanager_cluster_") || series.starts_with("prometheus_notifications_"));
 }
 
 /// A job and target through which a Prometheus may scrape a given server. `target` is nullptr for service discovery.
 struct ScrapePath {
-    const ScrapeJob* job;
-    const SourceValue* target;
+    const deploy::ScrapeJob* job;
+    const deploy::SourceValue* target;
     /// True if the target's address definitely refers to the scraped server. False if it may refer to another server,
     /// and for service discovery.
     bool isCertain;
 };
 
 std::vector<ScrapePath> findScrapePaths(
-    const DeploymentView& view, const DeployedServer& scraper, const DeployedServer& server)
+    const DeploymentView& view, const deploy::DeployedServer& scraper, const deploy::DeployedServer& server)
 {
     std::vector<ScrapePath> out;
-    for (const ScrapeJob& job : scraper.prometheus->jobs) {
-        for (const SourceValue& target : job.targets.staticTargets)
+    for (const deploy::ScrapeJob& job : scraper.prometheus->jobs) {
+        for (const deploy::SourceValue& target : job.targets.staticTargets)
             if (const ResolvedAddress reach = view.resolveAddress(scraper, target, server.kind);
                 reach.includes(server) || DeploymentView::mayReferTo(reach, server))
                 out.push_back({&job, &target, reach.includes(server)});
@@ -447,15 +456,15 @@ bool maySelectScrapePath(const promql::VectorSelector& selector, const ScrapePat
     };
     if (path.job->metricsPath.empty() || mentionsLabel("\"job\"") || mentionsLabel("\"instance\""))
         return true; // the job may override the default job and instance labels
-    return lint::mayMatchJob(selector, *path.job) &&
+    return mayMatchJob(selector, *path.job) &&
         std::ranges::all_of(selector.matchers, [&](const model::Matcher& matcher) {
             return matcher.name() != "instance" || path.target == nullptr || matcher.matches(path.target->value);
         });
 }
 
 /// Returns true if the alert may fire when the server that is scraped through `paths` goes down.
-bool mayDetectOutage(const DeploymentView& view, const PrometheusSetup& setup, const AlertRule& alert, ServerKind kind,
-    const std::vector<ScrapePath>& paths)
+bool mayDetectOutage(const DeploymentView& view, const deploy::PrometheusSetup& setup, const deploy::AlertRule& alert,
+    deploy::ServerKind kind, const std::vector<ScrapePath>& paths)
 {
     const auto* expression = view.expressionOf(alert);
     if (expression == nullptr)
@@ -464,7 +473,7 @@ bool mayDetectOutage(const DeploymentView& view, const PrometheusSetup& setup, c
         return std::ranges::any_of(paths, [&](const ScrapePath& path) { return maySelectScrapePath(*selector, path); });
     };
     const auto selectors = allSelectors(*expression), absenceSelectors = findAbsenceSelectors(*expression);
-    const std::string_view metricPrefix = kind == ServerKind::Prometheus ? "prometheus_" : "alertmanager_";
+    const std::string_view metricPrefix = kind == deploy::ServerKind::Prometheus ? "prometheus_" : "alertmanager_";
     return std::ranges::any_of(selectors,
                [&](const auto* selector) {
                    return (mayDeriveFromUp(setup, selector->name) || isAlertmanagerLossMetric(kind, selector->name)) &&
@@ -477,16 +486,17 @@ bool mayDetectOutage(const DeploymentView& view, const PrometheusSetup& setup, c
 
 /// Returns the setup of a Prometheus that scrapes the server but has no alert for its outage. Returns nullptr if such
 /// an alert may exist, or if nothing scrapes the server.
-const PrometheusSetup* findScraperWithoutDownAlert(const DeploymentView& view, const DeployedServer& server)
+const deploy::PrometheusSetup* findScraperWithoutDownAlert(
+    const DeploymentView& view, const deploy::DeployedServer& server)
 {
-    const PrometheusSetup* out = nullptr;
-    for (const DeployedServer& scraper : view.deployment().servers) {
+    const deploy::PrometheusSetup* out = nullptr;
+    for (const deploy::DeployedServer& scraper : view.deployment().servers) {
         if (&scraper == &server || !scraper.prometheus)
             continue;
-        const PrometheusSetup& setup = *scraper.prometheus;
+        const deploy::PrometheusSetup& setup = *scraper.prometheus;
         const auto paths = findScrapePaths(view, scraper, server);
         const bool isNoticed = std::ranges::any_of(setup.alerts,
-            [&](const AlertRule& alert) { return mayDetectOutage(view, setup, alert, server.kind, paths); });
+            [&](const deploy::AlertRule& alert) { return mayDetectOutage(view, setup, alert, server.kind, paths); });
         if (isNoticed || !areAllRulesLoaded(setup) || !setup.areJobsKnown)
             return nullptr;
         if (std::ranges::any_of(paths, &ScrapePath::isCertain) && !setup.alerts.empty() && maySendAlerts(setup))
@@ -499,8 +509,8 @@ const PrometheusSetup* findScraperWithoutDownAlert(const DeploymentView& view, c
 /// evaluate such rules. A Prometheus with an unknown configuration may also have them.
 bool mayBeAlertedElsewhere(const DeploymentView& view)
 {
-    return std::ranges::any_of(view.deployment().servers, [](const DeployedServer& candidate) {
-        const bool isHidden = candidate.kind == ServerKind::Prometheus && !candidate.prometheus;
+    return std::ranges::any_of(view.deployment().servers, [](const deploy::DeployedServer& candidate) {
+        const bool isHidden = candidate.kind == deploy::ServerKind::Prometheus && !candidate.prometheus;
         return isHidden || (candidate.prometheus && !candidate.prometheus->remoteWriteLocations.empty()) ||
             candidate.image.find("thanos") != std::string::npos;
     });
@@ -513,11 +523,12 @@ void checkDownWithoutAlert(const DeploymentView& view, RuleReporter& report)
     for (const ReplicaGroup& group : view.groups()) {
         if (group.servers.size() < 2)
             continue;
-        std::vector<const DeployedServer*> unnoticed;
-        const PrometheusSetup* reportedSetup = nullptr;
-        for (const DeployedServer* server : group.servers) {
+        std::vector<const deploy::DeployedServer*> unnoticed;
+        const deploy::PrometheusSetup* reportedSetup = nullptr;
+        for (const deploy::DeployedServer* server : group.servers) {
             const bool isExpected = !view.deployment().isLab || server->expectsDownAlert;
-            if (const PrometheusSetup* setup = isExpected ? findScraperWithoutDownAlert(view, *server) : nullptr) {
+            if (const deploy::PrometheusSetup* setup =
+                    isExpected ? findScraperWithoutDownAlert(view, *server) : nullptr) {
                 unnoticed.push_back(server);
                 reportedSetup = reportedSetup == nullptr ? setup : reportedSetup;
             }
@@ -574,4 +585,4 @@ const LintRule downWithoutAlert{
     .check = checkDownWithoutAlert,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

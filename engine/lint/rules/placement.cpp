@@ -10,45 +10,46 @@
 #include <map>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
-std::map<std::string, std::vector<const DeployedServer*>> serversBySite(const DeploymentView& view, ServerKind kind)
+std::map<std::string, std::vector<const deploy::DeployedServer*>> serversBySite(
+    const DeploymentView& view, deploy::ServerKind kind)
 {
-    std::map<std::string, std::vector<const DeployedServer*>> out;
-    for (const DeployedServer* server : view.deployment().serversOfKind(kind))
+    std::map<std::string, std::vector<const deploy::DeployedServer*>> out;
+    for (const deploy::DeployedServer* server : view.deployment().serversOfKind(kind))
         out[server->site].push_back(server);
     return out;
 }
 
 /// A function that returns a server's machine or zone. It returns an empty string if the placement lint rule does not
 /// apply to the server.
-using FailureDomainGetter = std::string (*)(const DeployedServer& server);
+using FailureDomainGetter = std::string (*)(const deploy::DeployedServer& server);
 
-std::string machineOfServer(const DeployedServer& server)
+std::string machineOfServer(const deploy::DeployedServer& server)
 {
-    if (server.placement.source == ServerPlacement::Source::Design)
+    if (server.placement.source == deploy::ServerPlacement::Source::Design)
         return server.placement.machine;
     return isContainer(server) ? server.machine : std::string();
 }
 
-std::string zoneOfServer(const DeployedServer& server)
+std::string zoneOfServer(const deploy::DeployedServer& server)
 {
     return server.placement.isZoneAssumed ? "" : server.placement.zone;
 }
 
-bool shareFailureDomain(const std::vector<const DeployedServer*>& servers, FailureDomainGetter domainOf)
+bool shareFailureDomain(const std::vector<const deploy::DeployedServer*>& servers, FailureDomainGetter domainOf)
 {
     const std::string domain = domainOf(*servers.front());
     return !domain.empty() && servers.size() > 1 &&
-        std::ranges::all_of(servers, [&](const DeployedServer* server) { return domainOf(*server) == domain; });
+        std::ranges::all_of(servers, [&](const deploy::DeployedServer* server) { return domainOf(*server) == domain; });
 }
 
 /// Servers that share one machine or zone.
 struct ColocatedServers {
     /// The server at which the finding is reported.
-    const DeployedServer* first = nullptr;
+    const deploy::DeployedServer* first = nullptr;
     /// One phrase per server kind, such as "both Alertmanagers".
     std::vector<std::string> descriptions = {};
 };
@@ -61,7 +62,7 @@ std::map<std::string, ColocatedServers> findColocatedServers(
     const DeploymentView& view, FailureDomainGetter domainOf, FailureDomainGetter narrowerDomainOf = nullptr)
 {
     std::map<std::string, ColocatedServers> out;
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+    for (const deploy::ServerKind kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
         for (const auto& [site, servers] : serversBySite(view, kind))
             if (shareFailureDomain(servers, domainOf) &&
                 (narrowerDomainOf == nullptr || !shareFailureDomain(servers, narrowerDomainOf)))
@@ -85,7 +86,7 @@ void checkOneMachine(const DeploymentView& view, RuleReporter& report)
 {
     for (const auto& [machine, colocated] : findColocatedServers(view, machineOfServer))
         reportColocated(report,
-            colocated.first->placement.source == ServerPlacement::Source::Design
+            colocated.first->placement.source == deploy::ServerPlacement::Source::Design
                 ? I18n::tr("%1 run on the machine “%2”. If it fails, you lose all of them at once.")
                 : I18n::tr("%1 run on this machine. If it fails, you lose all of them at once."),
             machine, colocated);
@@ -98,14 +99,15 @@ void checkOneZone(const DeploymentView& view, RuleReporter& report)
             report, I18n::tr("%1 run in the zone “%2”. If it fails, you lose all of them at once."), zone, colocated);
 }
 
-using AntiAffinity = WorkloadResource::AntiAffinity;
+using AntiAffinity = deploy::WorkloadResource::AntiAffinity;
 
 /// Returns the distinct Kubernetes resources of the group's pods. Returns an empty list if a server is not a pod.
-std::vector<const WorkloadResource*> kubernetesResourcesOf(const DeploymentView& view, const ReplicaGroup& group)
+std::vector<const deploy::WorkloadResource*> kubernetesResourcesOf(
+    const DeploymentView& view, const ReplicaGroup& group)
 {
-    std::vector<const WorkloadResource*> out;
-    for (const DeployedServer* server : group.servers) {
-        const WorkloadResource* resource = view.resourceOf(*server);
+    std::vector<const deploy::WorkloadResource*> out;
+    for (const deploy::DeployedServer* server : group.servers) {
+        const deploy::WorkloadResource* resource = view.resourceOf(*server);
         if (resource == nullptr || !resource->isKubernetes)
             return {};
         if (std::ranges::find(out, resource) == out.end())
@@ -119,7 +121,7 @@ void checkSameNode(const DeploymentView& view, RuleReporter& report)
     for (const ReplicaGroup& group : view.groups()) {
         if (group.servers.size() < 2 || !group.isSizeKnown)
             continue;
-        for (const WorkloadResource* resource : kubernetesResourcesOf(view, group)) {
+        for (const deploy::WorkloadResource* resource : kubernetesResourcesOf(view, group)) {
             if (resource->antiAffinity != AntiAffinity::No && resource->antiAffinity != AntiAffinity::Preferred)
                 continue;
             const std::string pods =
@@ -141,10 +143,10 @@ void checkSameNode(const DeploymentView& view, RuleReporter& report)
 
 /// Returns true if the server may have a replica outside these files. For an Alertmanager, the sign is a peer other
 /// than itself. For a Prometheus, it is a replica label, or an external label with a variable or unknown value.
-bool mayHaveReplicaElsewhere(const DeploymentView& view, const DeployedServer& server)
+bool mayHaveReplicaElsewhere(const DeploymentView& view, const deploy::DeployedServer& server)
 {
-    for (const SourceValue* peer : server.flagsNamed("cluster.peer")) {
-        const ResolvedAddress reach = view.resolveAddress(server, *peer, ServerKind::Alertmanager);
+    for (const deploy::SourceValue* peer : server.flagsNamed("cluster.peer")) {
+        const ResolvedAddress reach = view.resolveAddress(server, *peer, deploy::ServerKind::Alertmanager);
         if (!reach.isKnown || !reach.includes(server) || reach.servers.size() > 1)
             return true;
     }
@@ -158,29 +160,30 @@ bool mayHaveReplicaElsewhere(const DeploymentView& view, const DeployedServer& s
 
 /// Returns true if a pod gossips with an Alertmanager that the files do not define. Ignores the pod's own name, which
 /// may be unresolvable too.
-bool hasPeerOutsideFiles(const DeploymentView& view, const DeployedServer& server)
+bool hasPeerOutsideFiles(const DeploymentView& view, const deploy::DeployedServer& server)
 {
-    return !isGossipOff(server) && std::ranges::any_of(server.flagsNamed("cluster.peer"), [&](const SourceValue* peer) {
-        return !view.resolveAddress(server, *peer, ServerKind::Alertmanager).isKnown &&
-            !peer->value.starts_with(server.name + ".");
-    });
+    return !isGossipOff(server) &&
+        std::ranges::any_of(server.flagsNamed("cluster.peer"), [&](const deploy::SourceValue* peer) {
+            return !view.resolveAddress(server, *peer, deploy::ServerKind::Alertmanager).isKnown &&
+                !peer->value.starts_with(server.name + ".");
+        });
 }
 
 /// Returns true if `server` is a Prometheus whose replicas may have gone unrecognized. This is the case if its
 /// configuration is unknown and the deployment has other Prometheus servers. When each machine has its own files,
 /// replicas can be matched only by their configuration.
-bool mayBeOneOfSeveral(const DeploymentView& view, const DeployedServer& server)
+bool mayBeOneOfSeveral(const DeploymentView& view, const deploy::DeployedServer& server)
 {
-    return server.kind == ServerKind::Prometheus && !server.prometheus &&
+    return server.kind == deploy::ServerKind::Prometheus && !server.prometheus &&
         view.deployment().serversOfKind(server.kind).size() > 1;
 }
 
 void checkSingleReplica(const DeploymentView& view, RuleReporter& report)
 {
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+    for (const deploy::ServerKind kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
         for (const auto& [site, servers] : serversBySite(view, kind)) {
-            const DeployedServer& server = *servers.front();
-            const WorkloadResource* resource = view.resourceOf(server);
+            const deploy::DeployedServer& server = *servers.front();
+            const deploy::WorkloadResource* resource = view.resourceOf(server);
             const bool isCounted = resource == nullptr || resource->replicas == 1;
             const bool mayHaveOthers = resource != nullptr && resource->isKubernetes
                 ? hasPeerOutsideFiles(view, server)
@@ -188,24 +191,24 @@ void checkSingleReplica(const DeploymentView& view, RuleReporter& report)
             if (servers.size() != 1 || !isCounted || mayHaveOthers || view.groupOf(server).servers.size() > 1)
                 continue;
             report.add({&server}, server.location,
-                kind == ServerKind::Prometheus
+                kind == deploy::ServerKind::Prometheus
                     ? I18n::tr("There is only one Prometheus. When it is down, nothing is scraped and no alert fires.")
                     : I18n::tr("There is only one Alertmanager. When it is down, nobody is notified."));
         }
 }
 
-std::vector<const DeployedServer*> podsOf(const DeploymentView& view, const WorkloadResource& resource)
+std::vector<const deploy::DeployedServer*> podsOf(const DeploymentView& view, const deploy::WorkloadResource& resource)
 {
     auto out = view.deployment().serversOfKind(resource.kind);
-    std::erase_if(out, [&](const DeployedServer* server) { return view.resourceOf(*server) != &resource; });
+    std::erase_if(out, [&](const deploy::DeployedServer* server) { return view.resourceOf(*server) != &resource; });
     return out;
 }
 
 void checkDrainedTogether(const DeploymentView& view, RuleReporter& report)
 {
-    for (const WorkloadResource& resource : view.deployment().resources)
-        if (resource.isKubernetes && resource.kind != ServerKind::Other && resource.replicas.value_or(1) > 1 &&
-            resource.mayBeDrainedTogether == Tristate::Yes)
+    for (const deploy::WorkloadResource& resource : view.deployment().resources)
+        if (resource.isKubernetes && resource.kind != deploy::ServerKind::Other && resource.replicas.value_or(1) > 1 &&
+            resource.mayBeDrainedTogether == deploy::Tristate::Yes)
             report.add(podsOf(view, resource), resource.location,
                 formatText(
                     I18n::tr("Draining nodes may stop all %1 pods at the same time."), {kindName(resource.kind, 1)}));
@@ -213,7 +216,7 @@ void checkDrainedTogether(const DeploymentView& view, RuleReporter& report)
 
 void checkBudgetBlocksDrains(const DeploymentView& view, RuleReporter& report)
 {
-    for (const WorkloadResource& resource : view.deployment().resources)
+    for (const deploy::WorkloadResource& resource : view.deployment().resources)
         if (resource.blockingBudget)
             report.add(*resource.blockingBudget,
                 formatText(
@@ -223,7 +226,7 @@ void checkBudgetBlocksDrains(const DeploymentView& view, RuleReporter& report)
 
 void checkBudgetRejected(const DeploymentView& view, RuleReporter& report)
 {
-    for (const WorkloadResource& resource : view.deployment().resources)
+    for (const deploy::WorkloadResource& resource : view.deployment().resources)
         if (resource.rejectedBudget)
             report.add(resource.rejectedBudget->location,
                 formatText(
@@ -232,7 +235,7 @@ void checkBudgetRejected(const DeploymentView& view, RuleReporter& report)
 
 void checkPodUnschedulable(const DeploymentView& view, RuleReporter& report)
 {
-    for (const WorkloadResource& resource : view.deployment().resources)
+    for (const deploy::WorkloadResource& resource : view.deployment().resources)
         if (resource.pendingPods > 0)
             report.add(resource.location,
                 formatText(I18n::tr("The placement rules leave no node for %1 of the %2 pods."),
@@ -241,13 +244,13 @@ void checkPodUnschedulable(const DeploymentView& view, RuleReporter& report)
 
 void checkQueriesAlternate(const DeploymentView& view, RuleReporter& report)
 {
-    for (const ServiceFrontend& frontend : view.deployment().frontends) {
+    for (const deploy::ServiceFrontend& frontend : view.deployment().frontends) {
         const auto count = std::ranges::count_if(frontend.servers, [&](const std::string& name) {
-            const DeployedServer* server = view.deployment().server(name);
-            return server != nullptr && server->kind == ServerKind::Prometheus;
+            const deploy::DeployedServer* server = view.deployment().server(name);
+            return server != nullptr && server->kind == deploy::ServerKind::Prometheus;
         });
-        if (count > 1 && frontend.routing == ServiceFrontend::Routing::LoadBalanced &&
-            frontend.hasSessionAffinity == Tristate::No)
+        if (count > 1 && frontend.routing == deploy::ServiceFrontend::Routing::LoadBalanced &&
+            frontend.hasSessionAffinity == deploy::Tristate::No)
             report
                 .add(frontend.location,
                     I18n::tr("Each refresh may query a different Prometheus, so graphs change slightly."))
@@ -264,7 +267,7 @@ const LintRule replicasOnOneMachine{
     .consequence = "They survive a crash of one process, but not a failure of the machine.",
     .fix = I18n::trNoop("Run one of each on two machines. `halab export` can write this setup for compose and Debian."),
     .evidence = "https://promlabs.com/blog/2023/08/31/high-availability-for-prometheus-and-alertmanager-an-overview",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkOneMachine,
     .isAboutPlacement = true,
 };
@@ -276,7 +279,7 @@ const LintRule replicasInOneZone{
     .consequence = "They survive the failure of a machine, but not that of the zone's power or network.",
     .fix = I18n::trNoop("Run at least one of each in another zone."),
     .evidence = "https://kubernetes.io/docs/setup/best-practices/multiple-zones/",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkOneZone,
     .isAboutPlacement = true,
 };
@@ -285,8 +288,8 @@ constexpr const char* antiAffinityText =
     I18n::trNoop("In affinity.podAntiAffinity of the %1 pods, use requiredDuringSchedulingIgnoredDuringExecution with "
                  "topologyKey: kubernetes.io/hostname.");
 constexpr auto replicasOnSameNodeAdvice = std::to_array<SyntaxAdvice>({
-    {ServerSyntax::Operator, antiAffinityText},
-    {ServerSyntax::Workload, antiAffinityText},
+    {deploy::ServerSyntax::Operator, antiAffinityText},
+    {deploy::ServerSyntax::Workload, antiAffinityText},
 });
 
 const LintRule replicasOnSameNode{
@@ -301,7 +304,7 @@ const LintRule replicasOnSameNode{
                      "with topologyKey: kubernetes.io/hostname. In the chart, set podAntiAffinity: hard."),
     .evidence = "PO#1930 https://github.com/prometheus-operator/kube-prometheus/issues/316 "
                 "https://github.com/openshift/cluster-monitoring-operator/pull/1489",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkSameNode,
     .isAboutPlacement = true,
     .chartAdvice = {.stackPrometheus = "prometheusSpec: {podAntiAffinity: hard}",
@@ -312,9 +315,10 @@ const LintRule replicasOnSameNode{
 };
 
 constexpr auto singleReplicaAdvice = std::to_array<SyntaxAdvice>({
-    {ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set replicas: 2.")},
-    {ServerSyntax::Workload, I18n::trNoop("Run %1 as a StatefulSet with replicas: 2."), ServerKind::Prometheus},
-    {ServerSyntax::Workload,
+    {deploy::ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set replicas: 2.")},
+    {deploy::ServerSyntax::Workload, I18n::trNoop("Run %1 as a StatefulSet with replicas: 2."),
+        deploy::ServerKind::Prometheus},
+    {deploy::ServerSyntax::Workload,
         I18n::trNoop("Run %1 as a StatefulSet with replicas: 2. Name each pod in --cluster.peer, and below alerting in "
                      "prometheus.yml.")},
 });
@@ -329,7 +333,7 @@ const LintRule singleReplica{
     .evidence =
         "HC#1452 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Replicas)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Replicas)}),
     .check = checkSingleReplica,
     .chartAdvice = {.stackPrometheus = "prometheusSpec: {replicas: 2}",
         .stackAlertmanager = "alertmanagerSpec: {replicas: 2}",
@@ -340,8 +344,8 @@ const LintRule singleReplica{
 
 constexpr const char* budgetText = I18n::trNoop("Add a PodDisruptionBudget with maxUnavailable: 1 for the %1 pods.");
 constexpr auto drainedTogetherAdvice = std::to_array<SyntaxAdvice>({
-    {ServerSyntax::Operator, budgetText},
-    {ServerSyntax::Workload, budgetText},
+    {deploy::ServerSyntax::Operator, budgetText},
+    {deploy::ServerSyntax::Workload, budgetText},
 });
 
 const LintRule drainedTogether{
@@ -354,7 +358,7 @@ const LintRule drainedTogether{
     .evidence =
         "https://github.com/openshift/cluster-monitoring-operator/pull/1489 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkDrainedTogether,
     .chartAdvice = {.stackPrometheus = "podDisruptionBudget: {enabled: true}",
         .stackAlertmanager = "podDisruptionBudget: {enabled: true}",
@@ -372,7 +376,7 @@ const LintRule budgetBlocksDrains{
     .consequence = "Kubernetes refuses every eviction. An upgrade of the nodes hangs until somebody deletes the pods.",
     .fix = I18n::trNoop("Use exactly one budget for these pods, and let it allow one of them to be unavailable."),
     .evidence = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkBudgetBlocksDrains,
 };
 
@@ -386,7 +390,7 @@ const LintRule disruptionBudgetRejected{
     .fix = I18n::trNoop("Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove "
                         "the default with minAvailable: null."),
     .evidence = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkBudgetRejected,
 };
 
@@ -397,7 +401,7 @@ const LintRule podUnschedulable{
     .consequence = "Some pods never start, so there are fewer replicas than you asked for.",
     .fix = I18n::trNoop("Allow a node or zone for each pod in nodeSelector or nodeAffinity."),
     .evidence = "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Placement)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Placement)}),
     .check = checkPodUnschedulable,
 };
 
@@ -412,10 +416,10 @@ const LintRule queriesAlternateBetweenReplicas{
     .fix =
         I18n::trNoop("Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query."),
     .evidence = "HC#517 PO#2203 PO#2271",
-    .requirements = RuleRequirements({needs::prometheus(ServerAspect::Network)}),
+    .requirements = RuleRequirements({needs::prometheus(deploy::ServerAspect::Network)}),
     .check = checkQueriesAlternate,
     .chartAdvice = {.stackPrometheus = "service: {sessionAffinity: ClientIP}",
         .prometheus = "service: {sessionAffinity: ClientIP}"},
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

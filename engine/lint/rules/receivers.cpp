@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -15,16 +15,16 @@ void checkLeftoverLabReceiver(const DeploymentView& view, RuleReporter& report)
 {
     constexpr std::string_view labName = "webhook";
     constexpr std::uint16_t labPort = 8080;
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager)
             continue;
-        for (const DeployedReceiver& receiver : server.alertmanager->receivers)
-            for (const DeployedIntegration& integration : receiver.integrations) {
+        for (const deploy::DeployedReceiver& receiver : server.alertmanager->receivers)
+            for (const deploy::DeployedIntegration& integration : receiver.integrations) {
                 const auto url = parseUrl(integration.url.value);
                 if (!url || url->host != labName || url->port != labPort)
                     continue;
                 const ResolvedAddress reach =
-                    view.resolveAddress(server, {.value = "webhook:8080", .location = {}}, ServerKind::Other);
+                    view.resolveAddress(server, {.value = "webhook:8080", .location = {}}, deploy::ServerKind::Other);
                 if (!reach.servers.empty() || reach.frontend != nullptr)
                     continue;
                 report.add({&server}, integration.url.location,
@@ -34,21 +34,21 @@ void checkLeftoverLabReceiver(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-bool hasEmptyReceiver(const AlertmanagerSetup& setup, const DeployedRoute& route)
+bool hasEmptyReceiver(const deploy::AlertmanagerSetup& setup, const deploy::DeployedRoute& route)
 {
-    const DeployedReceiver* receiver = setup.receiver(route.receiver.value);
+    const deploy::DeployedReceiver* receiver = setup.receiver(route.receiver.value);
     return route.receiver.known && receiver != nullptr && receiver->integrations.empty();
 }
 
 /// Returns false if a child route without matchers takes all alerts.
-bool isRootReceiverUsed(const DeployedRoute& root)
+bool isRootReceiverUsed(const deploy::DeployedRoute& root)
 {
-    return std::ranges::none_of(root.routes, [](const DeployedRoute& child) {
+    return std::ranges::none_of(root.routes, [](const deploy::DeployedRoute& child) {
         return child.matchers.empty() && child.areMatchersKnown && !child.continues;
     });
 }
 
-void reportEmptyReceiver(const DeployedRoute& route, RuleReporter& report)
+void reportEmptyReceiver(const deploy::DeployedRoute& route, RuleReporter& report)
 {
     report.add(route.receiver.location.line > 0 ? route.receiver.location : route.location,
         formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
@@ -57,19 +57,20 @@ void reportEmptyReceiver(const DeployedRoute& route, RuleReporter& report)
 
 void checkNobodyIsNotified(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager)
             continue;
-        const AlertmanagerSetup& setup = *server.alertmanager;
+        const deploy::AlertmanagerSetup& setup = *server.alertmanager;
         if (isRootReceiverUsed(setup.route) && hasEmptyReceiver(setup, setup.route)) {
             reportEmptyReceiver(setup.route, report);
             continue;
         }
         for (const std::string severity : {"critical", "page"}) {
             const auto routes = setup.matchingRoutes({{"alertname", "Any"}, {"severity", severity}});
-            const bool notifiesNobody = !routes.empty() && std::ranges::all_of(routes, [&](const DeployedRoute* route) {
-                return hasEmptyReceiver(setup, *route) && !isDiscardReceiverName(route->receiver.value);
-            });
+            const bool notifiesNobody =
+                !routes.empty() && std::ranges::all_of(routes, [&](const deploy::DeployedRoute* route) {
+                    return hasEmptyReceiver(setup, *route) && !isDiscardReceiverName(route->receiver.value);
+                });
             if (notifiesNobody)
                 reportEmptyReceiver(*routes.front(), report);
         }
@@ -101,8 +102,8 @@ const LintRule nobodyIsNotified{
     .fix = I18n::trNoop("Add an integration to the receiver. If nobody should be notified, add the comment \"# halab: "
                         "allow nobody-is-told\"."),
     .evidence = "",
-    .requirements = RuleRequirements({needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .requirements = RuleRequirements({needs::alertmanager(deploy::ServerAspect::Configuration, "matchers")}),
     .check = checkNobodyIsNotified,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -10,14 +10,14 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 void checkFlagRejected(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers)
-        for (const ServerFlag& flag : server.flags)
+    for (const deploy::DeployedServer& server : view.deployment().servers)
+        for (const deploy::ServerFlag& flag : server.flags)
             if (const auto reason = flagRejectionReason(server, flag); !reason.empty())
                 report.add({&server}, flag.value.location,
                     formatMessage(I18n::tr("%1 does not start, because %2 refuses the flag %3. %4"),
@@ -28,7 +28,7 @@ void checkFlagRejected(const DeploymentView& view, RuleReporter& report)
 void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
 {
     using Uncertainty = FileRejection::Uncertainty;
-    const DeployedServer& server = *rejection.server;
+    const deploy::DeployedServer& server = *rejection.server;
     const std::string release = releaseName(server), program = kindName(server.kind, 1);
     const auto add = [&](const FindingMessage& message) -> CheckFinding& {
         return report.add({&server}, rejection.location, message);
@@ -64,8 +64,9 @@ void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
 
 void checkConfigKeyRejected(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers)
-        if (const ServerFile* file = server.kind == ServerKind::Other ? nullptr : configurationFile(server))
+    for (const deploy::DeployedServer& server : view.deployment().servers)
+        if (const deploy::ServerFile* file =
+                server.kind == deploy::ServerKind::Other ? nullptr : deploy::configurationFile(server))
             for (const UnsupportedKey& unsupported : findUnsupportedIntegrations(server, file->document))
                 report.add({&server}, unsupported.key.location,
                     formatMessage(I18n::tr("%1 does not start, because %2 refuses the key %3. %4"),
@@ -85,10 +86,10 @@ void checkFileRejected(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-constexpr Version apiV1RemovedIn{.major = 0, .minor = 27}, apiV2AddedIn{.major = 0, .minor = 16};
+constexpr deploy::Version apiV1RemovedIn{.major = 0, .minor = 27}, apiV2AddedIn{.major = 0, .minor = 16};
 
 /// Returns true if the Alertmanager's release has removed this API version or does not have it yet.
-bool lacksApiVersion(const DeployedServer& member, std::string_view version)
+bool lacksApiVersion(const deploy::DeployedServer& member, std::string_view version)
 {
     const auto release = releaseOf(member);
     return release && (version == "v1" ? *release >= apiV1RemovedIn : *release < apiV2AddedIn);
@@ -96,13 +97,13 @@ bool lacksApiVersion(const DeployedServer& member, std::string_view version)
 
 void checkAlertApiVersion(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         const auto release = releaseOf(server);
         const bool isPrometheus3 = release && release->major >= 3;
         if (!server.prometheus)
             continue;
-        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
-            const SourceValue& apiVersion = entry.apiVersion;
+        for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
+            const deploy::SourceValue& apiVersion = entry.apiVersion;
             if (!apiVersion.known || (apiVersion.value.empty() && !isPrometheus3))
                 continue;
             if (apiVersion.value == "v1" && isPrometheus3) {
@@ -111,10 +112,10 @@ void checkAlertApiVersion(const DeploymentView& view, RuleReporter& report)
                         asSubject(server.name), releaseName(server)));
                 continue;
             }
-            for (const SourceValue& target : entry.targets.staticTargets)
-                for (const DeployedServer* member :
-                    view.resolveAddress(server, target, ServerKind::Alertmanager).servers)
-                    if (member->kind == ServerKind::Alertmanager && lacksApiVersion(*member, apiVersion.value))
+            for (const deploy::SourceValue& target : entry.targets.staticTargets)
+                for (const deploy::DeployedServer* member :
+                    view.resolveAddress(server, target, deploy::ServerKind::Alertmanager).servers)
+                    if (member->kind == deploy::ServerKind::Alertmanager && lacksApiVersion(*member, apiVersion.value))
                         report.add({&server, member}, apiVersion.value.empty() ? target.location : apiVersion.location,
                             formatMessage(I18n::tr("%1 refuses every alert of %2, because %3 has no API %4."),
                                 asSubject(member->name), asSubject(server.name), releaseName(*member),
@@ -137,7 +138,8 @@ const LintRule flagRejected{
     .fix = I18n::trNoop("Remove the flag, or run a release that knows it."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/migration/ "
                 "https://github.com/prometheus/alertmanager/releases",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Flags), needs::both(ServerAspect::Release)}),
+    .requirements =
+        RuleRequirements({needs::both(deploy::ServerAspect::Flags), needs::both(deploy::ServerAspect::Release)}),
     .check = checkFlagRejected,
     .preventsStart = true,
     .isMaskedByLab = true,
@@ -156,8 +158,8 @@ const LintRule configKeyRejected{
     .fix = I18n::trNoop("Correct the key, or remove it."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/configuration/ "
                 "https://prometheus.io/docs/alerting/latest/configuration/",
-    .requirements = RuleRequirements(
-        {needs::both(ServerAspect::Configuration), needs::both(ServerAspect::Release, "loader"), needs::ruleFiles}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Configuration),
+        needs::both(deploy::ServerAspect::Release, "loader"), needs::ruleFiles}),
     .check = checkConfigKeyRejected,
     .preventsStart = true,
     .isMaskedByLab = true,
@@ -175,8 +177,8 @@ const LintRule fileRejected{
     .fix = I18n::trNoop("Correct the file. promtool check config and amtool check-config report the same."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/configuration/ "
                 "https://prometheus.io/docs/alerting/latest/configuration/",
-    .requirements = RuleRequirements(
-        {needs::both(ServerAspect::Configuration), needs::both(ServerAspect::Release, "loader"), needs::ruleFiles}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Configuration),
+        needs::both(deploy::ServerAspect::Release, "loader"), needs::ruleFiles}),
     .check = checkFileRejected,
     .preventsStart = true,
 };
@@ -194,9 +196,9 @@ const LintRule alertApiVersionRejected{
     .fix = I18n::trNoop("Remove api_version from prometheus.yml. If Alertmanager is older than 0.16, update it."),
     .evidence = "https://github.com/prometheus/alertmanager/releases/tag/v0.27.0 "
                 "https://prometheus.io/docs/prometheus/latest/migration/",
-    .requirements = RuleRequirements({needs::alertingSection, needs::both(ServerAspect::Release)}),
+    .requirements = RuleRequirements({needs::alertingSection, needs::both(deploy::ServerAspect::Release)}),
     .check = checkAlertApiVersion,
     .isMaskedByLab = true,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -10,7 +10,7 @@
 #include <functional>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -21,9 +21,9 @@ struct SentAlert {
     model::Labels labels;
 };
 
-SentAlert simulateSentAlert(const DeployedServer& server, const AlertmanagerTargets& entry)
+SentAlert simulateSentAlert(const deploy::DeployedServer& server, const deploy::AlertmanagerTargets& entry)
 {
-    const PrometheusSetup& setup = *server.prometheus;
+    const deploy::PrometheusSetup& setup = *server.prometheus;
     const auto external = externalLabelsOf(server);
     if (!external || !setup.isAlertRelabellingKnown || !entry.isAlertRelabellingKnown)
         return {};
@@ -53,10 +53,10 @@ std::string findDifferingLabel(const model::Labels& a, const model::Labels& b)
 /// or nullptr if no such label was found.
 struct LeakedReplicaLabel {
     std::string name;
-    const DeployedServer* sender = nullptr;
+    const deploy::DeployedServer* sender = nullptr;
 };
 
-LeakedReplicaLabel findLeakedReplicaLabel(const DeployedServer& first, const DeployedServer& other)
+LeakedReplicaLabel findLeakedReplicaLabel(const deploy::DeployedServer& first, const deploy::DeployedServer& other)
 {
     const auto& firstEntries = first.prometheus->alertmanagers;
     const auto& otherEntries = other.prometheus->alertmanagers;
@@ -76,17 +76,17 @@ LeakedReplicaLabel findLeakedReplicaLabel(const DeployedServer& first, const Dep
 void checkReplicaLabelInAlerts(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups()) {
-        if (group.kind != ServerKind::Prometheus || group.servers.size() < 2)
+        if (group.kind != deploy::ServerKind::Prometheus || group.servers.size() < 2)
             continue;
-        const DeployedServer& first = *group.servers.front();
-        for (const DeployedServer* other : group.servers) {
+        const deploy::DeployedServer& first = *group.servers.front();
+        for (const deploy::DeployedServer* other : group.servers) {
             if (!first.prometheus || !other->prometheus || !maySendAlerts(*first.prometheus) ||
                 !maySendAlerts(*other->prometheus))
                 continue;
             const auto [label, sender] = findLeakedReplicaLabel(first, *other);
             if (!sender)
                 continue;
-            const PrometheusSetup& setup = *sender->prometheus;
+            const deploy::PrometheusSetup& setup = *sender->prometheus;
             const auto externalLabel = setup.externalLabels.find(label);
             CheckFinding& finding = report.add({&first, other},
                 externalLabel == setup.externalLabels.end() ? setup.location : externalLabel->second.location,
@@ -107,15 +107,16 @@ void checkReplicaLabelInAlerts(const DeploymentView& view, RuleReporter& report)
 }
 
 /// Returns true if the server federates from at least two servers of the group. It may also federate from others.
-bool federatesFrom(const DeploymentView& view, const DeployedServer& server, const ReplicaGroup& group)
+bool federatesFrom(const DeploymentView& view, const deploy::DeployedServer& server, const ReplicaGroup& group)
 {
-    std::set<const DeployedServer*> sources;
+    std::set<const deploy::DeployedServer*> sources;
     if (!server.prometheus)
         return false;
-    for (const ScrapeJob& job : server.prometheus->jobs)
+    for (const deploy::ScrapeJob& job : server.prometheus->jobs)
         if (job.canonicalSettings.find("/federate\"") != std::string::npos)
-            for (const SourceValue& target : job.targets.staticTargets)
-                for (const DeployedServer* source : view.resolveAddress(server, target, ServerKind::Prometheus).servers)
+            for (const deploy::SourceValue& target : job.targets.staticTargets)
+                for (const deploy::DeployedServer* source :
+                    view.resolveAddress(server, target, deploy::ServerKind::Prometheus).servers)
                     if (source != &server && std::ranges::find(group.servers, source) != group.servers.end())
                         sources.insert(source);
     return sources.size() > 1;
@@ -128,12 +129,12 @@ bool federatesFrom(const DeploymentView& view, const DeployedServer& server, con
 /// - A Prometheus in that site federates from several replicas.
 bool areSamplesStoredTogether(const DeploymentView& view, const ReplicaGroup& group)
 {
-    const auto sends = [](const DeployedServer* server) {
+    const auto sends = [](const deploy::DeployedServer* server) {
         return server->prometheus && !server->prometheus->remoteWriteLocations.empty();
     };
     if (std::ranges::count_if(group.servers, sends) > 1)
         return true;
-    return std::ranges::any_of(view.deployment().servers, [&](const DeployedServer& server) {
+    return std::ranges::any_of(view.deployment().servers, [&](const deploy::DeployedServer& server) {
         return server.site == group.servers.front()->site &&
             (federatesFrom(view, server, group) || server.image.find("thanos") != std::string::npos);
     });
@@ -141,11 +142,11 @@ bool areSamplesStoredTogether(const DeploymentView& view, const ReplicaGroup& gr
 
 /// Returns true if the two Prometheus servers have different scrape job settings. Their target labels may then tell the
 /// servers apart.
-bool doJobsDiffer(const DeployedServer& a, const DeployedServer& b)
+bool doJobsDiffer(const deploy::DeployedServer& a, const deploy::DeployedServer& b)
 {
-    const auto settings = [](const DeployedServer& server) {
+    const auto settings = [](const deploy::DeployedServer& server) {
         std::multiset<std::string> out;
-        for (const ScrapeJob& job : server.prometheus->jobs)
+        for (const deploy::ScrapeJob& job : server.prometheus->jobs)
             out.insert(job.canonicalSettings);
         return out;
     };
@@ -154,25 +155,25 @@ bool doJobsDiffer(const DeployedServer& a, const DeployedServer& b)
 
 /// Returns true if a variable in an external label may be unset or unexpanded. If replicas then have identical external
 /// labels, that is only a symptom of the faulty variable.
-bool hasFaultyVariable(const DeployedServer& server)
+bool hasFaultyVariable(const deploy::DeployedServer& server)
 {
     return std::ranges::any_of(server.prometheus->externalLabels, [&](const auto& label) {
         const auto variables = variablesIn(label.second.value);
         return !variables.empty() &&
-            (expandsExternalLabels(server) != Tristate::Yes ||
-                std::ranges::any_of(
-                    variables, [&](const std::string& name) { return hasVariable(server, name) != Tristate::Yes; }));
+            (expandsExternalLabels(server) != deploy::Tristate::Yes ||
+                std::ranges::any_of(variables,
+                    [&](const std::string& name) { return hasVariable(server, name) != deploy::Tristate::Yes; }));
     });
 }
 
 void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups()) {
-        if (group.kind != ServerKind::Prometheus)
+        if (group.kind != deploy::ServerKind::Prometheus)
             continue;
         for (std::size_t i = 1; i < group.servers.size(); ++i) {
-            const DeployedServer& a = *group.servers.front();
-            const DeployedServer& b = *group.servers[i];
+            const deploy::DeployedServer& a = *group.servers.front();
+            const deploy::DeployedServer& b = *group.servers[i];
             const auto labelsA = externalLabelsOf(a);
             const auto labelsB = externalLabelsOf(b);
             if (!labelsA || !labelsB || *labelsA != *labelsB || hasFaultyVariable(a) || doJobsDiffer(a, b))
@@ -192,12 +193,12 @@ void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-using LabelVariableVisitor = std::function<void(
-    const DeployedServer& server, const std::string& label, const SourceValue& value, const std::string& name)>;
+using LabelVariableVisitor = std::function<void(const deploy::DeployedServer& server, const std::string& label,
+    const deploy::SourceValue& value, const std::string& name)>;
 
 void forEachExternalLabelVariable(const DeploymentView& view, const LabelVariableVisitor& visit)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         for (const auto& [label, value] : server.prometheus->externalLabels)
@@ -210,8 +211,10 @@ void forEachExternalLabelVariable(const DeploymentView& view, const LabelVariabl
 void checkReplicaVariableUnset(const DeploymentView& view, RuleReporter& report)
 {
     forEachExternalLabelVariable(view,
-        [&](const DeployedServer& server, const std::string& label, const SourceValue& value, const std::string& name) {
-            if (expandsExternalLabels(server) == Tristate::No || hasVariable(server, name) != Tristate::No)
+        [&](const deploy::DeployedServer& server, const std::string& label, const deploy::SourceValue& value,
+            const std::string& name) {
+            if (expandsExternalLabels(server) == deploy::Tristate::No ||
+                hasVariable(server, name) != deploy::Tristate::No)
                 return;
             report
                 .add({&server}, value.location,
@@ -226,9 +229,10 @@ void checkReplicaVariableUnset(const DeploymentView& view, RuleReporter& report)
 
 void checkReplicaVariableNotExpanded(const DeploymentView& view, RuleReporter& report)
 {
-    forEachExternalLabelVariable(
-        view, [&](const DeployedServer& server, const std::string&, const SourceValue& value, const std::string& name) {
-            if (expandsExternalLabels(server) == Tristate::No)
+    forEachExternalLabelVariable(view,
+        [&](const deploy::DeployedServer& server, const std::string&, const deploy::SourceValue& value,
+            const std::string& name) {
+            if (expandsExternalLabels(server) == deploy::Tristate::No)
                 report.add({&server}, value.location,
                     formatMessage(
                         I18n::tr("%1 runs a version that does not expand the variable %2. Every server gets the text "
@@ -252,7 +256,7 @@ const LintRule replicaLabelInAlerts{
     .evidence = "AM#2210 AM#2212 https://github.com/kubermatic/kubermatic/issues/11191 "
                 "https://promlabs.com/blog/2023/08/31/high-availability-for-prometheus-and-alertmanager-an-overview",
     .requirements = RuleRequirements({needs::prometheusPair,
-        needs::complete(needs::prometheus(ServerAspect::Configuration, "alert_relabel_configs")),
+        needs::complete(needs::prometheus(deploy::ServerAspect::Configuration, "alert_relabel_configs")),
         needs::labelVariables}),
     .check = checkReplicaLabelInAlerts,
 };
@@ -298,9 +302,9 @@ const LintRule replicaVariableNotExpanded{
     .evidence = "https://github.com/prometheus/prometheus/releases/tag/v2.27.0 "
                 "https://github.com/prometheus/prometheus/releases/tag/v3.0.0",
     .requirements = RuleRequirements(
-        {needs::prometheusYml, needs::complete(needs::prometheus(ServerAspect::Flags, "enable-feature")),
-            needs::prometheus(ServerAspect::Release)}),
+        {needs::prometheusYml, needs::complete(needs::prometheus(deploy::ServerAspect::Flags, "enable-feature")),
+            needs::prometheus(deploy::ServerAspect::Release)}),
     .check = checkReplicaVariableNotExpanded,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -15,7 +15,7 @@
 #include <set>
 #include <tuple>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -23,18 +23,18 @@ using alertmanager::Route;
 
 /// An Alertmanager's configuration, and the alerts that it may receive.
 struct RoutingSubject {
-    const DeployedServer& server;
-    const SourceDocument& document;
+    const deploy::DeployedServer& server;
+    const deploy::SourceDocument& document;
     const alertmanager::Config& config;
     const Route& root;
     std::vector<PredictedAlert> alerts = {};
-    std::vector<const DeployedRoute*> routes = {}; ///< Indexed by Route::index().
+    std::vector<const deploy::DeployedRoute*> routes = {}; ///< Indexed by Route::index().
 };
 
-void flattenRoutes(const DeployedRoute& route, std::vector<const DeployedRoute*>& out)
+void flattenRoutes(const deploy::DeployedRoute& route, std::vector<const deploy::DeployedRoute*>& out)
 {
     out.push_back(&route);
-    for (const DeployedRoute& child : route.routes)
+    for (const deploy::DeployedRoute& child : route.routes)
         flattenRoutes(child, out);
 }
 
@@ -59,14 +59,14 @@ std::vector<PredictedAlert> predictReceivedAlerts(const DeploymentView& view, co
 {
     const auto names = collectMatchedLabels(subject);
     std::vector<PredictedAlert> out;
-    for (const DeployedServer& sender : view.deployment().servers) {
+    for (const deploy::DeployedServer& sender : view.deployment().servers) {
         if (!sender.prometheus)
             continue;
-        const auto mayReach = [&](const SourceValue& target) {
-            const auto resolved = view.resolveAddress(sender, target, ServerKind::Alertmanager);
+        const auto mayReach = [&](const deploy::SourceValue& target) {
+            const auto resolved = view.resolveAddress(sender, target, deploy::ServerKind::Alertmanager);
             return !resolved.isKnown || resolved.includes(subject.server);
         };
-        for (const AlertmanagerTargets& entry : sender.prometheus->alertmanagers)
+        for (const deploy::AlertmanagerTargets& entry : sender.prometheus->alertmanagers)
             if (!entry.targets.discoveryKeys.empty() || std::ranges::any_of(entry.targets.staticTargets, mayReach))
                 std::ranges::move(predictAlerts(view, sender, entry, names), std::back_inserter(out));
     }
@@ -79,8 +79,8 @@ std::vector<PredictedAlert> predictReceivedAlerts(const DeploymentView& view, co
 void forEachRoutingSubject(const DeploymentView& view, const std::function<void(const RoutingSubject&)>& visit)
 {
     std::set<SourceLocation> seen;
-    for (const DeployedServer& server : view.deployment().servers) {
-        const ServerFile* file = server.alertmanager ? configurationFile(server) : nullptr;
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        const deploy::ServerFile* file = server.alertmanager ? deploy::configurationFile(server) : nullptr;
         if (file == nullptr || !server.operatorGeneratedFiles.empty() || !seen.insert(file->document.location).second)
             continue;
         const auto config = alertmanager::loadConfig(file->document.text, {}, server.alertmanagerRelease());
@@ -93,7 +93,7 @@ void forEachRoutingSubject(const DeploymentView& view, const std::function<void(
         root->walk([&](const Route& /*route*/) { ++routeCount; });
         subject.alerts = predictReceivedAlerts(view, subject);
         if (routeCount == subject.routes.size() &&
-            std::ranges::all_of(subject.routes, &DeployedRoute::areMatchersKnown))
+            std::ranges::all_of(subject.routes, &deploy::DeployedRoute::areMatchersKnown))
             visit(subject);
     }
 }
@@ -103,11 +103,11 @@ void collectPossibleRoutes(const Route& route, const PredictedAlert& alert, std:
 {
     bool isTaken = false;
     for (const auto& child : route.children()) {
-        const Tristate matches = alert.matches(child->matchers());
-        if (matches != Tristate::No)
+        const deploy::Tristate matches = alert.matches(child->matchers());
+        if (matches != deploy::Tristate::No)
             collectPossibleRoutes(*child, alert, out);
-        isTaken = isTaken || matches == Tristate::Yes;
-        if (matches == Tristate::Yes && !child->continues())
+        isTaken = isTaken || matches == deploy::Tristate::Yes;
+        if (matches == deploy::Tristate::Yes && !child->continues())
             break;
     }
     if (!isTaken)
@@ -128,12 +128,12 @@ void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
             collectPossibleRoutes(subject.root, alert, routes);
         for (const Route* route : routes)
             reached.insert(route->options().receiver);
-        for (const DeployedReceiver& receiver : subject.server.alertmanager->receivers) {
+        for (const deploy::DeployedReceiver& receiver : subject.server.alertmanager->receivers) {
             if (receiver.integrations.empty())
                 continue;
             const std::string& name = receiver.name.value;
             const auto route = std::ranges::find(
-                subject.routes, name, [](const DeployedRoute* candidate) { return candidate->receiver.value; });
+                subject.routes, name, [](const deploy::DeployedRoute* candidate) { return candidate->receiver.value; });
             if (route == subject.routes.end())
                 candidates.emplace_back(name, receiver.name.location, I18n::tr("No route leads to the receiver %1."));
             else
@@ -151,8 +151,9 @@ bool alwaysInhibits(const alertmanager::InhibitRuleConfig& rule, const Predicted
     const std::vector<model::Matcher>& targetMatchers)
 {
     // Two alerts that both match both sides do not inhibit each other.
-    return target.matches(targetMatchers) == Tristate::Yes &&
-        (target.matches(sourceMatchers) == Tristate::No || source.matches(targetMatchers) == Tristate::No) &&
+    return target.matches(targetMatchers) == deploy::Tristate::Yes &&
+        (target.matches(sourceMatchers) == deploy::Tristate::No ||
+            source.matches(targetMatchers) == deploy::Tristate::No) &&
         std::ranges::all_of(rule.equal, [&](const std::string& name) {
             return target.isKnown(name) && target.labels.get(name) == source.labels.get(name);
         });
@@ -161,7 +162,7 @@ bool alwaysInhibits(const alertmanager::InhibitRuleConfig& rule, const Predicted
 void checkAlwaysInhibited(const DeploymentView& view, RuleReporter& report)
 {
     forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
-        const auto& nodes = itemsOf(memberOf(subject.document.root.get(), "inhibit_rules"));
+        const auto& nodes = deploy::itemsOf(deploy::memberOf(subject.document.root.get(), "inhibit_rules"));
         for (std::size_t i = 0; i < std::min(nodes.size(), subject.config.inhibitRules.size()); ++i) {
             const auto& rule = subject.config.inhibitRules[i];
             const auto sourceMatchers = rule.allSourceMatchers(), targetMatchers = rule.allTargetMatchers();
@@ -169,13 +170,13 @@ void checkAlwaysInhibited(const DeploymentView& view, RuleReporter& report)
             if (sourceMatchers.empty() && std::ranges::count(targetMatchers, "alertname", &model::Matcher::name) > 0)
                 continue;
             for (const PredictedAlert& source : subject.alerts) {
-                if (!source.isHeartbeat || source.matches(sourceMatchers) != Tristate::Yes)
+                if (!source.isHeartbeat || source.matches(sourceMatchers) != deploy::Tristate::Yes)
                     continue;
                 const auto target = std::ranges::find_if(subject.alerts, [&](const PredictedAlert& alert) {
                     return alwaysInhibits(rule, source, alert, sourceMatchers, targetMatchers);
                 });
                 if (target != subject.alerts.end())
-                    report.add(locationOf(nodes[i], subject.document.location.file),
+                    report.add(deploy::locationOf(nodes[i], subject.document.location.file),
                         formatText(I18n::tr("%1 always fires, so it always inhibits %2."),
                             {source.rule->name.value, target->rule->name.value}));
             }
@@ -219,7 +220,7 @@ void checkAlertMuted(const DeploymentView& view, RuleReporter& report)
 void checkAlertAlwaysDropped(const DeploymentView& view, RuleReporter& report)
 {
     std::vector<PredictedAlert> alerts;
-    for (const DeployedServer& server : view.deployment().servers)
+    for (const deploy::DeployedServer& server : view.deployment().servers)
         for (std::size_t i = 0; server.prometheus && i < server.prometheus->alertmanagers.size(); ++i)
             std::ranges::move(
                 predictAlerts(view, server, server.prometheus->alertmanagers[i], {}), std::back_inserter(alerts));
@@ -230,12 +231,12 @@ void checkAlertAlwaysDropped(const DeploymentView& view, RuleReporter& report)
     for (const PredictedAlert& alert : alerts) {
         if (sent.contains({alert.rule->name.value, alert.rule->expression.value}))
             continue;
-        const ServerFile* file = configurationFile(*alert.server);
+        const deploy::ServerFile* file = deploy::configurationFile(*alert.server);
         const auto* list = file == nullptr
             ? nullptr
-            : memberOf(memberOf(file->document.root.get(), "alerting"), "alert_relabel_configs");
-        report.add(
-            list != nullptr ? locationOf(*list, file->document.location.file) : alert.server->prometheus->location,
+            : deploy::memberOf(deploy::memberOf(file->document.root.get(), "alerting"), "alert_relabel_configs");
+        report.add(list != nullptr ? deploy::locationOf(*list, file->document.location.file)
+                                   : alert.server->prometheus->location,
             formatText(I18n::tr("Alert relabelling always drops %1."), {alert.rule->name.value}));
     }
 }
@@ -251,7 +252,8 @@ const LintRule receiverUnreached{
     .fix = I18n::trNoop(
         "Compare the route's matchers and position with the labels of your rules, or remove the receiver."),
     .evidence = "",
-    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .requirements =
+        RuleRequirements({needs::ruleFiles, needs::alertmanager(deploy::ServerAspect::Configuration, "matchers")}),
     .check = checkReceiverUnreached,
 };
 
@@ -275,7 +277,8 @@ const LintRule alertMuted{
     .consequence = "Nobody is notified during these hours. A muted route does not pass the alert on to another route.",
     .fix = I18n::trNoop("Change the time intervals, or set continue: true and add a route for the other hours."),
     .evidence = "",
-    .requirements = RuleRequirements({needs::ruleFiles, needs::alertmanager(ServerAspect::Configuration, "matchers")}),
+    .requirements =
+        RuleRequirements({needs::ruleFiles, needs::alertmanager(deploy::ServerAspect::Configuration, "matchers")}),
     .check = checkAlertMuted,
 };
 
@@ -286,9 +289,9 @@ const LintRule alertAlwaysDropped{
     .consequence = "The alert fires in Prometheus, and no Alertmanager receives it.",
     .fix = I18n::trNoop("Narrow the drop or keep rule in alert_relabel_configs, or remove the alerting rule."),
     .evidence = "",
-    .requirements =
-        RuleRequirements({needs::ruleFiles, needs::prometheus(ServerAspect::Configuration, "alert_relabel_configs")}),
+    .requirements = RuleRequirements(
+        {needs::ruleFiles, needs::prometheus(deploy::ServerAspect::Configuration, "alert_relabel_configs")}),
     .check = checkAlertAlwaysDropped,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -8,36 +8,37 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// Returns true if the Prometheus `server` uses the wrong path prefix when sending alerts to the Alertmanager
 /// `scraped`. The lint rule path-prefix-missing already reports that. A wrong scrape path for this Alertmanager has the
 /// same cause, so it needs no second finding.
-bool sendsAlertsToWrongPath(const DeploymentView& view, const DeployedServer& server, const DeployedServer& scraped)
+bool sendsAlertsToWrongPath(
+    const DeploymentView& view, const deploy::DeployedServer& server, const deploy::DeployedServer& scraped)
 {
-    return std::ranges::any_of(server.prometheus->alertmanagers, [&](const AlertmanagerTargets& entry) {
-        return std::ranges::any_of(entry.targets.staticTargets, [&](const SourceValue& target) {
-            return view.resolveAddress(server, target, ServerKind::Alertmanager).includes(scraped) &&
-                normalizePath("/" + entry.pathPrefix) != normalizePath("/" + webPathOf(scraped));
+    return std::ranges::any_of(server.prometheus->alertmanagers, [&](const deploy::AlertmanagerTargets& entry) {
+        return std::ranges::any_of(entry.targets.staticTargets, [&](const deploy::SourceValue& target) {
+            return view.resolveAddress(server, target, deploy::ServerKind::Alertmanager).includes(scraped) &&
+                deploy::normalizePath("/" + entry.pathPrefix) != deploy::normalizePath("/" + webPathOf(scraped));
         });
     });
 }
 
 void checkScrapePathWrong(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
-        for (const ScrapeJob& job : server.prometheus->jobs) {
-            for (const SourceValue& target : job.targets.staticTargets) {
-                const ResolvedAddress reach = view.resolveAddress(server, target, ServerKind::Other);
+        for (const deploy::ScrapeJob& job : server.prometheus->jobs) {
+            for (const deploy::SourceValue& target : job.targets.staticTargets) {
+                const ResolvedAddress reach = view.resolveAddress(server, target, deploy::ServerKind::Other);
                 if (job.metricsPath.empty() || reach.frontend != nullptr || reach.servers.size() != 1)
                     continue;
-                const DeployedServer& scraped = *reach.servers.front();
+                const deploy::DeployedServer& scraped = *reach.servers.front();
                 const std::string path = webPathOf(scraped) + "/metrics";
-                const bool isKnown = scraped.kind != ServerKind::Other && scraped.areFlagsKnown &&
+                const bool isKnown = scraped.kind != deploy::ServerKind::Other && scraped.areFlagsKnown &&
                     reach.port == webPortOf(scraped) && path.find('$') == std::string::npos;
                 // The job may scrape another endpoint on purpose, such as /federate.
                 if (!isKnown || path == job.metricsPath || !job.metricsPath.ends_with("/metrics") ||
@@ -67,8 +68,8 @@ const LintRule scrapePathWrong{
     .fix = I18n::trNoop("Set metrics_path of the job to the path of the server, followed by /metrics."),
     .evidence = "P#3890",
     .requirements = RuleRequirements({needs::prometheusYml, needs::complete(needs::jobs),
-        needs::complete(needs::both(ServerAspect::Flags, needs::pathFlags))}),
+        needs::complete(needs::both(deploy::ServerAspect::Flags, needs::pathFlags))}),
     .check = checkScrapePathWrong,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -29,11 +29,11 @@ std::set<std::string> findTemplateNames(std::string_view text, const std::string
     return out;
 }
 
-void collectTemplateUses(const yaml::Node& node, const std::string& file, std::vector<SourceValue>& out)
+void collectTemplateUses(const yaml::Node& node, const std::string& file, std::vector<deploy::SourceValue>& out)
 {
     for (const std::string& name : findTemplateNames(node.scalar, "template"))
         if (!findTemplateNames(node.scalar, "define").contains(name))
-            out.push_back({.value = name, .location = locationOf(node, file)});
+            out.push_back({.value = name, .location = deploy::locationOf(node, file)});
     for (const yaml::Node& item : node.items)
         collectTemplateUses(item, file, out);
     for (const yaml::Member& member : node.members)
@@ -42,24 +42,24 @@ void collectTemplateUses(const yaml::Node& node, const std::string& file, std::v
 
 void checkTemplateUndefined(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers)
+    for (const deploy::DeployedServer& server : view.deployment().servers)
         if (server.alertmanager && !view.deployment().isRunning && wereAllTemplatesRead(server))
-            for (const SourceValue& name : findUndefinedTemplates(server))
+            for (const deploy::SourceValue& name : findUndefinedTemplates(server))
                 report.add(
                     {&server}, name.location, formatText(I18n::tr("The template “%1” is not defined."), {name.value}));
 }
 
 void checkReceiverOnLocalhost(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager || view.deployment().isRunning || !isContainer(server) || isOnHostNetwork(server))
             continue;
-        for (const DeployedReceiver& receiver : server.alertmanager->receivers)
-            for (const DeployedIntegration& integration : receiver.integrations)
+        for (const deploy::DeployedReceiver& receiver : server.alertmanager->receivers)
+            for (const deploy::DeployedIntegration& integration : receiver.integrations)
                 if (const auto url = parseUrl(integration.url.value); url && isLoopback(url->host) &&
                     view.resolveAddress(server,
                             {.value = "localhost:" + std::to_string(url->portOrDefault()), .location = {}},
-                            ServerKind::Other)
+                            deploy::ServerKind::Other)
                         .resolvesToNothing())
                     report.add({&server}, integration.url.location,
                         formatText(I18n::tr("The receiver %1 is at localhost, which is Alertmanager's own container."),
@@ -69,36 +69,36 @@ void checkReceiverOnLocalhost(const DeploymentView& view, RuleReporter& report)
 
 } // namespace
 
-std::vector<SourceValue> findUndefinedTemplates(const DeployedServer& alertmanager)
+std::vector<deploy::SourceValue> findUndefinedTemplates(const deploy::DeployedServer& alertmanager)
 {
-    const ServerFile* file = configurationFile(alertmanager);
-    std::vector<SourceValue> out;
-    if (const auto* receivers = file == nullptr ? nullptr : memberOf(file->document.root.get(), "receivers"))
+    const deploy::ServerFile* file = deploy::configurationFile(alertmanager);
+    std::vector<deploy::SourceValue> out;
+    if (const auto* receivers = file == nullptr ? nullptr : deploy::memberOf(file->document.root.get(), "receivers"))
         collectTemplateUses(*receivers, file->document.location.file, out);
     if (file == nullptr || out.empty())
         return out;
     std::set<std::string> defined;
-    for (const SourceDocument* document : referencedDocuments(alertmanager, *file, "templates")) {
+    for (const deploy::SourceDocument* document : deploy::referencedDocuments(alertmanager, *file, "templates")) {
         defined.emplace(fileNameOf(document->location.file));
         for (const char* keyword : {"define", "block"})
             defined.merge(findTemplateNames(document->text, keyword));
     }
     const auto defaults = halab::alertmanager::Templates::defaults({.traits = halab::alertmanager::newestRelease()});
-    std::erase_if(out, [&](const SourceValue& name) {
+    std::erase_if(out, [&](const deploy::SourceValue& name) {
         const auto expanded = defaults->text("{{ template \"" + name.value + "\" }}", {});
         return defined.contains(name.value) || expanded || !expanded.error().message.ends_with("not defined");
     });
     return out;
 }
 
-bool wereAllTemplatesRead(const DeployedServer& alertmanager)
+bool wereAllTemplatesRead(const deploy::DeployedServer& alertmanager)
 {
-    const ServerFile* file = configurationFile(alertmanager);
+    const deploy::ServerFile* file = deploy::configurationFile(alertmanager);
     if (file == nullptr)
         return false;
-    const auto documents = referencedDocuments(alertmanager, *file, "templates");
-    return documents.size() >= itemsOf(memberOf(file->document.root.get(), "templates")).size() &&
-        std::ranges::all_of(documents, &SourceDocument::known) &&
+    const auto documents = deploy::referencedDocuments(alertmanager, *file, "templates");
+    return documents.size() >= deploy::itemsOf(deploy::memberOf(file->document.root.get(), "templates")).size() &&
+        std::ranges::all_of(documents, &deploy::SourceDocument::known) &&
         (alertmanager.operatorGeneratedFiles.empty() || !documents.empty());
 }
 
@@ -124,4 +124,4 @@ const LintRule receiverOnLocalhost{
     .check = checkReceiverOnLocalhost,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -6,12 +6,12 @@
 
 #include <vector>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 /// Returns the templates that the receivers of `alertmanager` use, and that no file which was read defines.
-std::vector<SourceValue> findUndefinedTemplates(const DeployedServer& alertmanager);
+std::vector<deploy::SourceValue> findUndefinedTemplates(const deploy::DeployedServer& alertmanager);
 
 /// Returns true if each pattern under `templates` matches files, and all of them were read.
-bool wereAllTemplatesRead(const DeployedServer& alertmanager);
+bool wereAllTemplatesRead(const deploy::DeployedServer& alertmanager);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

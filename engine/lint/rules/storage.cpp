@@ -12,15 +12,15 @@
 #include <map>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 void checkSharedDataFolder(const DeploymentView& view, RuleReporter& report)
 {
-    std::map<std::pair<ServerKind, std::string>, const DeployedServer*> owners;
-    for (const DeployedServer& server : view.deployment().servers) {
-        if (server.kind == ServerKind::Other || server.storage.identity.empty())
+    std::map<std::pair<deploy::ServerKind, std::string>, const deploy::DeployedServer*> owners;
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        if (server.kind == deploy::ServerKind::Other || server.storage.identity.empty())
             continue;
         const auto [owner, isNew] = owners.emplace(std::pair{server.kind, server.storage.identity}, &server);
         if (!isNew)
@@ -35,11 +35,12 @@ void checkSharedDataFolder(const DeploymentView& view, RuleReporter& report)
 void checkStorageNotPersistent(const DeploymentView& view, RuleReporter& report)
 {
     std::set<std::string> resources; // to report only one pod per resource
-    for (const DeployedServer& server : view.deployment().servers) {
-        if (server.kind == ServerKind::Other || server.storage.outlivesServer != Tristate::No || isAgent(server) ||
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        if (server.kind == deploy::ServerKind::Other || server.storage.outlivesServer != deploy::Tristate::No ||
+            isAgent(server) ||
             (!server.resource.empty() && !resources.insert(server.site + "/" + server.resource).second))
             continue;
-        const std::string lostData = server.kind == ServerKind::Prometheus
+        const std::string lostData = server.kind == deploy::ServerKind::Prometheus
             ? I18n::tr("its samples")
             : I18n::tr("its silences and notification log");
         const std::string messageTemplate = server.storage.isAnonymousVolume
@@ -50,28 +51,29 @@ void checkStorageNotPersistent(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-bool hasConfigExtension(const ServerFile& file)
+bool hasConfigExtension(const deploy::ServerFile& file)
 {
     return std::ranges::any_of(std::array<std::string_view, 5>{".yml", ".yaml", ".rules", ".json", ".tmpl"},
         [&](std::string_view extension) { return file.path.ends_with(extension); });
 }
 
 /// Returns true for a Docker Swarm task. Swarm mounts copies of files, which change only when the service is updated.
-bool isInSwarm(const DeploymentView& view, const DeployedServer& server)
+bool isInSwarm(const DeploymentView& view, const deploy::DeployedServer& server)
 {
-    const WorkloadResource* resource = view.resourceOf(server);
+    const deploy::WorkloadResource* resource = view.resourceOf(server);
     return server.machine.empty() && (resource == nullptr || !resource->isKubernetes);
 }
 
 void checkFileMountedAlone(const DeploymentView& view, RuleReporter& report)
 {
     std::set<std::string> resources;
-    for (const DeployedServer& server : view.deployment().servers) {
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         const bool isNew = server.resource.empty() || resources.insert(server.site + "/" + server.resource).second;
-        if (server.kind == ServerKind::Other || !isNew || isInSwarm(view, server))
+        if (server.kind == deploy::ServerKind::Other || !isNew || isInSwarm(view, server))
             continue;
-        const auto file = std::ranges::find_if(server.files,
-            [](const ServerFile& candidate) { return candidate.isMountedAlone && hasConfigExtension(candidate); });
+        const auto file = std::ranges::find_if(server.files, [](const deploy::ServerFile& candidate) {
+            return candidate.isMountedAlone && hasConfigExtension(candidate);
+        });
         if (file != server.files.end())
             report.add(file->mountLocation,
                 formatMessage(
@@ -82,8 +84,9 @@ void checkFileMountedAlone(const DeploymentView& view, RuleReporter& report)
 
 void checkNetworkFileSystem(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers)
-        if (server.kind == ServerKind::Prometheus && server.storage.isNetworkFileSystem == Tristate::Yes)
+    for (const deploy::DeployedServer& server : view.deployment().servers)
+        if (server.kind == deploy::ServerKind::Prometheus &&
+            server.storage.isNetworkFileSystem == deploy::Tristate::Yes)
             report.add(server.storage.location,
                 formatMessage(I18n::tr("%1 stores its samples on a network file system, which can damage them."),
                     asSubject(server.name)));
@@ -92,7 +95,7 @@ void checkNetworkFileSystem(const DeploymentView& view, RuleReporter& report)
 void checkKilledWhileReplaying(const DeploymentView& view, RuleReporter& report)
 {
     constexpr auto startupTimeMin = std::chrono::minutes{5};
-    for (const DeployedServer* server : view.deployment().serversOfKind(ServerKind::Prometheus))
+    for (const deploy::DeployedServer* server : view.deployment().serversOfKind(deploy::ServerKind::Prometheus))
         if (const auto& limit = server->startupDeadline; limit && limit->time < startupTimeMin)
             report.add({server}, limit->location,
                 formatText(I18n::tr("This %1 restarts a Prometheus that is not ready about %2 after its start. If "
@@ -114,7 +117,7 @@ const LintRule sharedDataFolder{
     .isMeasured = true,
     .fix = I18n::trNoop("Give each server its own volume. In Kubernetes, use volumeClaimTemplates."),
     .evidence = "HC#1471 P#4761 P#9029 PO#855",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Storage)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Storage)}),
     .check = checkSharedDataFolder,
     .isMaskedByLab = true,
     .breaksLessons = true,
@@ -122,10 +125,10 @@ const LintRule sharedDataFolder{
 };
 
 constexpr auto storageNotPersistentAdvice = std::to_array<SyntaxAdvice>({
-    {ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set storage.volumeClaimTemplate.")},
-    {ServerSyntax::Workload,
+    {deploy::ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set storage.volumeClaimTemplate.")},
+    {deploy::ServerSyntax::Workload,
         I18n::trNoop("Run %1 as a StatefulSet with volumeClaimTemplates, and mount the volume at %2.")},
-    {ServerSyntax::Compose, I18n::trNoop("Below volumes of the %1 service, mount a named volume at %2.")},
+    {deploy::ServerSyntax::Compose, I18n::trNoop("Below volumes of the %1 service, mount a named volume at %2.")},
 });
 
 const LintRule storageNotPersistent{
@@ -136,7 +139,7 @@ const LintRule storageNotPersistent{
                    "Prometheus loses its samples with the pod.",
     .fix = I18n::trNoop("Store the data on a volume. With prometheus-operator, set storage in the resource."),
     .evidence = "AM#1673 AM#2654 HC#335 https://github.com/GoogleCloudPlatform/prometheus-engine/issues/685",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Storage)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Storage)}),
     .check = checkStorageNotPersistent,
     .chartAdvice = {.stackPrometheus = "prometheusSpec: {storageSpec: {volumeClaimTemplate: {spec: {resources: "
                                        "{requests: {storage: 50Gi}}}}}}",
@@ -156,7 +159,7 @@ const LintRule fileMountedAlone{
         "server of the pair still runs with the old rules.",
     .fix = I18n::trNoop("Mount the folder that contains the file."),
     .evidence = "P#2544 https://github.com/vonrobak/fedora-homelab-containers/issues/276",
-    .requirements = RuleRequirements({needs::both(ServerAspect::Storage)}),
+    .requirements = RuleRequirements({needs::both(deploy::ServerAspect::Storage)}),
     .check = checkFileMountedAlone,
 };
 
@@ -167,7 +170,7 @@ const LintRule networkFileSystem{
     .consequence = "File locks fail, and blocks are damaged.",
     .fix = I18n::trNoop("Use a block device or a local disk."),
     .evidence = "P#1600 P#2805",
-    .requirements = RuleRequirements({needs::prometheus(ServerAspect::Storage)}),
+    .requirements = RuleRequirements({needs::prometheus(deploy::ServerAspect::Storage)}),
     .check = checkNetworkFileSystem,
 };
 
@@ -189,4 +192,4 @@ const LintRule killedWhileReplaying{
     .chartAdvice = {.stackPrometheus = "prometheusSpec: {maximumStartupDurationSeconds: 900}"},
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

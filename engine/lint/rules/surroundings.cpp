@@ -8,14 +8,14 @@
 
 #include <algorithm>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 void checkOperatorRefusesKey(const DeploymentView& view, RuleReporter& report)
 {
-    for (const IgnoredSetting& ignored : view.deployment().ignoredSettings)
-        if (ignored.reason == IgnoredSetting::Reason::RefusedByOperator)
+    for (const deploy::IgnoredSetting& ignored : view.deployment().ignoredSettings)
+        if (ignored.reason == deploy::IgnoredSetting::Reason::RefusedByOperator)
             report.add(ignored.key.location,
                 formatText(I18n::tr("prometheus-operator 0.93 does not know %1, and refuses the whole configuration."),
                     {ignored.key.value}));
@@ -23,8 +23,8 @@ void checkOperatorRefusesKey(const DeploymentView& view, RuleReporter& report)
 
 void checkNamespaceMatcher(const DeploymentView& view, RuleReporter& report)
 {
-    for (const IgnoredSetting& ignored : view.deployment().ignoredSettings)
-        if (ignored.reason == IgnoredSetting::Reason::NamespaceMatcher)
+    for (const deploy::IgnoredSetting& ignored : view.deployment().ignoredSettings)
+        if (ignored.reason == deploy::IgnoredSetting::Reason::NamespaceMatcher)
             report.add(ignored.key.location,
                 formatText(I18n::tr("%1 has no namespace label, so this route never matches it."),
                     {(ignored.subject.empty() ? I18n::tr("An alert") : ignored.subject)}));
@@ -32,23 +32,23 @@ void checkNamespaceMatcher(const DeploymentView& view, RuleReporter& report)
 
 void checkChartIgnoresValue(const DeploymentView& view, RuleReporter& report)
 {
-    for (const IgnoredSetting& ignored : view.deployment().ignoredSettings)
-        if (ignored.reason == IgnoredSetting::Reason::NotReadByChart)
+    for (const deploy::IgnoredSetting& ignored : view.deployment().ignoredSettings)
+        if (ignored.reason == deploy::IgnoredSetting::Reason::NotReadByChart)
             report.add(ignored.key.location,
                 formatText(I18n::tr("The chart ignores %1 here and uses its default values."), {ignored.key.value}));
 }
 
 /// Describes where other machines can reach the web port. Returns an empty string if the files show no such address.
-std::string exposedWebAddress(const DeployedServer& server)
+std::string exposedWebAddress(const deploy::DeployedServer& server)
 {
     const auto port = webPortOf(server);
-    for (const PublishedPort& mapping : server.publishedPorts)
+    for (const deploy::PublishedPort& mapping : server.publishedPorts)
         if (mapping.port == port && mapping.tcp && !isLoopback(mapping.address))
             return (mapping.address.empty() ? I18n::tr("port ") : mapping.address + ":") +
                 std::to_string(mapping.hostPort == 0 ? port : mapping.hostPort);
     if (isContainer(server) && !isOnHostNetwork(server))
         return {};
-    const SourceValue* flagValue = server.flag("web.listen-address");
+    const deploy::SourceValue* flagValue = server.flag("web.listen-address");
     const std::string host = flagValue == nullptr ? std::string() : parseHostAndPort(flagValue->value).host;
     return isLoopback(host) || !server.areFlagsKnown
         ? std::string()
@@ -57,12 +57,12 @@ std::string exposedWebAddress(const DeployedServer& server)
 
 void checkLifecycleApiExposed(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& server : view.deployment().servers) {
-        if (server.kind != ServerKind::Prometheus || server.flag("web.config.file") != nullptr)
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        if (server.kind != deploy::ServerKind::Prometheus || server.flag("web.config.file") != nullptr)
             continue;
         const std::string address = exposedWebAddress(server);
         for (const std::string_view name : {"web.enable-lifecycle", "web.enable-admin-api"}) {
-            const SourceValue* flagValue = server.flag(name);
+            const deploy::SourceValue* flagValue = server.flag(name);
             if (flagValue == nullptr || flagValue->value == "false" || address.empty())
                 continue;
             const FindingMessage action = name == "web.enable-lifecycle"
@@ -129,9 +129,9 @@ const LintRule lifecycleApiExposed{
     .consequence = "One request stops a server, and two requests stop the pair.",
     .fix = I18n::trNoop("Remove the flag, and reload Prometheus with SIGHUP."),
     .evidence = "https://prometheus.io/docs/operating/security/",
-    .requirements = RuleRequirements(
-        {needs::prometheus(ServerAspect::Flags, "web.listen-address"), needs::prometheus(ServerAspect::Network)}),
+    .requirements = RuleRequirements({needs::prometheus(deploy::ServerAspect::Flags, "web.listen-address"),
+        needs::prometheus(deploy::ServerAspect::Network)}),
     .check = checkLifecycleApiExposed,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -12,7 +12,7 @@
 #include <optional>
 #include <set>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
@@ -27,31 +27,32 @@ bool mayProduceOtherJobs(const yaml::Node& node)
         });
 }
 
-bool mayReceiveSamples(const DeployedServer& server)
+bool mayReceiveSamples(const deploy::DeployedServer& server)
 {
-    return std::ranges::any_of(server.flags,
-        [](const ServerFlag& flag) { return (flag.name + flag.value.value).find("-receiver") != std::string::npos; });
+    return std::ranges::any_of(server.flags, [](const deploy::ServerFlag& flag) {
+        return (flag.name + flag.value.value).find("-receiver") != std::string::npos;
+    });
 }
 
 /// A scrape job with the metric relabelling rules that depend only on the metric's name.
 struct NameFilteredJob {
-    ScrapeJob job;
+    deploy::ScrapeJob job;
     prometheus::RelabelConfigs filters;
 };
 
 /// Returns the jobs of `server`, or std::nullopt if it may store series of other jobs.
-std::optional<std::vector<NameFilteredJob>> listFilteredJobs(const DeployedServer& server)
+std::optional<std::vector<NameFilteredJob>> listFilteredJobs(const deploy::DeployedServer& server)
 {
-    const ServerFile* file = configurationFile(server);
+    const deploy::ServerFile* file = deploy::configurationFile(server);
     if (file == nullptr || !file->document.root || !server.prometheus->areJobsKnown ||
         server.prometheus->jobs.empty() || mayReceiveSamples(server) || mayProduceOtherJobs(*file->document.root))
         return std::nullopt;
     std::vector<NameFilteredJob> out;
-    for (const yaml::Node& node : itemsOf(memberOf(file->document.root.get(), "scrape_configs"))) {
+    for (const yaml::Node& node : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "scrape_configs"))) {
         NameFilteredJob& entry = out.emplace_back();
-        entry.job.name = scalarOf(memberOf(&node, "job_name"), {});
-        entry.filters =
-            readRelabelling(memberOf(&node, "metric_relabel_configs")).value_or(prometheus::RelabelConfigs());
+        entry.job.name = deploy::scalarOf(deploy::memberOf(&node, "job_name"), {});
+        entry.filters = deploy::readRelabelling(deploy::memberOf(&node, "metric_relabel_configs"))
+                            .value_or(prometheus::RelabelConfigs());
         if (std::ranges::count(entry.filters, model::metricNameLabel, &prometheus::RelabelConfig::targetLabel) > 0)
             entry.filters.clear();
         std::erase_if(entry.filters, [](const auto& rule) {
@@ -61,8 +62,8 @@ std::optional<std::vector<NameFilteredJob>> listFilteredJobs(const DeployedServe
     return out;
 }
 
-bool mayStoreSeries(
-    const PrometheusSetup& setup, const std::vector<NameFilteredJob>& jobs, const promql::VectorSelector& selector)
+bool mayStoreSeries(const deploy::PrometheusSetup& setup, const std::vector<NameFilteredJob>& jobs,
+    const promql::VectorSelector& selector)
 {
     const std::string& name = selector.name;
     if (name.empty() || name.starts_with("ALERTS") || name.find(':') != std::string::npos ||
@@ -78,12 +79,12 @@ bool mayStoreSeries(
 void checkSeriesNotScraped(const DeploymentView& view, RuleReporter& report)
 {
     std::set<std::string> live;
-    std::vector<const AlertRule*> dead;
-    for (const DeployedServer& server : view.deployment().servers) {
+    std::vector<const deploy::AlertRule*> dead;
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         const auto jobs = listFilteredJobs(server);
-        for (const AlertRule& alert : server.prometheus->alerts) {
+        for (const deploy::AlertRule& alert : server.prometheus->alerts) {
             const std::string& text = alert.expression.value;
             const bool needsSeries =
                 text.find("absent") == std::string::npos && text.find("vector") == std::string::npos;
@@ -99,7 +100,7 @@ void checkSeriesNotScraped(const DeploymentView& view, RuleReporter& report)
                 dead.push_back(&alert);
         }
     }
-    for (const AlertRule* alert : dead)
+    for (const deploy::AlertRule* alert : dead)
         if (!live.contains(alert->expression.value))
             report.add(alert->expression.location,
                 formatText(I18n::tr("%1 cannot fire, because no scrape job stores the series that it selects."),
@@ -119,4 +120,4 @@ const LintRule seriesNotScraped{
     .check = checkSeriesNotScraped,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

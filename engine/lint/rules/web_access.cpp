@@ -8,56 +8,59 @@
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 namespace {
 
 /// Returns the YAML of `entry`, or nullptr if an operator generates it.
-const yaml::Node* findAlertingEntryNode(const DeployedServer& server, const AlertmanagerTargets& entry)
+const yaml::Node* findAlertingEntryNode(const deploy::DeployedServer& server, const deploy::AlertmanagerTargets& entry)
 {
-    const ServerFile* file = configurationFile(server);
+    const deploy::ServerFile* file = deploy::configurationFile(server);
     if (file == nullptr || server.isOperatorManaged)
         return nullptr;
-    for (const yaml::Node& node : itemsOf(memberOf(memberOf(file->document.root.get(), "alerting"), "alertmanagers")))
-        if (locationOf(node, entry.location.file) == entry.location)
+    for (const yaml::Node& node :
+        deploy::itemsOf(deploy::memberOf(deploy::memberOf(file->document.root.get(), "alerting"), "alertmanagers")))
+        if (deploy::locationOf(node, entry.location.file) == entry.location)
             return &node;
     return nullptr;
 }
 
 /// Returns whether the client settings `client` have a login that `users` accepts.
-Tristate hasValidLogin(const yaml::Node& client, const yaml::Node& users)
+deploy::Tristate hasValidLogin(const yaml::Node& client, const yaml::Node& users)
 {
     constexpr std::string_view bcryptCostMax = "12"; // each further step doubles the time of the comparison
-    const auto* login = memberOf(&client, "basic_auth");
+    const auto* login = deploy::memberOf(&client, "basic_auth");
     if (login == nullptr)
-        return memberOf(&client, "http_headers") == nullptr ? Tristate::No : Tristate::Unknown;
+        return deploy::memberOf(&client, "http_headers") == nullptr ? deploy::Tristate::No : deploy::Tristate::Unknown;
     const auto isLiteral = [](const std::string& text) {
         return !text.empty() && text.find_first_of("${<") == std::string::npos;
     };
-    const std::string user = scalarOf(memberOf(login, "username"), {}).value,
-                      password = scalarOf(memberOf(login, "password"), {}).value;
-    if (!isLiteral(user) || isTemplate(canonicalYaml(users)))
-        return Tristate::Unknown;
-    const auto* hash = memberOf(&users, user);
+    const std::string user = deploy::scalarOf(deploy::memberOf(login, "username"), {}).value,
+                      password = deploy::scalarOf(deploy::memberOf(login, "password"), {}).value;
+    if (!isLiteral(user) || deploy::isTemplate(deploy::canonicalYaml(users)))
+        return deploy::Tristate::Unknown;
+    const auto* hash = deploy::memberOf(&users, user);
     if (hash == nullptr)
-        return Tristate::No;
+        return deploy::Tristate::No;
     if (!isLiteral(password) || !web::checkBcryptHash(hash->scalar) || hash->scalar.substr(4, 2) > bcryptCostMax)
-        return Tristate::Unknown;
-    return web::matchesBcrypt(hash->scalar, password) ? Tristate::Yes : Tristate::No;
+        return deploy::Tristate::Unknown;
+    return web::matchesBcrypt(hash->scalar, password) ? deploy::Tristate::Yes : deploy::Tristate::No;
 }
 
 void checkAlertsNotAccepted(const DeploymentView& view, RuleReporter& report)
 {
-    for (const DeployedServer& from : view.deployment().servers) {
+    for (const deploy::DeployedServer& from : view.deployment().servers) {
         if (!from.prometheus || view.deployment().isRunning)
             continue;
-        for (const AlertmanagerTargets& entry : from.prometheus->alertmanagers) {
+        for (const deploy::AlertmanagerTargets& entry : from.prometheus->alertmanagers) {
             if (!entry.discoveryProblem.empty())
                 report.add({&from}, entry.location, entry.discoveryProblem);
             for (const auto* targets : {&entry.targets.staticTargets, &entry.targets.dnsTargets})
-                for (const SourceValue& target : *targets)
-                    for (const DeployedServer* to : view.resolveAddress(from, target, ServerKind::Alertmanager).servers)
-                        if (const auto access = checkAlertAccess(from, entry, *to); access.isAccepted == Tristate::No)
+                for (const deploy::SourceValue& target : *targets)
+                    for (const deploy::DeployedServer* to :
+                        view.resolveAddress(from, target, deploy::ServerKind::Alertmanager).servers)
+                        if (const auto access = checkAlertAccess(from, entry, *to);
+                            access.isAccepted == deploy::Tristate::No)
                             report.add({&from, to}, access.location, access.problem).fix = access.fix;
         }
     }
@@ -65,37 +68,38 @@ void checkAlertsNotAccepted(const DeploymentView& view, RuleReporter& report)
 
 } // namespace
 
-AlertAccess checkAlertAccess(const DeployedServer& from, const AlertmanagerTargets& entry, const DeployedServer& to)
+AlertAccess checkAlertAccess(
+    const deploy::DeployedServer& from, const deploy::AlertmanagerTargets& entry, const deploy::DeployedServer& to)
 {
     const auto refuse = [&](const std::string& problem, const std::string& fix, const SourceLocation& location) {
         return AlertAccess{
-            Tristate::No, formatMessage(problem, asSubject(from.name), asSubject(to.name)), fix, location};
+            deploy::Tristate::No, formatMessage(problem, asSubject(from.name), asSubject(to.name)), fix, location};
     };
     if (const auto policy = to.blockedSenders.find(from.name); policy != to.blockedSenders.end())
         return refuse(I18n::tr("A NetworkPolicy blocks the alerts from %1 to %2."),
             formatText(I18n::tr("Allow TCP port %1 from the Prometheus pods to the Alertmanager pods."),
                 {std::to_string(webPortOf(to))}),
             policy->second);
-    const SourceValue* path = to.flag("web.config.file");
+    const deploy::SourceValue* path = to.flag("web.config.file");
     if (path == nullptr || path->value.empty() || to.isOperatorManaged)
         return {};
-    const ServerFile* file = to.file(path->value);
+    const deploy::ServerFile* file = to.file(path->value);
     const yaml::Node* client = findAlertingEntryNode(from, entry);
     if (file == nullptr || !file->document.root || client == nullptr || entry.relabelsTargets)
-        return {.isAccepted = Tristate::Unknown};
-    const bool hasTls = memberOf(file->document.root.get(), "tls_server_config") != nullptr;
+        return {.isAccepted = deploy::Tristate::Unknown};
+    const bool hasTls = deploy::memberOf(file->document.root.get(), "tls_server_config") != nullptr;
     if (entry.scheme == (hasTls ? "http" : "https"))
         return refuse(hasTls ? I18n::tr("%2 requires TLS, but %1 sends its alerts by HTTP.")
                              : I18n::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
             formatText(I18n::tr("Set scheme: %1 in this entry."), {hasTls ? "https" : "http"}), entry.location);
-    const auto* users = memberOf(file->document.root.get(), "basic_auth_users");
-    const Tristate hasLogin =
-        users == nullptr || users->members.empty() ? Tristate::Yes : hasValidLogin(*client, *users);
-    if (hasLogin == Tristate::No)
+    const auto* users = deploy::memberOf(file->document.root.get(), "basic_auth_users");
+    const deploy::Tristate hasLogin =
+        users == nullptr || users->members.empty() ? deploy::Tristate::Yes : hasValidLogin(*client, *users);
+    if (hasLogin == deploy::Tristate::No)
         return refuse(I18n::tr("%2 requires a login that %1 does not have, so it refuses all alerts."),
             I18n::tr("Give this entry a basic_auth that matches basic_auth_users in the web configuration."),
             entry.location);
-    return {.isAccepted = hasTls ? Tristate::Unknown : hasLogin};
+    return {.isAccepted = hasTls ? deploy::Tristate::Unknown : hasLogin};
 }
 
 const LintRule alertsNotAccepted{
@@ -110,4 +114,4 @@ const LintRule alertsNotAccepted{
     .check = checkAlertsNotAccepted,
 };
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

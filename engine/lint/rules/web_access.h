@@ -8,16 +8,18 @@
 
 #include <string>
 
-namespace halab::deploy::lint {
+namespace halab::lint {
 
 struct AlertAccess {
-    Tristate isAccepted = Tristate::Yes; ///< Unknown if it depends on a password or certificate that was not checked.
+    deploy::Tristate isAccepted =
+        deploy::Tristate::Yes; ///< Unknown if it depends on a password or certificate that was not checked.
     FindingMessage problem = {}; ///< Set if the alerts are refused, like `fix`.
     std::string fix = {};
     SourceLocation location = {};
 };
 
 /// Compares `entry` of the Prometheus `from` with the NetworkPolicies and the --web.config.file of `to`.
-AlertAccess checkAlertAccess(const DeployedServer& from, const AlertmanagerTargets& entry, const DeployedServer& to);
+AlertAccess checkAlertAccess(
+    const deploy::DeployedServer& from, const deploy::AlertmanagerTargets& entry, const deploy::DeployedServer& to);
 
-} // namespace halab::deploy::lint
+} // namespace halab::lint

@@ -16,7 +16,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -38,12 +38,12 @@ public:
     {
     }
 
-    Result<deploy::ClusterFiles> buildLabFiles(const std::string& title);
-    Result<deploy::DrillInput> buildDrillInput();
+    Result<convert::ClusterFiles> buildLabFiles(const std::string& title);
+    Result<rootcause::DrillInput> buildDrillInput();
 
 private:
     /// Builds the lab nodes, including the faults that the real servers have.
-    Result<deploy::ClusterNodes> buildNodes();
+    Result<convert::ClusterNodes> buildNodes();
     std::string allocateNodeName(const ObservedServer& observed);
     void addPrometheus(const ObservedServer& observed, ServerFacts facts);
     void addAlertmanager(const ObservedServer& observed, ServerFacts facts);
@@ -67,7 +67,7 @@ private:
     std::set<std::string> m_downInstanceLabels;
     std::set<std::string> m_usedNames;
     /// Messages for the user about how the copy relates to the real cluster.
-    deploy::ClusterNotes m_notes;
+    convert::ClusterNotes m_notes;
 };
 
 /// Returns a unique node name, such as "prometheus-1" for "prometheus-1.example.org". IP and loopback addresses get a
@@ -75,7 +75,7 @@ private:
 std::string ClusterCopyBuilder::allocateNodeName(const ObservedServer& observed)
 {
     const auto& host = observed.address.host();
-    const bool isName = !deploy::lint::isIpLiteral(host) && !deploy::lint::isLoopback(host);
+    const bool isName = !lint::isIpLiteral(host) && !lint::isLoopback(host);
     const std::string kind = observed.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
     auto name = isName ? host.substr(0, host.find('.')) : kind + "-1";
     for (int number = 2; !m_usedNames.insert(name).second; ++number)
@@ -167,8 +167,8 @@ DeployedServer* ClusterCopyBuilder::findAlertmanagerAt(const ServerAddress& addr
     const auto matchesAddress = [&](const CopiedAlertmanager& member) {
         const auto& facts = member.facts;
         const auto ownPeer = std::ranges::find(facts.peers, facts.peerName, &PeerFact::name);
-        const bool isOwnAddress = ownPeer != facts.peers.end() && !deploy::lint::isLoopback(address.host()) &&
-            deploy::lint::parseHostAndPort(ownPeer->address).host == address.host();
+        const bool isOwnAddress = ownPeer != facts.peers.end() && !lint::isLoopback(address.host()) &&
+            lint::parseHostAndPort(ownPeer->address).host == address.host();
         const Url& queried = member.observed->address.url;
         return (queried.host == address.host() && queried.portOrDefault() == address.url.portOrDefault() &&
                    (queried.path == address.url.path || queried.path.empty() || address.url.path.empty())) ||
@@ -207,7 +207,7 @@ void ClusterCopyBuilder::assignAlertmanagerUrl(const std::string& url)
         appendFlag(*server, "web.listen-address", address->host() + ":" + port);
     if (server->flag("web.route-prefix") == nullptr && !address->url.path.empty())
         appendFlag(*server, "web.route-prefix", address->url.path);
-    if (deploy::lint::isLoopback(address->host()))
+    if (lint::isLoopback(address->host()))
         for (DeployedServer& candidate : m_deployment.servers)
             candidate.machine = localMachineName;
 }
@@ -224,11 +224,11 @@ void ClusterCopyBuilder::configurePeers()
         if (server->names.empty())
             appendFlag(*server, "web.listen-address", ":" + std::to_string(queried.url.portOrDefault()));
         server->names.push_back(server->name);
-        if (!deploy::lint::isLoopback(queried.host()))
+        if (!lint::isLoopback(queried.host()))
             server->names.push_back(queried.host());
         std::set<std::string> taken;
         for (const CopiedAlertmanager& other : m_alertmanagers)
-            if (const auto node = deploy::claimNodeName(other.name, taken); m_alertmanagers.size() > 1)
+            if (const auto node = convert::claimNodeName(other.name, taken); m_alertmanagers.size() > 1)
                 appendFlag(*server, "cluster.peer", node + ":9094");
         if (member.facts.peers.size() > m_alertmanagers.size())
             m_notes.push_back(formatText(I18n::tr("The cluster has %1 Alertmanagers, but only %2 were copied."),
@@ -241,9 +241,7 @@ void ClusterCopyBuilder::configurePeers()
 
 void ClusterCopyBuilder::connectServers()
 {
-    const auto isLocal = [](const ObservedServer& observed) {
-        return deploy::lint::isLoopback(observed.address.host());
-    };
+    const auto isLocal = [](const ObservedServer& observed) { return lint::isLoopback(observed.address.host()); };
     for (DeployedServer& server : m_deployment.servers) {
         server.areNamesKnown = server.areFlagsKnown = true; // Missing values are filled in below.
         server.machine = std::ranges::all_of(m_observation.servers, isLocal) ? localMachineName : "";
@@ -253,7 +251,7 @@ void ClusterCopyBuilder::connectServers()
             if (server.prometheus)
                 for (const auto& managers : server.prometheus->alertmanagers)
                     for (const auto& address : managers.targets.staticTargets)
-                        if (address.value.find(deploy::unreachableHostSuffix) == std::string::npos)
+                        if (address.value.find(convert::unreachableHostSuffix) == std::string::npos)
                             m_reachableAlertmanagerUrls.insert("http://" + address.value +
                                 (managers.pathPrefix.starts_with('/') ? "" : "/") + managers.pathPrefix);
     // Assign the URLs that match a specific Alertmanager first.
@@ -283,7 +281,7 @@ std::set<std::string> constantAlertNames(const deploy::Deployment& deployment)
     return out;
 }
 
-Result<deploy::ClusterNodes> ClusterCopyBuilder::buildNodes()
+Result<convert::ClusterNodes> ClusterCopyBuilder::buildNodes()
 {
     m_deployment.isRunning = true;
     for (const ObservedServer& observed : m_observation.servers) {
@@ -296,48 +294,48 @@ Result<deploy::ClusterNodes> ClusterCopyBuilder::buildNodes()
                                                 : addAlertmanager(observed, extractFacts(observed));
     }
     connectServers();
-    auto cluster = deploy::makeClusterNodes(m_deployment);
+    auto cluster = convert::makeClusterNodes(m_deployment);
     HALAB_TRY(cluster);
     const auto faults = copyFaults(m_alertmanagers, *cluster);
     m_notes.insert(m_notes.begin(), faults.begin(), faults.end());
     return cluster;
 }
 
-Result<deploy::DrillInput> ClusterCopyBuilder::buildDrillInput()
+Result<rootcause::DrillInput> ClusterCopyBuilder::buildDrillInput()
 {
     auto cluster = buildNodes();
     HALAB_TRY(cluster);
     cluster->notes.insert(cluster->notes.begin(), m_notes.begin(), m_notes.end());
     cluster->notes.push_back(I18n::tr("The alerts that fire now and the silences are not part of the drill."));
-    return deploy::makeDrillInput(std::move(m_deployment), std::move(*cluster));
+    return rootcause::makeDrillInput(std::move(m_deployment), std::move(*cluster));
 }
 
-Result<deploy::ClusterFiles> ClusterCopyBuilder::buildLabFiles(const std::string& title)
+Result<convert::ClusterFiles> ClusterCopyBuilder::buildLabFiles(const std::string& title)
 {
     auto cluster = buildNodes();
     HALAB_TRY(cluster);
     const auto notes = std::exchange(cluster->notes, m_notes);
     copySilences(m_alertmanagers, m_observation.startedAt, *cluster);
     const auto constant = constantAlertNames(m_deployment);
-    deploy::silenceSpuriousAlerts(*cluster, [&](const std::string& alert, const std::string& labels) {
+    convert::silenceSpuriousAlerts(*cluster, [&](const std::string& alert, const std::string& labels) {
         const auto hasLabel = [&](const std::string& label) { return labels.find(label) != std::string::npos; };
         return !constant.contains(alert) && !m_activeAlertLabels.contains(labels) &&
             std::ranges::none_of(m_downInstanceLabels, hasLabel);
     });
     cluster->notes.insert(cluster->notes.end(), notes.begin(), notes.end());
-    return deploy::toLabFolder(*cluster, title);
+    return convert::toLabFolder(*cluster, title);
 }
 
 } // namespace
 
-Result<deploy::ClusterFiles> copyClusterAsLab(const ClusterObservation& observation, const std::string& title)
+Result<convert::ClusterFiles> copyClusterAsLab(const ClusterObservation& observation, const std::string& title)
 {
     return ClusterCopyBuilder(observation, true).buildLabFiles(title);
 }
 
-Result<deploy::DrillInput> copyClusterForDrill(const ClusterObservation& observation)
+Result<rootcause::DrillInput> copyClusterForDrill(const ClusterObservation& observation)
 {
     return ClusterCopyBuilder(observation, false).buildDrillInput();
 }
 
-} // namespace halab::running
+} // namespace halab::observe

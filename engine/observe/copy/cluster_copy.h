@@ -11,14 +11,14 @@
 
 #include <string>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Returns the files of a lab that reproduces the observed cluster. Whatever the servers do not report is filled in,
 /// and listed in the result's notes for the user. Returns an error if the deployment cannot be converted to lab nodes.
-Result<deploy::ClusterFiles> copyClusterAsLab(const ClusterObservation& observation, const std::string& title);
+Result<convert::ClusterFiles> copyClusterAsLab(const ClusterObservation& observation, const std::string& title);
 
 /// Returns a copy of the observed cluster as input for a drill (a simulation of failures), which supplies its own
 /// alerts and silences. Source locations in the copy refer to the servers' web pages.
-Result<deploy::DrillInput> copyClusterForDrill(const ClusterObservation& observation);
+Result<rootcause::DrillInput> copyClusterForDrill(const ClusterObservation& observation);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <set>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -65,7 +65,7 @@ std::string withListedFile(const std::string& configuration, const std::string& 
 } // namespace
 
 std::string makeFiringAlertRules(
-    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes)
+    const PrometheusFacts& facts, const std::string& serverName, convert::ClusterNotes& notes)
 {
     std::string out;
     std::size_t count = 0;
@@ -165,4 +165,4 @@ std::string withTemplateFile(const std::string& configuration, const std::string
     return withListedFile(configuration, "templates", path);
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Applies `change` to a configuration and returns the new text. If parsing or editing fails, returns the configuration
 /// unchanged. An invalid configuration is reported later, when it is loaded.
@@ -20,7 +20,7 @@ std::string editConfiguration(const std::string& configuration, const std::funct
 /// Returns prometheus.yml with service discovery replaced by static lists of the discovered targets and Alertmanagers.
 /// An address that the real server cannot reach is made unreachable in the copy, too. Describes the changes in `notes`.
 std::string configWithStaticTargets(
-    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes);
+    const PrometheusFacts& facts, const std::string& serverName, convert::ClusterNotes& notes);
 
 /// The name of the rule group that makeFiringAlertRules() generates.
 inline constexpr std::string_view firingRuleGroupName = "fired when this cluster was copied";
@@ -29,7 +29,7 @@ inline constexpr std::string_view firingRuleGroupName = "fired when this cluster
 /// immediately. At most 500 alerts are copied. Alerts with a constant expression are skipped, because their original
 /// rule fires anyway. Returns an empty string if there are no alerts to copy.
 std::string makeFiringAlertRules(
-    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes);
+    const PrometheusFacts& facts, const std::string& serverName, convert::ClusterNotes& notes);
 /// Returns the configuration with `path` added to `rule_files`.
 std::string withRuleFile(const std::string& configuration, const std::string& path);
 
@@ -49,4 +49,4 @@ std::string makeStandInTemplates(const std::string& configuration);
 /// Returns the configuration with `path` added to `templates`.
 std::string withTemplateFile(const std::string& configuration, const std::string& path);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -26,7 +26,7 @@ bool receivesGossipFrom(const CopiedAlertmanager& a, const CopiedAlertmanager& b
 }
 
 void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<CopiedAlertmanager>& members,
-    deploy::ClusterNodes& cluster, deploy::ClusterNotes& notes)
+    convert::ClusterNodes& cluster, convert::ClusterNotes& notes)
 {
     const bool isUdpBlocked = isUdpGossipBlocked(member.facts),
                isGossipDisabled = member.facts.clusterStatus == "disabled";
@@ -56,7 +56,7 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
 /// this type and fails on every Alertmanager in `members`.
 /// Returns a note for the user, or an empty string if nothing fails.
 std::string copyReceiverFailure(
-    const std::string& kind, const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
+    const std::string& kind, const std::vector<CopiedAlertmanager>& members, convert::ClusterNodes& cluster)
 {
     const auto fails = [&](const CopiedAlertmanager& member) { return isIntegrationFailing(member.facts, kind); };
     const auto failing = std::ranges::find_if(members, fails);
@@ -72,18 +72,18 @@ std::string copyReceiverFailure(
         return formatText(I18n::tr("Notifications by %1 fail on %2. Here they arrive, because it is not known which "
                                    "receiver fails for whom."),
             {kind, failing->name});
-    deploy::setFlag(*node, "answer.status", {"503"});
-    std::erase_if(cluster.notes, [&](const deploy::ClusterNote& note) {
-        return note.kind == deploy::ClusterNote::Kind::AcceptingStandIn && note.node == node->name;
+    convert::setFlag(*node, "answer.status", {"503"});
+    std::erase_if(cluster.notes, [&](const convert::ClusterNote& note) {
+        return note.kind == convert::ClusterNote::Kind::AcceptingStandIn && note.node == node->name;
     });
     return formatText(I18n::tr("Notifications by %1 fail on your servers, so its stand-in refuses them."), {kind});
 }
 
 } // namespace
 
-deploy::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster)
+convert::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, convert::ClusterNodes& cluster)
 {
-    deploy::ClusterNotes notes;
+    convert::ClusterNotes notes;
     std::set<std::string> kinds;
     for (const CopiedAlertmanager& member : members) {
         copyGossipFaults(member, members, cluster, notes);
@@ -96,7 +96,7 @@ deploy::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, 
     return notes;
 }
 
-void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, deploy::ClusterNodes& cluster)
+void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, convert::ClusterNodes& cluster)
 {
     struct CopiedSilence {
         const SilenceFact* silence = nullptr;
@@ -152,4 +152,4 @@ void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, depl
             I18n::tr("Silences that have not begun are left out: %1."), {std::to_string(pendingIds.size())}));
 }
 
-} // namespace halab::running
+} // namespace halab::observe

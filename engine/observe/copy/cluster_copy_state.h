@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 struct CopiedAlertmanager {
     const ObservedServer* observed = nullptr;
@@ -19,9 +19,9 @@ struct CopiedAlertmanager {
 
 /// Reproduces the broken gossip links and failing receivers of the running Alertmanagers `members` in their lab copy,
 /// `cluster`. Returns notes for the user.
-deploy::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster);
+convert::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members, convert::ClusterNodes& cluster);
 
 /// Adds the active silences to `cluster`, each with the duration that remains at `now`.
-void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, deploy::ClusterNodes& cluster);
+void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, convert::ClusterNodes& cluster);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -16,7 +16,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -36,7 +36,7 @@ std::string unreachableEndpoint(const Url& url)
 {
     std::string host = url.host;
     std::ranges::replace(host, ':', '-');
-    return host + std::string(deploy::unreachableHostSuffix) + ":" + std::to_string(url.portOrDefault());
+    return host + std::string(convert::unreachableHostSuffix) + ":" + std::to_string(url.portOrDefault());
 }
 
 /// Returns true if the YAML key of `member` is a `*_sd_configs` key or `relabel_configs`. With either key, the actual
@@ -82,7 +82,7 @@ auto findTargetAddress(const std::string& value, const std::vector<ServerAddress
 
 /// Replaces Alertmanager discovery in `file` with the discovered addresses, and makes the failing ones unreachable.
 Status setAlertmanagers(
-    YamlEditor& file, const PrometheusFacts& facts, const std::string& name, deploy::ClusterNotes& notes)
+    YamlEditor& file, const PrometheusFacts& facts, const std::string& name, convert::ClusterNotes& notes)
 {
     const edit::YamlPath list{"alerting", "alertmanagers"};
     std::vector<ServerAddress> found, failing;
@@ -94,7 +94,7 @@ Status setAlertmanagers(
             failing.push_back(*address);
             notes.push_back(formatText(I18n::tr("%1 fails to send alerts to %2, so it fails here, too. To mend that, "
                                                 "remove “%3” from its configuration and reload it."),
-                {name, url, deploy::unreachableHostSuffix}));
+                {name, url, convert::unreachableHostSuffix}));
         }
     for (const yaml::Node& entry : deploy::itemsOf(file.at(list))) // The remaining addresses were discovered.
         for (const auto& [path, target] : staticTargets(entry))
@@ -197,7 +197,7 @@ Status setScrapeTargets(
 } // namespace
 
 std::string configWithStaticTargets(
-    const PrometheusFacts& facts, const std::string& serverName, deploy::ClusterNotes& notes)
+    const PrometheusFacts& facts, const std::string& serverName, convert::ClusterNotes& notes)
 {
     JobRewriter jobs;
     auto configuration = editConfiguration(facts.configuration, [&](YamlEditor& file) -> Status {
@@ -206,18 +206,18 @@ std::string configWithStaticTargets(
     });
     if (!jobs.downInstances.empty())
         notes.push_back(formatText(I18n::tr("%1 cannot scrape these targets, so they are down here, too: %2."),
-            {serverName, deploy::joinAbbreviated(jobs.downInstances)}));
+            {serverName, convert::joinAbbreviated(jobs.downInstances)}));
     if (!jobs.jobsMadeStatic.empty())
         notes.push_back(
             formatText(I18n::tr("These jobs keep the targets and labels that they had when you copied them, "
                                 "without discovery and relabelling: %1."),
-                {deploy::joinAbbreviated(jobs.jobsMadeStatic)}));
+                {convert::joinAbbreviated(jobs.jobsMadeStatic)}));
     if (!jobs.jobsFromOtherFiles.empty())
         notes.push_back(formatText(I18n::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
                                             "their targets, and default settings: %1."),
-            {deploy::joinAbbreviated(jobs.jobsFromOtherFiles)}));
+            {convert::joinAbbreviated(jobs.jobsFromOtherFiles)}));
     notes.insert(notes.end(), jobs.truncationNotes.begin(), jobs.truncationNotes.end());
     return configuration;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -5,7 +5,7 @@
 #include "base/yaml.h"
 #include "observe/facts_reading.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -58,4 +58,4 @@ std::string restoreEmptyRelabelValues(const std::string& configuration)
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -10,16 +10,16 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 using deploy::ServerAspect;
-using deploy::lint::asSubject;
-using deploy::lint::formatMessage;
-using deploy::lint::LintRule;
-using deploy::lint::RuleReporter;
-using deploy::lint::RuleRequirements;
-using deploy::lint::Severity;
-namespace needs = deploy::lint::needs;
+using lint::asSubject;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
+namespace needs = lint::needs;
 
 namespace {
 
@@ -294,4 +294,4 @@ const LintRule heartbeatLost{
     .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "alerts"), needs::ruleFiles}),
 };
 
-} // namespace halab::running
+} // namespace halab::observe

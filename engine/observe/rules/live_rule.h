@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// A server that responded, with the data that the live rules inspect.
 struct LiveServer {
@@ -37,15 +37,15 @@ struct LiveCluster {
     LiveCluster(const ClusterObservation& observed, const deploy::DeploymentInput& input);
 
     const ClusterObservation& observation;
-    deploy::lint::DeploymentView view;
+    lint::DeploymentView view;
     /// The cluster's Prometheus servers and Alertmanagers. Servers that did not respond are left out.
     std::vector<LiveServer> prometheus, alertmanagers;
 };
 
 /// Pairs a rule's ID, severity and texts with the function that evaluates it on a running cluster.
 struct LiveRule {
-    const deploy::lint::LintRule& definition;
-    void (*evaluate)(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+    const lint::LintRule& definition;
+    void (*evaluate)(const LiveCluster& cluster, lint::RuleReporter& report);
 };
 
 std::span<const LiveRule> liveRules();
@@ -71,37 +71,36 @@ std::string formatCount(double count);
 std::string formatFailureRatio(const AttemptCounts& count);
 
 // server_health.cpp: unavailable servers, and failed reloads, rules and saves.
-extern const deploy::lint::LintRule serverUnavailable, serverNamedTwice, reloadFailed, ruleFails, cannotSave;
-void checkDuplicateServers(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkFailedSaves(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkUnavailableServers(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkFailedReloads(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkFailingRules(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+extern const lint::LintRule serverUnavailable, serverNamedTwice, reloadFailed, ruleFails, cannotSave;
+void checkDuplicateServers(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkFailedSaves(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkUnavailableServers(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkFailedReloads(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkFailingRules(const LiveCluster& cluster, lint::RuleReporter& report);
 // members.cpp: state that all Alertmanagers of a cluster should share.
-extern const deploy::lint::LintRule silencesDiffer, notificationLogsDiffer, alertOnOneAlertmanager;
-void checkDisconnectedMembers(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkGossipWithoutUdp(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkSilenceMismatch(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkNotificationLogMismatch(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkAlertMismatch(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+extern const lint::LintRule silencesDiffer, notificationLogsDiffer, alertOnOneAlertmanager;
+void checkDisconnectedMembers(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkGossipWithoutUdp(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkSilenceMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkNotificationLogMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkAlertMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
 // programs.cpp: releases and clocks, which should agree on all servers.
-extern const deploy::lint::LintRule releasesDiffer, clocksDiffer;
-void checkReleaseMismatch(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkClockSkew(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+extern const lint::LintRule releasesDiffer, clocksDiffer;
+void checkReleaseMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkClockSkew(const LiveCluster& cluster, lint::RuleReporter& report);
 // delivery.cpp: the path of an alert from Prometheus to a receiver.
-extern const deploy::lint::LintRule notificationsFail, receiverFails, alertmanagerNotReached, alertsDropped,
-    heartbeatLost;
-void checkFailingReceivers(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkFailedNotifications(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkUnreachableAlertmanagers(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkDroppedAlerts(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkSendsToAllAlertmanagers(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
-void checkLostHeartbeat(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+extern const lint::LintRule notificationsFail, receiverFails, alertmanagerNotReached, alertsDropped, heartbeatLost;
+void checkFailingReceivers(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkFailedNotifications(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkUnreachableAlertmanagers(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkDroppedAlerts(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkSendsToAllAlertmanagers(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkLostHeartbeat(const LiveCluster& cluster, lint::RuleReporter& report);
 // muting.cpp: silences and inhibitions that mute all alerts.
-extern const deploy::lint::LintRule everythingMuted;
-void checkEverythingMuted(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+extern const lint::LintRule everythingMuted;
+void checkEverythingMuted(const LiveCluster& cluster, lint::RuleReporter& report);
 // scraping.cpp: targets that differ between Prometheus replicas.
-extern const deploy::lint::LintRule targetsDiffer;
-void checkTargetMismatch(const LiveCluster& cluster, deploy::lint::RuleReporter& report);
+extern const lint::LintRule targetsDiffer;
+void checkTargetMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-namespace halab::running {
+namespace halab::observe {
 
 LiveCluster::LiveCluster(const ClusterObservation& observed, const deploy::DeploymentInput& input)
     : observation(observed)
@@ -22,7 +22,7 @@ LiveCluster::LiveCluster(const ClusterObservation& observed, const deploy::Deplo
 
 std::span<const LiveRule> liveRules()
 {
-    using namespace deploy::lint;
+    using namespace lint;
     static const auto rules = std::to_array<LiveRule>({
         {serverUnavailable, checkUnavailableServers},
         {serverNamedTwice, checkDuplicateServers},
@@ -81,4 +81,4 @@ std::string formatFailureRatio(const AttemptCounts& count)
         I18n::tr("%1 of %2"), {formatCount(count.failed), formatCount(std::max(count.total, count.failed))});
 }
 
-} // namespace halab::running
+} // namespace halab::observe

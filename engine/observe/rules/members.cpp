@@ -9,16 +9,16 @@
 
 #include <algorithm>
 
-namespace halab::running {
+namespace halab::observe {
 
 using deploy::ServerAspect;
-using deploy::lint::asSubject;
-using deploy::lint::formatMessage;
-using deploy::lint::LintRule;
-using deploy::lint::RuleReporter;
-using deploy::lint::RuleRequirements;
-using deploy::lint::Severity;
-namespace needs = deploy::lint::needs;
+using lint::asSubject;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
+namespace needs = lint::needs;
 
 namespace {
 
@@ -47,7 +47,7 @@ bool hasFailedPeers(const LiveServer& member)
 
 /// Replaces the finding's advice if the Alertmanager `member` fails to join some of its gossip peers. The default
 /// advice is to add peers, which would not help in that case.
-void adjustFixForFailedPeers(const LiveServer& member, deploy::lint::CheckFinding& finding)
+void adjustFixForFailedPeers(const LiveServer& member, lint::CheckFinding& finding)
 {
     if (hasFailedPeers(member))
         finding.fix = I18n::tr("It has peers that it cannot join. Check their addresses in --cluster.peer, that the "
@@ -208,4 +208,4 @@ const LintRule alertOnOneAlertmanager{
     .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "alerts")}),
 };
 
-} // namespace halab::running
+} // namespace halab::observe

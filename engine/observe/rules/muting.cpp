@@ -16,16 +16,16 @@
 #include <optional>
 #include <set>
 
-namespace halab::running {
+namespace halab::observe {
 
 using deploy::ServerAspect;
-using deploy::lint::asSubject;
-using deploy::lint::formatMessage;
-using deploy::lint::LintRule;
-using deploy::lint::RuleReporter;
-using deploy::lint::RuleRequirements;
-using deploy::lint::Severity;
-namespace needs = deploy::lint::needs;
+using lint::asSubject;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
+namespace needs = lint::needs;
 
 namespace {
 
@@ -42,7 +42,7 @@ constexpr char unknownLabelValue[] = "{{?}}";
 /// relabelling drops the alerts.
 std::optional<Labels> predictAlertLabels(const deploy::DeployedServer& server, const deploy::AlertRule& alert)
 {
-    auto labels = deploy::lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>());
+    auto labels = lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>());
     for (const auto& [name, value] : alert.labels)
         labels[name] = value.find("{{") == std::string::npos ? value : unknownLabelValue;
     labels.try_emplace("instance", unknownLabelValue);
@@ -257,4 +257,4 @@ const LintRule everythingMuted{
     .requirements = RuleRequirements({needs::alertmanager(ServerAspect::State, "silences alerts"), needs::ruleFiles}),
 };
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -5,14 +5,14 @@
 #include "lint/finding_message.h"
 #include "observe/rules/live_rule.h"
 
-namespace halab::running {
+namespace halab::observe {
 
-using deploy::lint::asSubject;
-using deploy::lint::formatMessage;
-using deploy::lint::LintRule;
-using deploy::lint::RuleReporter;
-using deploy::lint::RuleRequirements;
-using deploy::lint::Severity;
+using lint::asSubject;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
 
 namespace {
 
@@ -85,4 +85,4 @@ const LintRule clocksDiffer{
     .requirements = RuleRequirements(),
 };
 
-} // namespace halab::running
+} // namespace halab::observe

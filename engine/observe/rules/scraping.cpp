@@ -10,17 +10,17 @@
 #include <map>
 #include <optional>
 
-namespace halab::running {
+namespace halab::observe {
 
 using deploy::ServerAspect;
-using deploy::lint::asSubject;
-using deploy::lint::FindingMessage;
-using deploy::lint::formatMessage;
-using deploy::lint::LintRule;
-using deploy::lint::RuleReporter;
-using deploy::lint::RuleRequirements;
-using deploy::lint::Severity;
-namespace needs = deploy::lint::needs;
+using lint::asSubject;
+using lint::FindingMessage;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
+namespace needs = lint::needs;
 
 namespace {
 
@@ -130,4 +130,4 @@ const LintRule targetsDiffer{
         {needs::prometheusPair, needs::prometheusYml, needs::prometheus(ServerAspect::State, "targets")}),
 };
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -4,16 +4,16 @@
 #include "lint/finding_message.h"
 #include "observe/rules/live_rule.h"
 
-namespace halab::running {
+namespace halab::observe {
 
 using deploy::ServerAspect;
-using deploy::lint::asSubject;
-using deploy::lint::formatMessage;
-using deploy::lint::LintRule;
-using deploy::lint::RuleReporter;
-using deploy::lint::RuleRequirements;
-using deploy::lint::Severity;
-namespace needs = deploy::lint::needs;
+using lint::asSubject;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
+namespace needs = lint::needs;
 
 void checkUnavailableServers(const LiveCluster& cluster, RuleReporter& report)
 {
@@ -132,4 +132,4 @@ const LintRule ruleFails{
     .requirements = RuleRequirements({needs::ruleFiles}),
 };
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -337,4 +337,4 @@ std::string serverKindName(deploy::ServerKind kind)
                                                     : "";
 }
 
-} // namespace halab::running
+} // namespace halab::observe

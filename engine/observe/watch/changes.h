@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// The state of all watched servers after one poll.
 struct ClusterPoll {
@@ -31,4 +31,4 @@ std::string targetNodeName(const ServerNameResolver& resolver, const std::string
 /// Returns "prometheus" or "alertmanager", or an empty string for any other kind.
 std::string serverKindName(deploy::ServerKind kind);
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -9,7 +9,7 @@
 #include <iterator>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -131,4 +131,4 @@ std::vector<Event> LogCollector::takeEvents()
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 class LogCollector {
 public:
@@ -62,4 +62,4 @@ private:
     int m_lastSequence = 0, m_lastTakenSequence = 0;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

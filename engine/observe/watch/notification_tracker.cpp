@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <chrono>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -226,4 +226,4 @@ std::vector<Event> NotificationTracker::processPoll(const ClusterPoll& before, c
     return std::move(m_events);
 }
 
-} // namespace halab::running
+} // namespace halab::observe

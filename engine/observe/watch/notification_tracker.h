@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// The event field that holds how many more events of the same kind were omitted.
 inline constexpr char omittedCountField[] = "others";
@@ -60,4 +60,4 @@ private:
     Time m_now = zeroTime;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -116,4 +116,4 @@ void WatchLoop::readLog(const WatchedLogFile& log)
     }
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// An Alertmanager log file to follow.
 struct WatchedLogFile {
@@ -80,4 +80,4 @@ private:
     std::map<std::string, std::string> m_logErrors;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -289,4 +289,4 @@ void WatchSnapshotBuilder::storeResponses(const ClusterObservation& observation)
         m_snapshot.responses.push_back({.node = key.first, .path = key.second, .body = body});
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// The value of Snapshot::runtime for a watched cluster, which is read-only.
 inline constexpr char watchedRuntime[] = "watched";
@@ -51,4 +51,4 @@ private:
     std::map<std::pair<std::string, std::string>, std::shared_ptr<const std::string>> m_responseBodies;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

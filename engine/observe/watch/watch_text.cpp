@@ -16,7 +16,7 @@
 #include <set>
 #include <string_view>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -379,4 +379,4 @@ std::string formatWatchEventJson(const Event& event)
     return out.take();
 }
 
-} // namespace halab::running
+} // namespace halab::observe

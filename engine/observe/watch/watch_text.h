@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// Returns lines that describe the cluster's servers, alerts and connections.
 std::vector<std::string> formatClusterState(const ClusterWatcher& watcher);
@@ -24,4 +24,4 @@ std::string formatWatchEventJson(const Event& event);
 /// Returns the length of the longest server name, for formatWatchEvent().
 std::size_t serverNameWidth(const ClusterWatcher& watcher);
 
-} // namespace halab::running
+} // namespace halab::observe

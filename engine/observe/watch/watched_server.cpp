@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -250,4 +250,4 @@ WatchedServer updateWatchedServer(const ObservedServer& server, WatchedServer be
     return out;
 }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 /// An active alert of a watched Prometheus or Alertmanager.
 struct WatchedAlert {
@@ -117,4 +117,4 @@ std::vector<std::string> watchedPaths(deploy::ServerKind kind);
 /// Returns the state `before`, updated with the responses in `server`.
 WatchedServer updateWatchedServer(const ObservedServer& server, WatchedServer before);
 
-} // namespace halab::running
+} // namespace halab::observe

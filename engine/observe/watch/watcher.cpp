@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-namespace halab::running {
+namespace halab::observe {
 
 namespace {
 
@@ -163,4 +163,4 @@ void ClusterWatcher::addEvents(std::vector<Event> events)
 
 std::vector<Event> ClusterWatcher::takeEvents() { return std::exchange(m_events, {}); }
 
-} // namespace halab::running
+} // namespace halab::observe

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::running {
+namespace halab::observe {
 
 class ClusterWatcher {
 public:
@@ -62,4 +62,4 @@ private:
     std::uint64_t m_snapshotSerial = 0;
 };
 
-} // namespace halab::running
+} // namespace halab::observe

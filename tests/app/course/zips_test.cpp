@@ -79,16 +79,16 @@ private Q_SLOTS:
         QCOMPARE(RecentClusters::openable().front().paths, QStringList{cluster});
         const auto files = OwnFiles::read({cluster});
         QVERIFY(files);
-        using deploy::lint::Severity;
+        using lint::Severity;
         const auto count = [&](Severity severity) {
-            return int(std::ranges::count(files->findings(), severity, &deploy::lint::CheckFinding::severity));
+            return int(std::ranges::count(files->findings(), severity, &lint::CheckFinding::severity));
         };
         const auto recent = RecentClusters::openable().front();
         QCOMPARE(recent.errors, count(Severity::Error));
         QCOMPARE(recent.warnings, count(Severity::Warning));
         QCOMPARE(recent.hints, count(Severity::Hint));
 
-        for (const auto& [path, text] : deploy::buildCluster({}).files)
+        for (const auto& [path, text] : convert::buildCluster({}).files)
             saved.write(QString::fromStdString(path), QByteArray::fromStdString(text));
         lab.window().fileOpener().open({downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
         auto* question = lab.window().findChild<LabConsentDialog*>(); // every external lab needs a confirmation

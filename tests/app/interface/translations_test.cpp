@@ -145,7 +145,7 @@ private Q_SLOTS:
         if (app::availableLanguages().size() == 1)
             QSKIP("the program was built without lrelease");
         const auto restoreEnglish = qScopeGuard([] { app::applyLanguage(QStringLiteral("en")); });
-        running::WatchedServer server;
+        observe::WatchedServer server;
         server.error = "connection refused";
         app::applyLanguage(QStringLiteral("de"));
         QCOMPARE(server.errorText(), std::string("antwortet nicht: connection refused"));

@@ -216,7 +216,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return panel->start().files != nullptr; }));
         QVERIFY(m_student->find<WrapLabel>("timingNote")->text().contains("short intervals"));
         for (const auto* card : panel->findings())
-            QVERIFY2(card->finding().severity == deploy::lint::Severity::Hint, card->finding().message.c_str());
+            QVERIFY2(card->finding().severity == lint::Severity::Hint, card->finding().message.c_str());
         for (const QSize size : {QSize(1366, 650), QSize(800, 600)}) {
             m_lab->window().resize(size);
             m_lab->picture(QStringLiteral("drawing-default-%1").arg(size.width()));

@@ -14,16 +14,16 @@ using namespace halab;
 class DrillOutputTest : public QObject {
     Q_OBJECT
 
-    using Outcome = lab::drill::DrillReport::Outcome;
+    using Outcome = drill::DrillReport::Outcome;
 
     /// Returns output with two findings that share a cause, and one unavoidable finding. `name` is used wherever
     /// user-supplied text can appear.
     static app::DrillOutput makeSampleOutput(const std::string& name)
     {
-        using namespace lab::drill;
-        const lab::drill::DrillRun run{.failures = {{.kind = DrillFailure::Kind::Kill, .names = {name}}}};
+        using namespace drill;
+        const drill::DrillRun run{.failures = {{.kind = DrillFailure::Kind::Kill, .names = {name}}}};
         const auto finding = [&](DrillPromise promise, Exemption exemption) {
-            return lab::drill::DrillFinding{.id = std::string(keywordOf(promise)) + ":kill:" + name,
+            return drill::DrillFinding{.id = std::string(keywordOf(promise)) + ":kill:" + name,
                 .promise = promise,
                 .exemption = exemption,
                 .run = run,
@@ -34,7 +34,7 @@ class DrillOutputTest : public QObject {
         DrillRow row{.failures = run.failures, .title = describeFailures(run.failures), .runs = 1, .runsDone = 1};
         row.cells.front() = {.verdict = DrillCell::Verdict::Broken, .text = "lost", .findingIndex = 0};
         const SourceLocation location{.file = name + ".yml", .line = 8};
-        const deploy::DrillRepair repair{.edits = {},
+        const rootcause::DrillRepair repair{.edits = {},
             .changedLines = {{.location = location, .before = {name}, .after = {name}}},
             .isEffective = true,
             .resultText = name};
@@ -124,7 +124,7 @@ private Q_SLOTS:
     {
         const std::string name = "x\033[2J\n::error::<b a=\"&\">%0A";
         const auto output = makeSampleOutput(name);
-        for (const auto& format : deploy::lint::outputFormats) {
+        for (const auto& format : lint::outputFormats) {
             const auto text = render(output, format.name);
             QVERIFY2(
                 !text.contains('\033') && (format.name == "junit" || !text.contains("\n::error::")), text.constData());

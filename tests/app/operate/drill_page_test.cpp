@@ -26,7 +26,7 @@ class DrillPageTest : public QObject {
     Q_OBJECT
 
     DrillPage& page() { return *m_lab->window().drill().page(); }
-    const lab::drill::DrillReport& report() { return page().lastUpdate().result.report; }
+    const drill::DrillReport& report() { return page().lastUpdate().result.report; }
     bool isDrillPageShown() { return m_lab->window().pages().currentWidget() == &page(); }
     bool waitForDrillEnd()
     {
@@ -38,7 +38,7 @@ class DrillPageTest : public QObject {
     bool hasAvoidableAlertLoss()
     {
         return std::ranges::any_of(report().findings, [](const auto& finding) {
-            return finding.promise == lab::drill::DrillPromise::Notified && !finding.isUnavoidable();
+            return finding.promise == drill::DrillPromise::Notified && !finding.isUnavoidable();
         });
     }
 
@@ -80,7 +80,7 @@ private Q_SLOTS:
     {
         m_lab = std::make_unique<LabWindow>(QSize(1366, 768));
         m_student = std::make_unique<Student>(m_lab->window());
-        page().setOptions({.kinds = {lab::drill::DrillFailure::Kind::Kill},
+        page().setOptions({.kinds = {drill::DrillFailure::Kind::Kill},
             .targetNames = {"prometheus-1", "alertmanager-1"},
             .isBrief = true});
     }
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return !isDrillPageShown(); }));
         const auto& playhead = m_lab->window().runFiles().page()->panes()->rewind()->playhead();
         const auto& harm =
-            *std::ranges::find(report().findings.front().story, true, &lab::drill::DrillStoryLine::isViolation);
+            *std::ranges::find(report().findings.front().story, true, &drill::DrillStoryLine::isViolation);
         QCOMPARE(
             playhead.moment() - playhead.labStart(), report().findings.front().storyStart + harm.at + harm.remainder);
         test::waitForStableLayout();

@@ -121,7 +121,7 @@ class SharingTest : public QObject {
     static QString stepLink(const char* step)
     {
         return QString::fromStdString(
-            test::makeLinkOrAbort(links::makeStepDraft(test::recordedCourseLab("silence-sync"), 0, step)).fragment);
+            test::makeLinkOrAbort(share::makeStepDraft(test::recordedCourseLab("silence-sync"), 0, step)).fragment);
     }
 
     test::UserConfigFolder m_files;
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(QSettings().value("links/page").toString(), "https://lab.example/a\"b/");
 
         const auto replayed = replay(journal, position, {.labFolder = test::sampleLinkLabsDir() + "/silence-sync"});
-        QCOMPARE(links::decodeLink(link.toStdString()).value().traceDigest, replayed.value()->world().trace().digest());
+        QCOMPARE(share::decodeLink(link.toStdString()).value().traceDigest, replayed.value()->world().trace().digest());
 
         QVERIFY(openInNewWindow(link) && window().controller().isPaused());
         QCOMPARE(m_student->snapshot()->now - m_student->snapshot()->startedAt, position.at);
@@ -219,7 +219,7 @@ private Q_SLOTS:
         selectComboItem("linkParts", "File lab.yaml");
         QVERIFY(find<QPlainTextEdit>("linkText")->toPlainText().contains("alertmanager-3"));
         const auto link = copyLinkAndClose();
-        for (const auto& [path, text] : links::decodeLink(link.toStdString()).value_or(links::ShareLink()).files)
+        for (const auto& [path, text] : share::decodeLink(link.toStdString()).value_or(share::ShareLink()).files)
             QVERIFY2(text.find("s3cr3t") == std::string::npos, path.c_str());
 
         cleanup();
@@ -252,7 +252,7 @@ private Q_SLOTS:
     {
         auto& drill = *window().drill().page();
         drill.setOptions(
-            {.kinds = {lab::drill::DrillFailure::Kind::Kill}, .targetNames = {"alertmanager-1"}, .isBrief = true});
+            {.kinds = {drill::DrillFailure::Kind::Kill}, .targetNames = {"alertmanager-1"}, .isBrief = true});
         openHaPair();
         window().drill().show();
         QVERIFY(m_student->waitFor([&] { return drill.lastUpdate().isFinished; }));
@@ -304,12 +304,12 @@ private Q_SLOTS:
         window().links().open(link);
         m_student->click(find("linkCancel"));
         QVERIFY(labelText("linkState").isEmpty());
-        auto modified = links::decodeLink(link.toStdString()).value();
+        auto modified = share::decodeLink(link.toStdString()).value();
         modified.journal.lab = "of-tomorrow";
-        window().links().open(QString::fromStdString(links::encodeLink(modified)));
+        window().links().open(QString::fromStdString(share::encodeLink(modified)));
         QVERIFY(takeMessageBoxText().contains("of-tomorrow") && m_student->step() == "create");
 
-        modified = links::decodeLink(link.toStdString()).value();
+        modified = share::decodeLink(link.toStdString()).value();
         ++modified.traceDigest;
         window().links().promptForLink();
         auto* field = find("pasteLink")->findChild<QPlainTextEdit*>();
@@ -317,17 +317,17 @@ private Q_SLOTS:
         m_student->click(find("open"));
         QVERIFY(labelText("pasteSays").startsWith("This is not a link"));
         test::saveScreenshot(*find("pasteLink"), "link-paste");
-        field->setPlainText(QString::fromStdString(links::encodeLink(modified)).insert(70, "\n"));
+        field->setPlainText(QString::fromStdString(share::encodeLink(modified)).insert(70, "\n"));
         m_student->click(find("open"));
         QVERIFY(waitForLabelText("linkState", "The run differs") && m_student->reaches("look"));
     }
 
     void showsLinkContentAsPlainText()
     {
-        auto link = links::decodeLink(stepLink("create").toStdString()).value();
-        link.kind = links::ShareLinkKind::Finding;
+        auto link = share::decodeLink(stepLink("create").toStdString()).value();
+        link.kind = share::ShareLinkKind::Finding;
         link.finding.headline = test::untrustedText.toStdString();
-        window().links().open(QString::fromStdString(links::encodeLink(link)));
+        window().links().open(QString::fromStdString(share::encodeLink(link)));
         QVERIFY(waitForLabelText("linkState", "The link says") &&
             labelText("linkState").contains(test::sanitizedUntrustedText));
         QCOMPARE(find<WrapLabel>("linkState")->textFormat(), Qt::PlainText);

@@ -52,7 +52,7 @@ private Q_SLOTS:
         }),
             output.constData());
         for (auto found = server.globalMatch(QString::fromUtf8(output)); found.hasNext();)
-            m_options.servers.push_back(running::parseServerAddress(found.next().captured(2).toStdString()).value());
+            m_options.servers.push_back(observe::parseServerAddress(found.next().captured(2).toStdString()).value());
         QCOMPARE(m_options.servers.size(), std::size_t{4});
         m_lab->window().runningClusters().open(m_options);
         // no server has responded yet
@@ -134,7 +134,7 @@ private Q_SLOTS:
         auto* drill = window.drill().page();
         // Drill only zone failures. The cluster has no zones, so no CPU-heavy simulation runs during this real-time
         // test.
-        drill->setOptions({.kinds = {lab::drill::DrillFailure::Kind::ZoneOff}});
+        drill->setOptions({.kinds = {drill::DrillFailure::Kind::ZoneOff}});
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("drillWatched")));
         QVERIFY(waitFor([&] { return drill->isVisible() && drill->lastUpdate().scenario; }));
         QVERIFY(!drill->lastUpdate().scenario->alerts.empty());
@@ -223,7 +223,7 @@ private:
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
     QProcess m_clusterProcess;
-    running::WatchOptions m_options;
+    observe::WatchOptions m_options;
     QTemporaryDir m_dataHome;
 };
 

@@ -25,7 +25,7 @@ class DesignTest : public QObject {
 private Q_SLOTS:
     void appliesSavesAndUndoesEachChange()
     {
-        test::OpenedCluster cluster(deploy::buildCluster({.machines = 2, .zones = 2}));
+        test::OpenedCluster cluster(convert::buildCluster({.machines = 2, .zones = 2}));
         Session& session = cluster.session();
         const std::vector<std::pair<DesignEdit, std::string>> changes{
             {{.verb = "add-zone"}, "zone-c"},
@@ -44,7 +44,7 @@ private Q_SLOTS:
             QCOMPARE(valueOrError(session.redesign(change, Actor::Student)), result);
             QVERIFY(session.asLabFiles() != before.back());
         }
-        test::OpenedCluster saved(deploy::ClusterFiles{.files = session.asLabFiles(), .notes = {}});
+        test::OpenedCluster saved(convert::ClusterFiles{.files = session.asLabFiles(), .notes = {}});
         QVERIFY(saved.session().snapshot().site == session.snapshot().site);
         QCOMPARE(saved.session().exercise().node("alertmanager-2")->machine, std::string("machine-3"));
         for (; !before.empty(); before.pop_back()) {
@@ -56,7 +56,7 @@ private Q_SLOTS:
 
     void movedNodeFailsWithItsNewMachine()
     {
-        test::OpenedCluster cluster(deploy::buildCluster({.machines = 3}));
+        test::OpenedCluster cluster(convert::buildCluster({.machines = 3}));
         Session& session = cluster.session();
         QVERIFY(session.redesign({.verb = "move", .name = "app", .to = "machine-2"}, Actor::Student));
         QVERIFY(session.perform(
@@ -88,7 +88,7 @@ private Q_SLOTS:
     void loadsClusterSavedInOlderFormat()
     {
         const std::string machine = "      machine: \"Docker of compose project .\"\n";
-        test::OpenedCluster cluster(deploy::ClusterFiles{
+        test::OpenedCluster cluster(convert::ClusterFiles{
             .files = {{"lab.yaml",
                           "halab: 2\nid: old\ntitle: Old\ntopology:\n  nodes:\n    horn:\n      kind: alertmanager\n"
                           "      names: [localhost:9093]\n" +
@@ -119,7 +119,7 @@ private Q_SLOTS:
 
     void notifiesBothAddedAndExistingReceiver()
     {
-        test::OpenedCluster cluster(deploy::buildCluster({.prometheus = 1}));
+        test::OpenedCluster cluster(convert::buildCluster({.prometheus = 1}));
         Session& session = cluster.session();
         const auto before = session.asLabFiles();
         cluster.runFor(1s);
@@ -159,8 +159,8 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const SessionOptions options{.labFolder = folder.path().toStdString(), .runtime = "simulated"};
-        QVERIFY(deploy::writeCluster(
-            makeMachineHost()->host().disk(), options.labFolder, deploy::buildCluster({.machines = 2})));
+        QVERIFY(convert::writeCluster(
+            makeMachineHost()->host().disk(), options.labFolder, convert::buildCluster({.machines = 2})));
         const auto first = halab::lab::journal::open(options);
         QVERIFY(first && (*first)->redesign({.verb = "move", .name = "app", .to = "machine-2"}, Actor::Student));
         (*first)->world().runUntil([] { return false; }, 1s);

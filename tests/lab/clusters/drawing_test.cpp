@@ -69,7 +69,7 @@ class DrawingTest : public QObject {
     static void verifyFilesMatchPicture(test::OpenedCluster& cluster, const std::string& story)
     {
         cluster.runFor(2s);
-        const auto saved = deploy::loadLabDrillInput(cluster.session().asLabFiles());
+        const auto saved = rootcause::loadLabDrillInput(cluster.session().asLabFiles());
         QVERIFY2(saved, (story + (saved ? "" : saved.error().toString())).c_str());
         Exercise reread;
         reread.nodes = saved->cluster.nodes;
@@ -180,7 +180,7 @@ private Q_SLOTS:
 
     void drawnPairNotifiesOnceWhenMachineFails()
     {
-        test::OpenedCluster cluster(deploy::buildEmptyCluster());
+        test::OpenedCluster cluster(convert::buildEmptyCluster());
         applyEdits(cluster.session(),
             {"add-machine", "add-machine", "add-node prometheus", "add-node alertmanager", "add-node receiver"});
         QVERIFY(listDesignLinks(cluster.session().exercise().nodes).empty());
@@ -197,21 +197,21 @@ private Q_SLOTS:
 
     void clusterNameReachesTheExport()
     {
-        test::OpenedCluster cluster(deploy::buildCluster({}));
+        test::OpenedCluster cluster(convert::buildCluster({}));
         Session& session = cluster.session();
         QVERIFY(session.redesign({.verb = DesignEdit::rename, .to = "Shop monitoring"}, Actor::Student));
-        const auto deployment = deploy::readRunningLab(
+        const auto deployment = convert::readRunningLab(
             makeMachineHost()->host().disk(), session.exercise().folder, {}, session.asLabFiles());
         QVERIFY(deployment);
-        const auto exported = deploy::exportDeployment(*deployment, *deploy::findExportTarget("compose"), {});
-        QVERIFY(exported && std::ranges::any_of(exported->files, [](const deploy::ExportedFile& file) {
+        const auto exported = exports::exportDeployment(*deployment, *exports::findExportTarget("compose"), {});
+        QVERIFY(exported && std::ranges::any_of(exported->files, [](const exports::ExportedFile& file) {
             return edit::textOf(file.lines).find("cluster: shop-monitoring\n") != std::string::npos;
         }));
     }
 
     void gossipLinkChangesMembership()
     {
-        test::OpenedCluster cluster(deploy::buildCluster({.alertmanagers = 3}));
+        test::OpenedCluster cluster(convert::buildCluster({.alertmanagers = 3}));
         const auto members = [&] {
             cluster.runFor(90s);
             return QList{cluster.memberCount("alertmanager-1"), cluster.memberCount("alertmanager-2")};
@@ -269,7 +269,7 @@ private Q_SLOTS:
 
     void suggestedFixesRemoveAllWeakSpots()
     {
-        test::OpenedCluster cluster(deploy::buildEmptyCluster());
+        test::OpenedCluster cluster(convert::buildEmptyCluster());
         const Exercise& design = cluster.session().exercise();
         applyEdits(cluster.session(),
             {"add-machine", "add-node prometheus", "add-node alertmanager", "add-node receiver", "add-node target",

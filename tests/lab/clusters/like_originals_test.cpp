@@ -50,7 +50,7 @@ public:
     {
         const auto machine = makeMachineHost();
         const auto folder = m_folder.path().toStdString();
-        if (!deploy::writeCluster(machine->host().disk(), folder, {.files = files, .notes = {}}))
+        if (!convert::writeCluster(machine->host().disk(), folder, {.files = files, .notes = {}}))
             qFatal("the lab cannot be written");
         auto session = Session::open(
             {.labFolder = folder, .runtime = "simulated", .headless = true, .listener = [this](const Event& event) {
@@ -152,10 +152,10 @@ private Q_SLOTS:
         QTest::newRow("version 1 with a flag") << clusterFiles(1, "data.snapshots-only: true") << 1 << "kill" << false;
         QTest::newRow("version 1, saved again")
             << Cluster(clusterFiles(1)).session().asLabFiles() << 1 << "kill" << true;
-        QTest::newRow("built") << halab::deploy::buildCluster({.prometheus = 1}).files << 1 << "kill" << false;
+        QTest::newRow("built") << halab::convert::buildCluster({.prometheus = 1}).files << 1 << "kill" << false;
         const auto input =
             halab::deploy::readDeployment(Files{{"alertmanager.yml", halab::test::like_originals::alertmanagerConfig}});
-        const auto opened = halab::deploy::makeClusterFiles(input.deployment, "Opened");
+        const auto opened = halab::convert::makeClusterFiles(input.deployment, "Opened");
         QVERIFY(opened.has_value());
         QTest::newRow("opened") << opened->files << 1 << "kill" << false;
     }

@@ -89,12 +89,11 @@ private Q_SLOTS:
             auto texts = validFiles;
             texts[name] = text.toStdString();
             const auto input = halab::deploy::readDeployment(texts);
-            const bool isRejected =
-                std::ranges::any_of(halab::deploy::lint::checkDeployment(input), [&](const auto& finding) {
-                    const bool isMissing = finding.rule == "rule-file-missing" && toolResult.code != 0;
-                    return finding.severity == halab::deploy::lint::Severity::Error && finding.location.file == name &&
-                        (halab::deploy::lint::isLoaderFinding(finding) || isMissing);
-                });
+            const bool isRejected = std::ranges::any_of(halab::lint::checkDeployment(input), [&](const auto& finding) {
+                const bool isMissing = finding.rule == "rule-file-missing" && toolResult.code != 0;
+                return finding.severity == halab::lint::Severity::Error && finding.location.file == name &&
+                    (halab::lint::isLoaderFinding(finding) || isMissing);
+            });
             QVERIFY2(isRejected == (toolResult.code != 0),
                 ("seed " + QByteArray::number(seed) + ", case " + QByteArray::number(i) + "\ntheirs: " +
                     toolResult.out + toolResult.err + "\nours: " + composed::formatLintReport(input).c_str() + text)

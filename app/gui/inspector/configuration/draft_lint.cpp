@@ -20,7 +20,7 @@ namespace halab::app {
 
 namespace {
 
-using deploy::lint::Severity;
+using lint::Severity;
 
 /// Returns a per-node file name for the linter. Nodes may share a lab file but have edited it differently.
 std::string lintFileName(const QString& node, const QString& path) { return (node + path).toStdString(); }
@@ -103,7 +103,7 @@ int utf16OffsetOfColumn(const QString& line, int column)
     return units;
 }
 
-EditorFinding toEditorFinding(const deploy::lint::CheckFinding& finding, const QStringList& lines)
+EditorFinding toEditorFinding(const lint::CheckFinding& finding, const QStringList& lines)
 {
     EditorFinding out;
     out.line = std::clamp(finding.location.line - 1, 0, int(lines.size()) - 1);
@@ -131,7 +131,7 @@ EditorFinding toEditorFinding(const deploy::lint::CheckFinding& finding, const Q
     return out;
 }
 
-bool matchesLintFilters(const deploy::lint::CheckFinding& finding, const std::vector<lab::LintFilter>& filters)
+bool matchesLintFilters(const lint::CheckFinding& finding, const std::vector<lab::LintFilter>& filters)
 {
     using Weight = lab::LintFinding::Severity;
     lab::LintFinding labFinding{.rule = finding.rule, .severity = Weight::Warning, .message = {}, .fix = {}};
@@ -157,9 +157,9 @@ FindingsByNodeFile lintEditedNodes(
         }
     FindingsByNodeFile out;
     const auto input = buildLintInput(specs, nodes);
-    for (const auto& finding : deploy::lint::keepTriedRepairs(input, deploy::lint::checkDeployment(input))) {
+    for (const auto& finding : lint::keepTriedRepairs(input, lint::checkDeployment(input))) {
         const auto file = files.find(finding.location.file);
-        if (file != files.end() && !deploy::lint::isLoaderFinding(finding) && matchesLintFilters(finding, filters))
+        if (file != files.end() && !lint::isLoaderFinding(finding) && matchesLintFilters(finding, filters))
             out[file->second] << toEditorFinding(finding, lines[finding.location.file]);
     }
     return out;
@@ -179,7 +179,7 @@ std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const Q
         for (const auto& [path, text] : edited->files.asKeyValueRange())
             spec.files[path.toStdString()] = text.toStdString();
     }
-    std::ranges::copy_if(lab::lintNodes(specs), std::back_inserter(out),
+    std::ranges::copy_if(lint::lintNodes(specs), std::back_inserter(out),
         [](const lab::LintFinding& finding) { return finding.rule != lab::LintFinding::unreadableRule; });
     return out;
 }

@@ -19,7 +19,7 @@
 
 namespace halab::app {
 
-using deploy::lint::Severity;
+using lint::Severity;
 
 QString severityText(Severity severity)
 {
@@ -117,7 +117,7 @@ private:
     QString m_colorName, m_location;
 };
 
-FindingCard::FindingCard(const deploy::lint::CheckFinding& finding, Style cardStyle, QWidget* parent)
+FindingCard::FindingCard(const lint::CheckFinding& finding, Style cardStyle, QWidget* parent)
     : QFrame(parent)
     , m_finding(finding)
     , m_style(cardStyle)

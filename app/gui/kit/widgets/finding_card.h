@@ -27,9 +27,9 @@ public:
     };
 
     explicit FindingCard(
-        const deploy::lint::CheckFinding& finding, Style cardStyle = Style::Collapsible, QWidget* parent = nullptr);
+        const lint::CheckFinding& finding, Style cardStyle = Style::Collapsible, QWidget* parent = nullptr);
 
-    const deploy::lint::CheckFinding& finding() const { return m_finding; }
+    const lint::CheckFinding& finding() const { return m_finding; }
     /// Sets the position that screen readers announce, such as "1 of 4".
     void setListPosition(int number, int count);
     /// Sets the source lines that the finding refers to.
@@ -61,7 +61,7 @@ private:
     void refresh();
     void applyTheme();
 
-    deploy::lint::CheckFinding m_finding;
+    lint::CheckFinding m_finding;
     Style m_style;
     bool m_isExpanded = false, m_isRepaired = false;
     QString m_listPositionText;
@@ -74,9 +74,9 @@ private:
 };
 
 /// Returns the translation of "error", "warning" or "hint".
-QString severityText(deploy::lint::Severity severity);
+QString severityText(lint::Severity severity);
 /// Returns the name of the theme's semantic colour for a severity.
-QString severityColorName(deploy::lint::Severity severity);
+QString severityColorName(lint::Severity severity);
 /// Formats a location, for example "conf/prometheus.yml, line 9".
 QString locationText(const SourceLocation& location);
 

@@ -43,7 +43,7 @@ QString explainTargetCount(int count)
                       : BuildCard::tr("Stop one to make an alert fire.");
 }
 
-QString explainPlacement(const deploy::ClusterCounts& counts)
+QString explainPlacement(const convert::ClusterCounts& counts)
 {
     if (counts.machines == 1)
         return BuildCard::tr("If the machine fails, all servers fail.");
@@ -159,7 +159,7 @@ QWidget* BuildCard::makePlacementControls()
         pairLayout->setContentsMargins(0, 0, 0, 0);
         auto* stepper = new Stepper(pair);
         stepper->setObjectName(QStringLiteral("count:") + QLatin1String(id));
-        stepper->setRange(1, deploy::clusterMachinesMax);
+        stepper->setRange(1, convert::clusterMachinesMax);
         stepper->setValue(count);
         stepper->setAccessibleName(name);
         pairLayout->addWidget(new QLabel(name, pair));
@@ -205,7 +205,7 @@ void BuildCard::onCountsChanged()
     setExplanation(m_prometheus, explainPrometheusCount(m_counts.prometheus));
     setExplanation(m_alertmanagers, explainAlertmanagerCount(m_counts.alertmanagers));
     setExplanation(m_targets, explainTargetCount(m_counts.targets));
-    m_preview->showSnapshot(previewSnapshot(deploy::buildCluster(m_counts)));
+    m_preview->showSnapshot(previewSnapshot(convert::buildCluster(m_counts)));
     m_preview->setAccessibleDescription(
         tr("%1, targets: %2").arg(serverCountsText(m_counts.prometheus, m_counts.alertmanagers)).arg(m_counts.targets));
 }

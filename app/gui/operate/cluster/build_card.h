@@ -23,7 +23,7 @@ class BuildCard : public QFrame {
 public:
     explicit BuildCard(QWidget* parent = nullptr);
 
-    const deploy::ClusterCounts& counts() const { return m_counts; }
+    const convert::ClusterCounts& counts() const { return m_counts; }
     QPushButton* startButton() const { return m_startButton; }
     TopologyView* preview() const { return m_preview; }
 
@@ -50,7 +50,7 @@ private:
     void applyTheme();
     void updateLayout();
 
-    deploy::ClusterCounts m_counts{.machines = 2};
+    convert::ClusterCounts m_counts{.machines = 2};
     /// True once the user has set the number of machines. Until then, there is one machine per replica.
     bool m_areMachinesChosen = false;
     Stepper* m_machines = nullptr;

@@ -32,18 +32,15 @@
 
 namespace halab::app {
 
-using deploy::lint::Severity;
+using lint::Severity;
 
 namespace {
 
-bool isPlacementFinding(const deploy::lint::CheckFinding& finding)
-{
-    return deploy::lint::ruleOf(finding).isAboutPlacement;
-}
+bool isPlacementFinding(const lint::CheckFinding& finding) { return lint::ruleOf(finding).isAboutPlacement; }
 
-bool isSinglePointOfFailure(const deploy::lint::CheckFinding& finding)
+bool isSinglePointOfFailure(const lint::CheckFinding& finding)
 {
-    return finding.rule == deploy::lint::singleReplica.id || isPlacementFinding(finding);
+    return finding.rule == lint::singleReplica.id || isPlacementFinding(finding);
 }
 
 } // namespace
@@ -236,7 +233,7 @@ void ClusterPanel::lintRunningCluster()
         if (parsed && m_isFromFiles && m_isRedesigned) {
             auto placementFindings = parsed->findings();
             std::erase_if(placementFindings, std::not_fn(isPlacementFinding));
-            const auto message = &deploy::lint::CheckFinding::message;
+            const auto message = &lint::CheckFinding::message;
             if (m_placementFindings &&
                 std::ranges::equal(*m_placementFindings, placementFindings, {}, message, message))
                 return;
@@ -263,22 +260,22 @@ void ClusterPanel::showFindings()
     }
     m_cards.clear();
     highlightFinding(nullptr); // a deleted card reports no end of its hover
-    auto findings = m_current.files ? m_current.files->findings() : std::vector<deploy::lint::CheckFinding>{};
+    auto findings = m_current.files ? m_current.files->findings() : std::vector<lint::CheckFinding>{};
     if (m_placementFindings) {
         std::erase_if(findings, isPlacementFinding);
         findings.insert(findings.end(), m_placementFindings->begin(), m_placementFindings->end());
     }
     for (auto& finding : findings)
         if (!m_isFromFiles &&
-            finding.rule == deploy::lint::noDeadMansSwitch.id) { // an always-firing alert would fill the picture
+            finding.rule == lint::noDeadMansSwitch.id) { // an always-firing alert would fill the picture
             finding.severity = Severity::Hint;
             finding.fix = tr("The export adds a heartbeat alert and its route.").toStdString();
         }
     // By harm: errors, then what lets one failure lose all alerts, then the other warnings and hints.
-    std::ranges::stable_sort(findings, {}, [](const deploy::lint::CheckFinding& finding) {
+    std::ranges::stable_sort(findings, {}, [](const lint::CheckFinding& finding) {
         return std::tuple(finding.severity != Severity::Error, !isSinglePointOfFailure(finding), finding.severity);
     });
-    const auto isHideableHint = [](const deploy::lint::CheckFinding& finding) {
+    const auto isHideableHint = [](const lint::CheckFinding& finding) {
         return finding.severity == Severity::Hint && !isSinglePointOfFailure(finding);
     };
     const auto hints = int(std::ranges::count_if(findings, isHideableHint));
@@ -316,7 +313,7 @@ void ClusterPanel::showFindings()
 void ClusterPanel::showCoverage()
 {
     constexpr std::size_t gapsMax = 30;
-    const auto coverage = m_current.files ? m_current.files->coverage() : deploy::lint::CheckCoverage{};
+    const auto coverage = m_current.files ? m_current.files->coverage() : lint::CheckCoverage{};
     const bool isFullyChecked = m_current.files && coverage.gaps.empty();
     m_noFindingsLabel->setText(!m_current.files ? tr("Not checked yet.")
             : !isFullyChecked                   ? tr("No problems found, but not everything could be checked.")
@@ -324,7 +321,7 @@ void ClusterPanel::showCoverage()
                             : tr("✓ No problems found in this cluster."));
     setLook(m_noFindingsLabel, "role", isFullyChecked ? QStringLiteral("ok") : QStringLiteral("muted"));
     QStringList lines;
-    for (const auto& sentence : deploy::lint::describeCheckedGroups(coverage))
+    for (const auto& sentence : lint::describeCheckedGroups(coverage))
         lines << sanitizeLine(sentence);
     if (!coverage.gaps.empty())
         lines << tr("Not checked:");
@@ -340,7 +337,7 @@ void ClusterPanel::showCoverage()
     if (coverage.gaps.size() > gapsMax)
         lines << tr("halab check lists the other %1.").arg(coverage.gaps.size() - gapsMax);
     if (!affectedRules.empty())
-        lines << sanitizeLine(deploy::lint::describeIncompleteRules({affectedRules.begin(), affectedRules.end()}));
+        lines << sanitizeLine(lint::describeIncompleteRules({affectedRules.begin(), affectedRules.end()}));
     m_coverage->setText(addBreakHints(adaptTextForPlatform(lines.join(QStringLiteral("\n\n")))));
     m_coverage->setVisible(!lines.isEmpty());
 }
@@ -445,7 +442,7 @@ bool ClusterPanel::eventFilter(QObject* watched, QEvent* event)
 /// The changes that a repair will make to the running cluster, held while the nodes' current files are fetched.
 struct ClusterPanel::PendingRepair {
     std::shared_ptr<OwnFiles> files;
-    deploy::ClusterFiles lab;
+    convert::ClusterFiles lab;
     std::vector<NodeChange> changes;
     std::size_t pendingResponses = 0; ///< The number of requested node files whose current text has not arrived yet.
     /// The name of a node whose edited file conflicts with the repair. Empty if there is no conflict.

@@ -77,7 +77,7 @@ private:
     bool m_isRedesigned = false; ///< True if the machines or zones have been edited since the cluster started.
     /// The running cluster's findings about machines and zones. If set, they replace the placement findings from the
     /// user's files.
-    std::optional<std::vector<deploy::lint::CheckFinding>> m_placementFindings;
+    std::optional<std::vector<lint::CheckFinding>> m_placementFindings;
     QTimer m_lintTimer;
     DesignPalette* m_palette = nullptr;
     WrapLabel* m_timingNote = nullptr;

@@ -24,11 +24,11 @@ int countNodesOfKind(const lab::Exercise& exercise, lab::NodeKind kind)
 
 } // namespace
 
-ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts)
+ClusterStart clusterFromCounts(const convert::ClusterCounts& counts)
 {
     return {.counts = counts,
         .files = nullptr,
-        .lab = deploy::buildCluster(counts),
+        .lab = convert::buildCluster(counts),
         .title = QCoreApplication::translate("ClusterStart", "Built here"),
         .summary = serverCountsText(counts.prometheus, counts.alertmanagers)};
 }
@@ -36,17 +36,17 @@ ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts)
 ClusterStart emptyCluster()
 {
     ClusterStart out;
-    out.lab = deploy::buildEmptyCluster();
+    out.lab = convert::buildEmptyCluster();
     out.title = QCoreApplication::translate("ClusterStart", "Built here");
     return out;
 }
 
-ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
+ClusterStart clusterFromDuplicate(const convert::NotificationReplaySpec& message,
     const std::map<std::string, std::string>& labels, const QString& title)
 {
     return {.counts = {},
         .files = nullptr,
-        .lab = deploy::buildReplayCluster(message),
+        .lab = convert::buildReplayCluster(message),
         .title = title,
         .summary = serverCountsText(0, int(message.alertmanagerCount)),
         .initialAlertLabels = labels};
@@ -72,7 +72,7 @@ Result<ClusterStart> clusterFromFiles(const QStringList& paths)
 ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
 {
     ClusterStart out;
-    out.isCopy = isGeneratedCluster(folder.toStdString()) || links::isFromLink({.labFolder = folder.toStdString()});
+    out.isCopy = isGeneratedCluster(folder.toStdString()) || share::isFromLink({.labFolder = folder.toStdString()});
     out.title = out.isCopy ? title : QFileInfo(folder).fileName();
     out.savedFolder = out.isCopy ? QString() : folder;
     const auto machine = makeMachineHost();
@@ -82,7 +82,7 @@ ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
     return out;
 }
 
-Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files)
+Result<lab::Exercise> loadCluster(const convert::ClusterFiles& files)
 {
     const std::string folder = "/cluster";
     const auto world = makeSimulatedWorld();
@@ -95,11 +95,11 @@ Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files)
 std::map<std::string, std::string> untimedLabFiles(
     const lab::SessionOptions& options, const std::map<std::string, std::string>& files)
 {
-    return deploy::withoutTiming(makeMachineHost()->host().disk(), options.labFolder, options.timing, files)
+    return convert::withoutTiming(makeMachineHost()->host().disk(), options.labFolder, options.timing, files)
         .value_or(files);
 }
 
-lab::SnapshotPtr previewSnapshot(const deploy::ClusterFiles& files)
+lab::SnapshotPtr previewSnapshot(const convert::ClusterFiles& files)
 {
     const auto exercise = loadCluster(files);
     auto out = std::make_shared<lab::Snapshot>(exercise ? lab::staticSnapshotOf(*exercise) : lab::Snapshot{});

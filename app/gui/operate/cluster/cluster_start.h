@@ -19,10 +19,10 @@ namespace halab::app {
 /// Everything needed to start a user's own cluster.
 struct ClusterStart {
     /// The number of nodes of each kind. Set only if the cluster was generated from these numbers.
-    deploy::ClusterCounts counts;
+    convert::ClusterCounts counts;
     std::shared_ptr<OwnFiles> files; ///< The user's files from which the cluster was read, or nullptr.
     /// The generated lab folder.
-    deploy::ClusterFiles lab;
+    convert::ClusterFiles lab;
     QString title; ///< The cluster's display name, such as "compose.yaml" or "Built here".
     QString summary; ///< The cluster's server counts as display text: "2 Prometheus, 2 Alertmanagers".
     /// The labels of an alert to fire as soon as the Alertmanagers are ready. Empty if there is no such alert.
@@ -32,11 +32,11 @@ struct ClusterStart {
     QString savedFolder = {}; ///< The user's lab folder from which the cluster was opened, if any.
 };
 
-ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts);
+ClusterStart clusterFromCounts(const convert::ClusterCounts& counts);
 ClusterStart emptyCluster();
 /// Describes a cluster that is meant to reproduce a duplicate notification. An alert with `labels` is fired once the
 /// cluster's Alertmanagers are ready.
-ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
+ClusterStart clusterFromDuplicate(const convert::NotificationReplaySpec& message,
     const std::map<std::string, std::string>& labels, const QString& title);
 /// Creates a cluster from the user's configuration files. Parse errors include the file and line.
 Result<ClusterStart> clusterFromFiles(const QStringList& paths);
@@ -46,7 +46,7 @@ Result<ClusterStart> clusterFromFiles(const QStringList& paths);
 ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title);
 
 /// Parses a cluster's generated files as a lab, without touching the real disk.
-Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files);
+Result<lab::Exercise> loadCluster(const convert::ClusterFiles& files);
 
 /// Returns the files of a running lab without the short intervals of its timing, which no deployment would have.
 std::map<std::string, std::string> untimedLabFiles(
@@ -54,6 +54,6 @@ std::map<std::string, std::string> untimedLabFiles(
 
 /// Returns a snapshot of how the cluster will look, including node addresses. The snapshot is empty if the files aren't
 /// a valid lab.
-lab::SnapshotPtr previewSnapshot(const deploy::ClusterFiles& files);
+lab::SnapshotPtr previewSnapshot(const convert::ClusterFiles& files);
 
 } // namespace halab::app

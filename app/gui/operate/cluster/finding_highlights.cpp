@@ -15,15 +15,15 @@ FindingHighlights highlightsForFinding(
     FindingHighlights out;
     std::vector<const lab::NodeView*> mentionedNodes;
     for (const auto& node : snapshot.nodes) {
-        if (!deploy::lint::isAmongSubjects(node.name, subjects))
+        if (!lint::isAmongSubjects(node.name, subjects))
             continue;
         mentionedNodes.push_back(&node);
         out.nodes[QString::fromStdString(node.name)] = {.text = {}, .strength = highlightStrength};
     }
-    const auto* definition = deploy::lint::findRule(rule);
-    if (definition == nullptr || definition->missingLink == deploy::lint::MissingLink::None)
+    const auto* definition = lint::findRule(rule);
+    if (definition == nullptr || definition->missingLink == lint::MissingLink::None)
         return out;
-    const bool isAboutAlerts = definition->missingLink == deploy::lint::MissingLink::Alerts;
+    const bool isAboutAlerts = definition->missingLink == lint::MissingLink::Alerts;
     const auto sourceKind = isAboutAlerts ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
     const auto layer = isAboutAlerts ? lab::LinkLayer::Alert : lab::LinkLayer::Gossip;
     for (const auto* source : mentionedNodes) {

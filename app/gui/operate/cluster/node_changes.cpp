@@ -38,7 +38,7 @@ lab::FlagValues changedFlags(const std::vector<std::string>& before, const std::
 
 } // namespace
 
-Result<std::vector<NodeChange>> changesBetween(const deploy::ClusterFiles& before, const deploy::ClusterFiles& after)
+Result<std::vector<NodeChange>> changesBetween(const convert::ClusterFiles& before, const convert::ClusterFiles& after)
 {
     const auto old = loadCluster(before);
     HALAB_TRY(old);

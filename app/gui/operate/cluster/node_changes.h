@@ -22,7 +22,7 @@ struct NodeChange {
 
 /// Returns the changes to each node's files and flags between two versions of a cluster. Nodes and files that exist in
 /// only one version are ignored.
-Result<std::vector<NodeChange>> changesBetween(const deploy::ClusterFiles& before, const deploy::ClusterFiles& after);
+Result<std::vector<NodeChange>> changesBetween(const convert::ClusterFiles& before, const convert::ClusterFiles& after);
 std::vector<NodeChange> changesBetween(
     const std::vector<lab::NodeSpec>& before, const std::vector<lab::NodeSpec>& after);
 

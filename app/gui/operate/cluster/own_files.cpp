@@ -111,15 +111,15 @@ Result<OwnFiles> OwnFiles::fromLabFiles(std::map<std::string, std::string> files
     return out;
 }
 
-Result<deploy::ClusterFiles> OwnFiles::cluster() const
+Result<convert::ClusterFiles> OwnFiles::cluster() const
 {
     if (m_isLab)
-        return deploy::ClusterFiles{.files = m_texts, .notes = {}};
-    const auto selected = deploy::selectDeployment(m_input);
+        return convert::ClusterFiles{.files = m_texts, .notes = {}};
+    const auto selected = convert::selectDeployment(m_input);
     HALAB_TRY(selected);
-    auto out = deploy::makeClusterFiles(selected->deployment, m_title.toStdString());
+    auto out = convert::makeClusterFiles(selected->deployment, m_title.toStdString());
     if (out && !m_openedPaths.empty() && hasCapability(Capability::Folders))
-        out->files[deploy::importedFromFileName] = joined(m_openedPaths, "\n") + "\n";
+        out->files[convert::importedFromFileName] = joined(m_openedPaths, "\n") + "\n";
     return out;
 }
 
@@ -133,10 +133,10 @@ Status OwnFiles::analyzeLab()
         HALAB_TRY(disk.replace(prefix + path, text));
         m_input.files[prefix + path] = text; // the linter needs the text for suppression comments
     }
-    auto deployment = deploy::readLabFolder(disk, folder);
+    auto deployment = convert::readLabFolder(disk, folder);
     HALAB_TRY(deployment);
     m_input.deployment = std::move(*deployment);
-    m_findings = deploy::lint::keepTriedRepairs(m_input, deploy::lint::checkDeployment(m_input));
+    m_findings = lint::keepTriedRepairs(m_input, lint::checkDeployment(m_input));
     const auto makeRelative = [&](SourceLocation& location) {
         if (location.file.starts_with(prefix))
             location.file.erase(0, prefix.size());
@@ -155,20 +155,20 @@ Status OwnFiles::analyze()
         return analyzeLab();
     m_input =
         deploy::readDeployment(deploy::InputFiles{.texts = m_texts, .unread = m_unread, .individualFiles = m_alone});
-    m_findings = deploy::lint::keepTriedRepairs(m_input, deploy::lint::checkDeployment(m_input));
+    m_findings = lint::keepTriedRepairs(m_input, lint::checkDeployment(m_input));
     return {};
 }
 
-Status OwnFiles::applyRepair(const deploy::lint::CheckFinding& finding)
+Status OwnFiles::applyRepair(const lint::CheckFinding& finding)
 {
     if (!finding.repair)
         return fail(ErrorKind::InvalidInput, "there is no certain repair for this");
     // Look up the finding again, because an earlier repair may have moved it to another line.
-    const auto isSameFinding = [&](const deploy::lint::CheckFinding& candidate) {
+    const auto isSameFinding = [&](const lint::CheckFinding& candidate) {
         return candidate.rule == finding.rule && candidate.location.file == finding.location.file &&
             candidate.message == finding.message;
     };
-    auto current = std::ranges::find_if(m_findings, [&](const deploy::lint::CheckFinding& candidate) {
+    auto current = std::ranges::find_if(m_findings, [&](const lint::CheckFinding& candidate) {
         return isSameFinding(candidate) && candidate.location == finding.location;
     });
     if (current == m_findings.end())

@@ -44,13 +44,13 @@ public:
 
     const deploy::DeploymentInput& input() const { return m_input; }
     const deploy::Deployment& deployment() const { return m_input.deployment; }
-    const std::vector<deploy::lint::CheckFinding>& findings() const { return m_findings; }
-    deploy::lint::CheckCoverage coverage() const { return deploy::lint::coverageOf(m_input); }
+    const std::vector<lint::CheckFinding>& findings() const { return m_findings; }
+    lint::CheckCoverage coverage() const { return lint::coverageOf(m_input); }
 
     /// Applies a finding's repair to the in-memory text, then parses and lints everything again.
-    Status applyRepair(const deploy::lint::CheckFinding& finding);
+    Status applyRepair(const lint::CheckFinding& finding);
     /// Generates the lab files for the cluster that these files describe.
-    Result<deploy::ClusterFiles> cluster() const;
+    Result<convert::ClusterFiles> cluster() const;
 
 private:
     /// Parses m_texts and lints the result.
@@ -65,7 +65,7 @@ private:
     /// without their folder. See deploy::InputFiles.
     std::set<std::string> m_unread, m_alone;
     deploy::DeploymentInput m_input;
-    std::vector<deploy::lint::CheckFinding> m_findings;
+    std::vector<lint::CheckFinding> m_findings;
 };
 
 /// Returns the folder of the lab that `path` names, or an empty string. `path` can be the lab's folder or its lab.yaml.

@@ -19,9 +19,9 @@ namespace {
 
 const QString recentClustersKey = QStringLiteral("clusters/recent");
 
-int countBySeverity(const std::vector<deploy::lint::CheckFinding>& findings, deploy::lint::Severity severity)
+int countBySeverity(const std::vector<lint::CheckFinding>& findings, lint::Severity severity)
 {
-    return int(std::ranges::count(findings, severity, &deploy::lint::CheckFinding::severity));
+    return int(std::ranges::count(findings, severity, &lint::CheckFinding::severity));
 }
 
 } // namespace
@@ -109,7 +109,7 @@ void RecentClusters::remember(const ClusterStart& start, const QStringList& path
         .isLinted = start.files != nullptr,
         .lastUsedAt = QDateTime::currentDateTime()};
     if (start.files) {
-        using deploy::lint::Severity;
+        using lint::Severity;
         const auto& findings = start.files->findings();
         entry.errors = countBySeverity(findings, Severity::Error);
         entry.warnings = countBySeverity(findings, Severity::Warning);

@@ -16,7 +16,7 @@ struct RecentCluster {
     /// The files and folders from which the cluster was opened. Empty if the cluster was built from `counts`.
     QStringList paths;
     /// The numbers of nodes, machines and zones to build the cluster from. Used only if `paths` is empty.
-    deploy::ClusterCounts counts = {};
+    convert::ClusterCounts counts = {};
     QString title, summary;
     int errors = 0, warnings = 0, hints = 0;
     bool isLinted = false; ///< True if `errors`, `warnings` and `hints` hold the results of a lint run.

@@ -57,10 +57,10 @@ void AsyncDrillRunner::stop()
         m_drillToken->isStopRequested = true;
 }
 
-void AsyncDrillRunner::start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options)
+void AsyncDrillRunner::start(const rootcause::DrillInput& input, const drill::DrillOptions& options)
 {
     cancel();
-    const auto drill = std::make_shared<deploy::DeploymentDrill>(input, options);
+    const auto drill = std::make_shared<rootcause::DeploymentDrill>(input, options);
     const auto postUpdate = [this, drill, token = m_drillToken, sinceLastUpdate = std::make_shared<QElapsedTimer>()](
                                 bool isFinished) {
         if (!token->isActive ||
@@ -88,9 +88,9 @@ void AsyncDrillRunner::start(const deploy::DrillInput& input, const lab::drill::
     });
 }
 
-void AsyncDrillRunner::record(const std::function<lab::drill::RecordingSteps()>& begin)
+void AsyncDrillRunner::record(const std::function<lab::RecordingSteps()>& begin)
 {
-    const auto steps = std::make_shared<lab::drill::RecordingSteps>();
+    const auto steps = std::make_shared<lab::RecordingSteps>();
     runAsyncInSteps([this, begin, steps, token = renewToken(m_recordingToken)] {
         auto& step = *steps;
         if (!token->isActive)

@@ -15,8 +15,8 @@ namespace halab::app {
 
 /// The results of a drill so far.
 struct DrillUpdate {
-    deploy::DeploymentDrillResult result = {};
-    std::shared_ptr<const lab::drill::Scenario> scenario = {};
+    rootcause::DeploymentDrillResult result = {};
+    std::shared_ptr<const drill::Scenario> scenario = {};
     /// True while the drill searches for the causes of its findings.
     bool isExplaining = false;
     bool isFinished = false; ///< this is the drill's last update
@@ -34,12 +34,12 @@ public:
     void useOneThread() { m_isTimeSliced = true; }
 
     /// Starts a drill, and cancels any previous drill or recording.
-    void start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options);
+    void start(const rootcause::DrillInput& input, const drill::DrillOptions& options);
     /// Stops the drill early. A final update with the partial results still follows.
     void stop();
     /// Records the run that `begin` starts in the background, then emits recorded() or recordingFailed(). A later
     /// call cancels an unfinished recording, which then emits no signal.
-    void record(const std::function<lab::drill::RecordingSteps()>& begin);
+    void record(const std::function<lab::RecordingSteps()>& begin);
     /// Cancels the running drill and any unfinished record() call. No more signals are emitted for either.
     void cancel();
 

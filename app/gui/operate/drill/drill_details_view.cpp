@@ -35,7 +35,7 @@ DrillDetailsView::DrillDetailsView(QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
 }
 
-void DrillDetailsView::addCause(QList<Block>& blocks, const deploy::RootCause& cause)
+void DrillDetailsView::addCause(QList<Block>& blocks, const rootcause::RootCause& cause)
 {
     blocks << Block{tr("Why"), sectionRole} << Block{sanitizeText(cause.explanation.text)};
     for (const auto& [location, line] : cause.locations)
@@ -57,7 +57,8 @@ void DrillDetailsView::addCause(QList<Block>& blocks, const deploy::RootCause& c
     blocks << Block{sanitizeText(cause.repair->resultText)};
 }
 
-void DrillDetailsView::showFinding(const deploy::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished)
+void DrillDetailsView::showFinding(
+    const rootcause::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished)
 {
     const auto& finding = result.report.findings.at(index);
     const auto& failures = finding.run.failures;
@@ -83,10 +84,10 @@ void DrillDetailsView::showFinding(const deploy::DeploymentDrillResult& result, 
     showBlocks(std::move(blocks));
 }
 
-void DrillDetailsView::showRow(const lab::drill::DrillRow* row)
+void DrillDetailsView::showRow(const drill::DrillRow* row)
 {
     QList<Block> blocks{{row != nullptr ? sanitizeLine(row->title) : tr("The promises"), titleRole}};
-    for (const auto promise : lab::drill::promises) {
+    for (const auto promise : drill::promises) {
         const auto name = sanitizeLine(titleOf(promise));
         blocks << Block{row != nullptr ? tr("%1: %2").arg(name, drillCellText(row->cells.at(indexOf(promise)))) : name,
                       sectionRole}
@@ -95,19 +96,19 @@ void DrillDetailsView::showRow(const lab::drill::DrillRow* row)
     showBlocks(std::move(blocks));
 }
 
-void DrillDetailsView::showDeliveries(const lab::drill::DrillReport& report)
+void DrillDetailsView::showDeliveries(const drill::DrillReport& report)
 {
     QList<Block> blocks{{tr("Who gets what when nothing fails"), titleRole}};
     for (const auto& row : report.deliveries) {
-        const bool isLost = std::ranges::any_of(row.outcomes, &lab::drill::DeliveryOutcome::isLost);
+        const bool isLost = std::ranges::any_of(row.outcomes, &drill::DeliveryOutcome::isLost);
         blocks << Block{sanitizeLine(row.title + " (" + describeRuleCount(row) + ")"), sectionRole}
                << Block{sanitizeText(describeOutcomes(row)), isLost ? QStringLiteral("error") : QString()}
-               << Block{sanitizeText(lab::drill::formatShortList(row.rules)), mutedRole};
+               << Block{sanitizeText(drill::formatShortList(row.rules)), mutedRole};
     }
     showBlocks(std::move(blocks));
 }
 
-void DrillDetailsView::showLimits(const lab::drill::DrillReport& report)
+void DrillDetailsView::showLimits(const drill::DrillReport& report)
 {
     QList<Block> blocks{{sanitizeText(report.summary)}};
     for (const auto& [heading, sentences] :

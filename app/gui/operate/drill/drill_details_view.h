@@ -18,13 +18,13 @@ public:
 
     /// Shows the finding at `index`. If `isDrillFinished` is true, the search for causes is over, so a finding without
     /// a cause will not get one.
-    void showFinding(const deploy::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
+    void showFinding(const rootcause::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
     /// Shows the row's verdict for each promise (a guarantee that the drill tests). If `row` is nullptr, only explains
     /// the promises.
-    void showRow(const lab::drill::DrillRow* row);
-    void showLimits(const lab::drill::DrillReport& report);
+    void showRow(const drill::DrillRow* row);
+    void showLimits(const drill::DrillReport& report);
     /// Shows who gets which alerts when nothing fails.
-    void showDeliveries(const lab::drill::DrillReport& report);
+    void showDeliveries(const drill::DrillReport& report);
 
 private:
     /// One paragraph of the pane.
@@ -36,7 +36,7 @@ private:
         bool operator==(const Block&) const = default;
     };
 
-    static void addCause(QList<Block>& blocks, const deploy::RootCause& cause);
+    static void addCause(QList<Block>& blocks, const rootcause::RootCause& cause);
     void showBlocks(QList<Block> blocks);
 
     QList<Block> m_blocks;

@@ -20,7 +20,7 @@
 
 namespace halab::app {
 
-void DrillPage::begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster)
+void DrillPage::begin(const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster)
 {
     m_header->title()->setText(tr("Drill: %1").arg(sanitizeLine(title)));
     const bool isCurrent = m_lastUpdate.isFinished && !m_isStopped && m_lastUpdate.result.report.isComplete &&
@@ -61,8 +61,8 @@ void DrillPage::onDrillUpdate(const DrillUpdate& drillUpdate)
     m_summary->setText(drillUpdate.isFinished
             ? sanitizeText(report.summary)
             : tr("The drill runs a simulated copy of this cluster. No notification leaves it."));
-    const bool isUnknown = drillUpdate.isFinished &&
-        (!report.isComplete || report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated);
+    const bool isUnknown =
+        drillUpdate.isFinished && (!report.isComplete || report.outcome == drill::DrillReport::Outcome::NotEvaluated);
     setLook(m_verdictCard, "card", QLatin1String(isBroken ? "alert" : isUnknown ? "warning" : "soft"));
     m_notTriedLabel->setText(tr("Not tried: %1").arg(sanitizeLine(joined(report.notTested, " "))));
     m_assumptionsLabel->setText(tr("Assumed: %1").arg(sanitizeLine(joined(report.assumptions, " "))));
@@ -126,7 +126,7 @@ void DrillPage::showProgress()
 std::optional<std::size_t> DrillPage::selectedFinding() const
 {
     const auto& findings = m_lastUpdate.result.report.findings;
-    const auto found = std::ranges::find(findings, m_shownFindingId, &lab::drill::DrillFinding::id);
+    const auto found = std::ranges::find(findings, m_shownFindingId, &drill::DrillFinding::id);
     return found != findings.end() ? std::optional(std::size_t(found - findings.begin())) : m_table->currentFinding();
 }
 
@@ -180,7 +180,7 @@ void DrillPage::recordSelectedFinding()
     m_findingBeingRecorded = m_lastUpdate.result.report.findings[*index];
     m_watchButton->setText(tr("Recording…"));
     m_runner->record([scenario = m_lastUpdate.scenario, finding = *m_findingBeingRecorded] {
-        return beginRecording(*scenario, finding);
+        return lab::beginRecording(*scenario, finding);
     });
 }
 
@@ -196,7 +196,7 @@ void DrillPage::applyRepair()
     const auto* cause = index ? m_lastUpdate.result.causeOf(*index) : nullptr;
     if (cause == nullptr || !cause->repair)
         return;
-    auto after = deploy::withRepairApplied(m_input, cause->repair->edits);
+    auto after = rootcause::withRepairApplied(m_input, cause->repair->edits);
     if (!after)
         return showNote(tr("Could not fix this: %1").arg(sanitizeText(after.error().toString())));
     const bool wasAppliedToCluster = m_updateCluster && m_updateCluster(m_input.cluster, after->cluster);

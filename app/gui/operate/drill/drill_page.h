@@ -33,20 +33,20 @@ class DrillPage : public QWidget {
 
 public:
     /// Updates the running cluster from the first configuration to the second. Returns false if it was left unchanged.
-    using ClusterUpdater = std::function<bool(const lab::drill::DrillCluster&, const lab::drill::DrillCluster&)>;
+    using ClusterUpdater = std::function<bool(const drill::DrillCluster&, const drill::DrillCluster&)>;
 
     explicit DrillPage(QWidget* parent = nullptr);
 
     /// Starts a drill that simulates each possible failure, one at a time. `updateCluster` applies repairs to the
     /// original cluster. If it is empty, repairs affect only the drill's copy of the cluster. A complete result is kept
     /// if the files are the same as in the previous call.
-    void begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster = {});
+    void begin(const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster = {});
     /// Cancels all background work.
     void cancel();
     void focusFirst();
     /// Sets the options for failure drills that start later. `options.simultaneousFailures` is ignored, because the
     /// page chooses that value.
-    void setOptions(const lab::drill::DrillOptions& options) { m_options = options; }
+    void setOptions(const drill::DrillOptions& options) { m_options = options; }
 
     const DrillUpdate& lastUpdate() const { return m_lastUpdate; }
     std::optional<std::size_t> selectedFinding() const; ///< index into the report's findings
@@ -57,8 +57,8 @@ Q_SIGNALS:
     void themeToggleRequested();
     void copyLinkRequested();
     /// Emitted when the recording for "Watch it" is ready.
-    void recordingReady(const QByteArray& file, const halab::lab::drill::DrillFinding& finding,
-        const std::optional<halab::deploy::RootCause>& cause);
+    void recordingReady(const QByteArray& file, const halab::drill::DrillFinding& finding,
+        const std::optional<halab::rootcause::RootCause>& cause);
 
 protected:
     bool focusNextPrevChild(bool next) override;
@@ -67,7 +67,7 @@ protected:
 private:
     /// The data needed to undo one configuration repair that was applied from the drill page.
     struct AppliedRepair {
-        deploy::DrillInput previousInput;
+        rootcause::DrillInput previousInput;
         bool wasAppliedToCluster = false;
     };
 
@@ -92,8 +92,8 @@ private:
     void showNote(const QString& text);
 
     AsyncDrillRunner* m_runner;
-    lab::drill::DrillOptions m_options;
-    deploy::DrillInput m_input;
+    drill::DrillOptions m_options;
+    rootcause::DrillInput m_input;
     /// The repairs that the user has applied, newest last. Serves as the undo stack.
     std::vector<AppliedRepair> m_repairs;
     ClusterUpdater m_updateCluster;
@@ -104,7 +104,7 @@ private:
     bool m_hasUserSelection = false;
     bool m_isStopped = false;
     QElapsedTimer m_sinceStart;
-    std::optional<lab::drill::DrillFinding> m_findingBeingRecorded;
+    std::optional<drill::DrillFinding> m_findingBeingRecorded;
 
     RunHeaderBar* m_header;
     Announcer* m_announcer;

@@ -185,11 +185,11 @@ void DrillPage::connectSignals()
 {
     connect(m_runner, &AsyncDrillRunner::progressed, this, &DrillPage::onDrillUpdate);
     connect(m_runner, &AsyncDrillRunner::recorded, this, [this](const QByteArray& file) {
-        const auto finding = m_findingBeingRecorded.value_or(lab::drill::DrillFinding());
+        const auto finding = m_findingBeingRecorded.value_or(drill::DrillFinding());
         resetRecordingState();
         const auto& findings = m_lastUpdate.result.report.findings;
         const auto* cause = m_lastUpdate.result.causeOf(
-            std::size_t(std::ranges::find(findings, finding.id, &lab::drill::DrillFinding::id) - findings.begin()));
+            std::size_t(std::ranges::find(findings, finding.id, &drill::DrillFinding::id) - findings.begin()));
         Q_EMIT recordingReady(file, finding, cause ? std::optional(*cause) : std::nullopt);
     });
     connect(m_runner, &AsyncDrillRunner::recordingFailed, this, [this](const QString& error) {

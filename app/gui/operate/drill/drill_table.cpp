@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-using lab::drill::DrillCell, lab::drill::promises, lab::drill::DrillRow;
+using drill::DrillCell, drill::promises, drill::DrillRow;
 using Verdict = DrillCell::Verdict;
 
 /// The index of the column that shows each row's worst verdict. A narrow table shows this column instead of one column
@@ -36,9 +36,9 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     /// Replaces the rows. If the list of row titles changed, resets the model and returns true.
-    bool setRows(const std::vector<lab::drill::DrillRow>& rows)
+    bool setRows(const std::vector<drill::DrillRow>& rows)
     {
-        const auto title = &lab::drill::DrillRow::title;
+        const auto title = &drill::DrillRow::title;
         if (std::ranges::equal(rows, m_rows, {}, title, title)) {
             m_rows = rows;
             if (!rows.empty())
@@ -58,13 +58,13 @@ public:
     }
 
     /// Returns the report row at this table line, or nullptr for a heading or an invalid line.
-    const lab::drill::DrillRow* rowAt(int line) const
+    const drill::DrillRow* rowAt(int line) const
     {
         const bool isRow = line >= 0 && line < int(m_lines.size()) && !m_lines[std::size_t(line)].isHeading;
         return isRow ? &m_rows[m_lines[std::size_t(line)].row] : nullptr;
     }
 
-    const lab::drill::DrillCell* cellAt(const QModelIndex& modelIndex) const
+    const drill::DrillCell* cellAt(const QModelIndex& modelIndex) const
     {
         const auto* row = rowAt(modelIndex.row());
         return row == nullptr || modelIndex.column() == 0 ? nullptr
@@ -85,7 +85,7 @@ public:
         if (role == Qt::TextAlignmentRole)
             return int(Qt::AlignVCenter | (column == 0 ? Qt::AlignLeft : Qt::AlignHCenter));
         const bool isPromise = column > 0 && column < worstColumn;
-        const auto promise = lab::drill::promises.at(isPromise ? std::size_t(column - 1) : 0);
+        const auto promise = drill::promises.at(isPromise ? std::size_t(column - 1) : 0);
         if (role == Qt::ToolTipRole && isPromise)
             return sanitizeLine(describePromise(promise));
         if (role != Qt::DisplayRole)
@@ -108,7 +108,7 @@ public:
         if (modelIndex.column() == 0)
             return sanitizeLine(row->title);
         const auto& cell = *cellAt(modelIndex);
-        const auto promise = sanitizeLine(titleOf(lab::drill::promises.at(promiseIndexAt(*row, modelIndex.column()))));
+        const auto promise = sanitizeLine(titleOf(drill::promises.at(promiseIndexAt(*row, modelIndex.column()))));
         const bool isWorst = modelIndex.column() == worstColumn;
         const bool isViolation = cell.verdict > Verdict::Kept;
         const auto name = isWorst && !isViolation ? QString() : promise + QStringLiteral(": ");
@@ -125,12 +125,12 @@ private:
         bool isHeading = false;
     };
 
-    static std::size_t promiseIndexAt(const lab::drill::DrillRow& row, int column)
+    static std::size_t promiseIndexAt(const drill::DrillRow& row, int column)
     {
         return column == worstColumn ? worstCellIndex(row) : std::size_t(column - 1);
     }
 
-    std::vector<lab::drill::DrillRow> m_rows;
+    std::vector<drill::DrillRow> m_rows;
     std::vector<Line> m_lines;
 };
 
@@ -197,7 +197,7 @@ public:
 
 } // namespace
 
-QString drillCellText(const lab::drill::DrillCell& cell)
+QString drillCellText(const drill::DrillCell& cell)
 {
     const auto verdict = cell.verdict == Verdict::Waiting ? DrillTable::tr("not tried yet")
         : cell.verdict == Verdict::NotEvaluated           ? DrillTable::tr("not judged")
@@ -223,7 +223,7 @@ DrillTable::DrillTable(QWidget* parent)
     connect(&Theme::instance(), &Theme::changed, this, &DrillTable::updateSectionSizes);
 }
 
-void DrillTable::showRows(const std::vector<lab::drill::DrillRow>& rows)
+void DrillTable::showRows(const std::vector<drill::DrillRow>& rows)
 {
     const int line = currentIndex().row(), column = currentIndex().column();
     const QSignalBlocker blocker(this);
@@ -241,7 +241,7 @@ void DrillTable::goToFinding(std::size_t finding)
                 return setCurrentIndex(m_model->index(line, isColumnHidden(column) ? 0 : column));
 }
 
-const lab::drill::DrillRow* DrillTable::currentRow() const { return m_model->rowAt(currentIndex().row()); }
+const drill::DrillRow* DrillTable::currentRow() const { return m_model->rowAt(currentIndex().row()); }
 
 std::optional<std::size_t> DrillTable::currentFinding() const
 {

@@ -19,13 +19,13 @@ public:
     explicit DrillTable(QWidget* parent);
 
     /// Updates the rows. The current cell keeps its row and column number.
-    void showRows(const std::vector<lab::drill::DrillRow>& rows);
+    void showRows(const std::vector<drill::DrillRow>& rows);
     /// Selects the first cell that refers to the finding with this index. If that cell's column is hidden, selects the
     /// row's title instead.
     void goToFinding(std::size_t finding);
 
     /// Returns the selected row of the drill report, or nullptr if no row is selected.
-    const lab::drill::DrillRow* currentRow() const;
+    const drill::DrillRow* currentRow() const;
     /// Returns the index of the current cell's finding. Falls back to the finding of the worst cell in the row, and
     /// then to std::nullopt.
     std::optional<std::size_t> currentFinding() const;
@@ -44,6 +44,6 @@ private:
 };
 
 /// Returns the verdict and detail of a cell in the drill's result table, such as "kept (+15 s)" or "broken (lost)".
-QString drillCellText(const lab::drill::DrillCell& cell);
+QString drillCellText(const drill::DrillCell& cell);
 
 } // namespace halab::app

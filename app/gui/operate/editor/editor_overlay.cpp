@@ -102,9 +102,9 @@ std::string EditorOverlay::handleAt(const QPointF& position) const
     return {};
 }
 
-std::optional<QRectF> EditorOverlay::placeRect(const lab::drill::WeakSpot::Place& place) const
+std::optional<QRectF> EditorOverlay::placeRect(const drill::WeakSpot::Place& place) const
 {
-    using enum lab::drill::WeakSpot::Place::Kind;
+    using enum drill::WeakSpot::Place::Kind;
     const auto& plan = m_view.plan();
     if (place.kind == Node)
         return plan.cardOf(place.name) ? std::optional(cardRect(place.name)) : std::nullopt;

@@ -30,7 +30,7 @@ class EditorOverlay : public QWidget {
 
 public:
     struct Mark {
-        lab::drill::WeakSpot::Place place;
+        drill::WeakSpot::Place place;
         QString text;
         std::size_t spot = 0; ///< The index of its weak spot in the list.
     };
@@ -56,7 +56,7 @@ protected:
 private:
     QRectF cardRect(const std::string& node) const;
     /// Returns the outline of a node, machine or zone, or a point on a link.
-    std::optional<QRectF> placeRect(const lab::drill::WeakSpot::Place& place) const;
+    std::optional<QRectF> placeRect(const drill::WeakSpot::Place& place) const;
     void paintHandles(QPainter& painter) const;
     void paintDeadAddresses(QPainter& painter) const;
     void paintMarks(QPainter& painter) const;

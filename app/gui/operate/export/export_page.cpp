@@ -29,13 +29,13 @@ namespace halab::app {
 
 namespace {
 
-QString fileChangeSummary(const deploy::ExportedFile& file)
+QString fileChangeSummary(const exports::ExportedFile& file)
 {
-    return QString::fromStdString(deploy::summarizeChanges(file));
+    return QString::fromStdString(exports::summarizeChanges(file));
 }
 
 /// Returns the rows of the file list: top-level files first, then the others grouped by folder.
-QList<PairList::Row> exportFileRows(const deploy::ExportResult& exported)
+QList<PairList::Row> exportFileRows(const exports::ExportResult& exported)
 {
     QList<PairList::Row> top, nested;
     QString folder;
@@ -66,7 +66,7 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
         return false;
     }
     m_deployment = std::move(*deployment);
-    m_settingsForm->setMachines(deploy::exportedMachineNames(m_deployment));
+    m_settingsForm->setMachines(exports::exportedMachineNames(m_deployment));
     std::set<std::string> machines;
     for (const auto& server : m_deployment.servers)
         machines.insert(server.placement.machine);
@@ -81,7 +81,7 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
 
 void ExportPage::regenerate()
 {
-    auto generated = deploy::exportWithDiagram(m_deployment, m_settingsForm->target(), m_settingsForm->answers());
+    auto generated = convert::exportWithDiagram(m_deployment, m_settingsForm->target(), m_settingsForm->answers());
     m_trial->cancel();
     m_pendingSaveFolder.clear();
     m_saveButton->setEnabled(generated.has_value() && m_settingsForm->isValid());
@@ -92,7 +92,7 @@ void ExportPage::regenerate()
         m_verificationList->show(m_export);
         m_settingsForm->showErrors(m_export);
         m_statusLabel->clear();
-        m_summary->setLines({{deploy::ExportSummaryLine::Tone::Error, generated.error().toString()}});
+        m_summary->setLines({{exports::ExportSummaryLine::Tone::Error, generated.error().toString()}});
         m_fileName->clear();
         m_fileCount->clear();
         return;
@@ -105,7 +105,7 @@ void ExportPage::regenerate()
     showSummary();
 }
 
-void ExportPage::onTrialFinished(const deploy::ExportResult& result)
+void ExportPage::onTrialFinished(const exports::ExportResult& result)
 {
     m_export = result;
     showSummary();
@@ -122,7 +122,7 @@ void ExportPage::showSummary()
     m_fileCount->setText(tr("%1 files will be written").arg(count));
     m_verificationList->show(m_export);
     m_settingsForm->showErrors(m_export);
-    m_summary->setLines(deploy::summarizeExport(m_export));
+    m_summary->setLines(exports::summarizeExport(m_export));
     m_statusLabel->setText(
         isTrialFinished() ? tr("Next: save the files.") : tr("The files are tried before they are saved"));
     m_openFolderButton->hide();
@@ -156,7 +156,7 @@ void ExportPage::chooseFolder()
     if (!m_export.alertVerdicts.hasLosses())
         return choose();
     askConfirmation(this, tr("Save an export that loses alerts?"),
-        sanitizeText(deploy::describeLostAlerts(m_export.alertVerdicts)) + u' ' + tr("REPORT.md says which, and why."),
+        sanitizeText(exports::describeLostAlerts(m_export.alertVerdicts)) + u' ' + tr("REPORT.md says which, and why."),
         tr("Save without them"), choose);
 }
 
@@ -172,7 +172,7 @@ void ExportPage::save(const QString& folder)
         if (!saved)
             return showMessageBox(this, sanitizeText(saved.error().toString()));
         deliverSavedFile(folder);
-        m_statusLabel->setText(sanitizeText(deploy::describeNextStep(m_export, "README.md")));
+        m_statusLabel->setText(sanitizeText(exports::describeNextStep(m_export, "README.md")));
         if (!hasCapability(Capability::Folders))
             return showMessageBox(this, tr("The files are in your downloads, as one .zip."));
         m_openFolderButton->setProperty("folder", folder);

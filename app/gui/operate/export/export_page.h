@@ -63,13 +63,13 @@ private:
     /// Generates the files in memory from the current settings.
     void regenerate();
     void showSummary();
-    void onTrialFinished(const deploy::ExportResult& result);
+    void onTrialFinished(const exports::ExportResult& result);
     void showFile();
     void updateLayout();
     void applyTheme();
 
     deploy::Deployment m_deployment;
-    deploy::ExportResult m_export;
+    exports::ExportResult m_export;
     QString m_pendingSaveFolder; ///< The folder to save to once the simulated test of the export finishes.
 
     QToolButton* m_backButton = nullptr;

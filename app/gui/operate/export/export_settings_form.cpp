@@ -53,7 +53,7 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     m_targets = new PairList(tr("Where will it run?"), this);
     m_targets->setObjectName(QStringLiteral("exportTargets"));
     QList<PairList::Row> rows;
-    for (const auto& target : deploy::exportTargets())
+    for (const auto& target : exports::exportTargets())
         rows.append({.id = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
             .text = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
             .detail = QString::fromStdString(I18n::tr(std::string(target.description).c_str()))});
@@ -79,7 +79,7 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     m_nameField = makeField("exportName", tr("Name"), {}, m_namesBox);
     m_nameField->setToolTip(tr("Tells this export from other monitoring in the same place."));
     m_namespaceField = makeField("exportNamespace", tr("Namespace"),
-        QString::fromStdString(std::string(deploy::defaultExportNamespace)), m_namesBox);
+        QString::fromStdString(std::string(exports::defaultExportNamespace)), m_namesBox);
     m_namespaceHeading = makeHeading(tr("Namespace"), m_namesBox);
     names->addWidget(makeHeading(tr("Name"), m_namesBox), 0, 0);
     names->addWidget(m_nameField, 1, 0);
@@ -165,10 +165,10 @@ void ExportSettingsForm::suggestTarget(const QString& name)
     showFieldsOfTarget();
 }
 
-const deploy::ExportTarget& ExportSettingsForm::target() const
+const exports::ExportTarget& ExportSettingsForm::target() const
 {
-    const auto* found = deploy::findExportTarget(m_targets->currentId().toStdString());
-    return found ? *found : deploy::exportTargets().front();
+    const auto* found = exports::findExportTarget(m_targets->currentId().toStdString());
+    return found ? *found : exports::exportTargets().front();
 }
 
 QList<QLineEdit*> ExportSettingsForm::activeFields() const
@@ -181,7 +181,7 @@ QList<QLineEdit*> ExportSettingsForm::activeFields() const
     return out << m_notificationUrlField << m_heartbeatUrlField;
 }
 
-deploy::ExportOptions ExportSettingsForm::answers() const
+exports::ExportOptions ExportSettingsForm::answers() const
 {
     const auto validatedText = [](QLineEdit* field, Status (*check)(const std::string&)) {
         const auto text = field->text().trimmed().toStdString();
@@ -190,19 +190,19 @@ deploy::ExportOptions ExportSettingsForm::answers() const
         field->setAccessibleDescription(status ? QString() : sanitizeText(status.error().message));
         return status ? text : std::string();
     };
-    deploy::ExportOptions out;
+    exports::ExportOptions out;
     out.keepLabTimings = m_timings->current() == QStringLiteral("lab");
     if (target().needsMachineAddresses)
         for (auto* field : m_machineFields) {
-            const auto text = validatedText(field, deploy::validateMachineAddress);
+            const auto text = validatedText(field, exports::validateMachineAddress);
             out.machineAddresses.push_back(text.empty() ? field->placeholderText().toStdString() : text);
         }
     if (!target().defaultName.empty())
-        out.name = validatedText(m_nameField, deploy::validateExportName);
+        out.name = validatedText(m_nameField, exports::validateExportName);
     if (target().hasNamespace)
-        out.nameSpace = validatedText(m_namespaceField, deploy::validateNamespace);
-    out.notificationUrl = validatedText(m_notificationUrlField, deploy::validateReceiverUrl);
-    out.heartbeatUrl = validatedText(m_heartbeatUrlField, deploy::validateReceiverUrl);
+        out.nameSpace = validatedText(m_namespaceField, exports::validateNamespace);
+    out.notificationUrl = validatedText(m_notificationUrlField, exports::validateReceiverUrl);
+    out.heartbeatUrl = validatedText(m_heartbeatUrlField, exports::validateReceiverUrl);
     return out;
 }
 
@@ -218,12 +218,12 @@ void ExportSettingsForm::onInputChanged()
     Q_EMIT changed();
 }
 
-void ExportSettingsForm::showErrors(const deploy::ExportResult& exported)
+void ExportSettingsForm::showErrors(const exports::ExportResult& exported)
 {
-    using Kind = deploy::MissingValue::Kind;
-    using Option = deploy::UnusedOption::Option;
+    using Kind = exports::MissingValue::Kind;
+    using Option = exports::UnusedOption::Option;
     const auto isMissing = [&](Kind kind) {
-        return std::ranges::count(exported.missingValues, kind, &deploy::MissingValue::kind) > 0;
+        return std::ranges::count(exported.missingValues, kind, &exports::MissingValue::kind) > 0;
     };
     QString text;
     QWidget* anchor = m_notificationUrlField;

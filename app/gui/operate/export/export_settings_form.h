@@ -25,7 +25,7 @@ class ExportSettingsForm : public QWidget {
 public:
     explicit ExportSettingsForm(QWidget* parent = nullptr);
 
-    const deploy::ExportTarget& target() const;
+    const exports::ExportTarget& target() const;
     /// Creates an address field for each machine. The fields are shown only if the selected export platform
     /// needs such addresses.
     void setMachines(const std::vector<std::string>& names);
@@ -33,11 +33,11 @@ public:
     void suggestTarget(const QString& name);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
     /// falls back to the field's example address.
-    deploy::ExportOptions answers() const;
+    exports::ExportOptions answers() const;
     /// Returns true if the last call of answers() found no invalid field.
     bool isValid() const;
     /// Shows the error of the first invalid field, or else says which field `exported` lacks or does not use.
-    void showErrors(const deploy::ExportResult& exported);
+    void showErrors(const exports::ExportResult& exported);
 
     PairList* targets() const { return m_targets; }
 

@@ -10,16 +10,16 @@ namespace halab::app {
 
 namespace {
 
-const char* labelRoleOf(deploy::ExportSummaryLine::Tone tone)
+const char* labelRoleOf(exports::ExportSummaryLine::Tone tone)
 {
     switch (tone) {
-    case deploy::ExportSummaryLine::Tone::Good:
+    case exports::ExportSummaryLine::Tone::Good:
         return "ok";
-    case deploy::ExportSummaryLine::Tone::Warning:
+    case exports::ExportSummaryLine::Tone::Warning:
         return "pending";
-    case deploy::ExportSummaryLine::Tone::Error:
+    case exports::ExportSummaryLine::Tone::Error:
         return "error";
-    case deploy::ExportSummaryLine::Tone::Plain:
+    case exports::ExportSummaryLine::Tone::Plain:
         break;
     }
     return "";
@@ -37,7 +37,7 @@ ExportSummaryView::ExportSummaryView(QWidget* parent)
     m_column->setSpacing(2);
 }
 
-void ExportSummaryView::setLines(const std::vector<deploy::ExportSummaryLine>& lines)
+void ExportSummaryView::setLines(const std::vector<exports::ExportSummaryLine>& lines)
 {
     qDeleteAll(findChildren<WrapLabel*>());
     const auto addLabel = [this](const std::string& text, const char* role) {
@@ -49,9 +49,9 @@ void ExportSummaryView::setLines(const std::vector<deploy::ExportSummaryLine>& l
         label->show();
         return label;
     };
-    for (const deploy::ExportSummaryLine& line : lines) {
+    for (const exports::ExportSummaryLine& line : lines) {
         QLabel* label = addLabel(line.text, labelRoleOf(line.tone));
-        if (line.tone == deploy::ExportSummaryLine::Tone::Error)
+        if (line.tone == exports::ExportSummaryLine::Tone::Error)
             label->setStyleSheet(QStringLiteral("font-weight: 600"));
         if (!line.details.empty())
             addLabel(joined(line.details, " "), "muted")->setIndent(fontMetrics().height());

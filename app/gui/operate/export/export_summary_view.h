@@ -17,7 +17,7 @@ class ExportSummaryView : public QFrame {
 public:
     explicit ExportSummaryView(QWidget* parent = nullptr);
 
-    void setLines(const std::vector<deploy::ExportSummaryLine>& lines);
+    void setLines(const std::vector<exports::ExportSummaryLine>& lines);
     /// Returns the shown sentences, one per line.
     QString text() const;
 

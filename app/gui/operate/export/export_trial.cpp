@@ -30,7 +30,7 @@ ExportTrial::~ExportTrial()
         *m_isActive = false;
 }
 
-void ExportTrial::prepare(deploy::ExportResult exported, bool waitsForStart)
+void ExportTrial::prepare(exports::ExportResult exported, bool waitsForStart)
 {
     cancel();
     m_export = std::move(exported);
@@ -57,7 +57,7 @@ void ExportTrial::start()
     show();
     // The destructor clears the flag, so on the GUI thread a set flag proves that `this` is still valid.
     auto reportProgress = [this, isActive = m_isActive, lastReported = std::size_t{0}](
-                              deploy::ExportPromise promise, std::size_t done, std::size_t total) mutable {
+                              exports::ExportPromise promise, std::size_t done, std::size_t total) mutable {
         if (*isActive && std::exchange(lastReported, done + 1) != done + 1)
             callLater(QCoreApplication::instance(), [this, isActive, promise, done, total] {
                 if (!*isActive)
@@ -66,12 +66,12 @@ void ExportTrial::start()
                 Q_EMIT progressed(tr("Trying %1 of %2: %3")
                                       .arg(done + 1)
                                       .arg(total)
-                                      .arg(sanitizeText(deploy::describePromise(promise))));
+                                      .arg(sanitizeText(exports::describePromise(promise))));
             });
         return isActive->load();
     };
     runAsyncInSteps(
-        [this, isActive = m_isActive, step = deploy::beginExportTrial(m_export, std::move(reportProgress))] {
+        [this, isActive = m_isActive, step = export_trial::beginExportTrial(m_export, std::move(reportProgress))] {
             auto result = *isActive ? step() : std::nullopt;
             if (!result)
                 return isActive->load();

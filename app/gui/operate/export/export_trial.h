@@ -22,17 +22,17 @@ public:
 
     /// Schedules a simulated test of `exported` and cancels the previous test. The test starts after a short delay, in
     /// case the settings change again. If `waitsForStart` is true, the test runs only when start() is called.
-    void prepare(deploy::ExportResult exported, bool waitsForStart);
+    void prepare(exports::ExportResult exported, bool waitsForStart);
     /// Starts the simulated test of the exported files now, unless the test is already running.
     void start();
     void cancel();
 
 Q_SIGNALS:
     void progressed(const QString& status);
-    void finished(const halab::deploy::ExportResult& result);
+    void finished(const halab::exports::ExportResult& result);
 
 private:
-    deploy::ExportResult m_export;
+    exports::ExportResult m_export;
     QTimer m_startTimer;
     /// A flag shared with the running simulated test of the export. Setting the flag to false cancels the test. nullptr
     /// while no test is running.

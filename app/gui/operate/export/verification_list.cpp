@@ -40,7 +40,7 @@ VerificationList::VerificationList(QWidget* parent)
     setWidget(m_rows);
 }
 
-void VerificationList::show(const deploy::ExportResult& exported)
+void VerificationList::show(const exports::ExportResult& exported)
 {
     m_text.clear();
     for (const auto& name : {QStringLiteral("proof"), QStringLiteral("shows")})
@@ -71,7 +71,7 @@ void VerificationList::show(const deploy::ExportResult& exported)
         auto* expectedLabel = new WrapLabel(m_rows);
         expectedLabel->setObjectName(QStringLiteral("shows"));
         expectedLabel->setProperty("role", "muted");
-        expectedLabel->setText(sanitizeText(deploy::describeStep(exported, proof)));
+        expectedLabel->setText(sanitizeText(exports::describeStep(exported, proof)));
         m_grid->addWidget(code, row, 0, Qt::AlignTop);
         m_grid->addWidget(expectedLabel, row, 1, Qt::AlignTop);
         ++row;

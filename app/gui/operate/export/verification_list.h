@@ -15,7 +15,7 @@ class VerificationList : public QScrollArea {
 
 public:
     explicit VerificationList(QWidget* parent = nullptr);
-    void show(const deploy::ExportResult& exported);
+    void show(const exports::ExportResult& exported);
     /// Returns all commands, one per line.
     QString text() const { return m_text; }
 

@@ -157,11 +157,11 @@ void LinkDialog::generateLink()
                               int percent) { m_statusLabel->setText(tr("Playing the link's run: %1 %").arg(percent)); };
     progress(0);
     m_runner.start(
-        links::LinkMaker(m_offers.drafts.at(std::size_t(m_targetSelector->currentIndex())).second, m_labsFolder),
-        progress, [this](const Result<links::CreatedLink>& result) { onLinkGenerated(result); });
+        share::LinkMaker(m_offers.drafts.at(std::size_t(m_targetSelector->currentIndex())).second, m_labsFolder),
+        progress, [this](const Result<share::CreatedLink>& result) { onLinkGenerated(result); });
 }
 
-void LinkDialog::onLinkGenerated(const Result<links::CreatedLink>& result)
+void LinkDialog::onLinkGenerated(const Result<share::CreatedLink>& result)
 {
     if (!result) {
         setLook(m_statusLabel, "role", QStringLiteral("error"));
@@ -174,7 +174,7 @@ void LinkDialog::onLinkGenerated(const Result<links::CreatedLink>& result)
     };
     if (!result->removals.empty())
         add(tr("What was removed (%1)").arg(result->removals.size()), joined(result->removals, "\n"));
-    add(tr("Seed and actions (%1)").arg(result->link.journal.entries.size()), links::describeLink(result->link));
+    add(tr("Seed and actions (%1)").arg(result->link.journal.entries.size()), share::describeLink(result->link));
     for (const auto& [path, text] : result->link.files)
         add(tr("File %1").arg(sanitizeLine(path)), text);
     QStringList sentences{result->removals.empty()
@@ -211,7 +211,7 @@ QString LinkDialog::text() const
 
 void LinkDialog::showLink()
 {
-    const bool fits = m_generatedLink && m_generatedLink->fragment.size() <= links::linkLengthMax;
+    const bool fits = m_generatedLink && m_generatedLink->fragment.size() <= share::linkLengthMax;
     m_linkField->setText(fits ? text() : QString());
     m_linkField->setCursorPosition(0);
     m_copyButton->setEnabled(fits);
@@ -229,7 +229,7 @@ void LinkDialog::showLink()
 QString LinkDialog::linkStatusText() const
 {
     const auto length = text().size();
-    if (m_generatedLink->fragment.size() > links::linkLengthMax)
+    if (m_generatedLink->fragment.size() > share::linkLengthMax)
         return tr("%1 characters are too many for a link. Save it as a file: it opens in the page and on a desktop.")
             .arg(length);
     QStringList sentences{tr("%1 characters.").arg(length)};

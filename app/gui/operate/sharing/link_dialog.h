@@ -25,7 +25,7 @@ class WrapLabel;
 /// The share links that the user can choose from in LinkDialog.
 struct LinkOffers {
     /// The share links that the user can choose from, each paired with its display name.
-    std::vector<std::pair<QString, links::ShareLink>> drafts;
+    std::vector<std::pair<QString, share::ShareLink>> drafts;
     int defaultIndex = 0;
     QString unavailableReason = {}; ///< Tells the user why one kind of share link is not available. May be empty.
 };
@@ -46,7 +46,7 @@ private:
     QWidget* makeBody();
     QWidget* makeButtons();
     void generateLink();
-    void onLinkGenerated(const Result<links::CreatedLink>& result);
+    void onLinkGenerated(const Result<share::CreatedLink>& result);
     void showLink();
     QString pageAddress() const;
     QString linkStatusText() const;
@@ -56,7 +56,7 @@ private:
     LinkOffers m_offers;
     std::string m_labsFolder;
     LinkJobRunner m_runner;
-    std::optional<links::CreatedLink> m_generatedLink;
+    std::optional<share::CreatedLink> m_generatedLink;
     QStringList m_contentTexts; ///< the text for each entry of m_contentSelector
 
     ComboBox* m_targetSelector = nullptr;

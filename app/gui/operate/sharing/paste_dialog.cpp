@@ -39,7 +39,7 @@ void askForLink(QWidget* window, const std::function<void(const QString& text)>&
     field->setProperty("kind", "field");
     field->setAccessibleName(PasteText::tr("Link"));
     field->setTabChangesFocus(true);
-    if (const auto copied = QGuiApplication::clipboard()->text(); links::containsLink(copied.toStdString()))
+    if (const auto copied = QGuiApplication::clipboard()->text(); share::containsLink(copied.toStdString()))
         field->setPlainText(copied);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     auto* file = buttons->addButton(PasteText::tr("Choose a &file…"), QDialogButtonBox::ActionRole);
@@ -51,7 +51,7 @@ void askForLink(QWidget* window, const std::function<void(const QString& text)>&
     column->addWidget(field, 1);
     column->addWidget(buttons);
     const auto submit = [=](const std::string& text) {
-        if (const auto link = links::decodeLink(text); !link) {
+        if (const auto link = share::decodeLink(text); !link) {
             setLook(messageLabel, "role", QStringLiteral("error"));
             return messageLabel->setText(sanitizeLine(link.error().message));
         }

@@ -78,13 +78,13 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
 
 Status OpenRunningDialog::parseInput()
 {
-    running::WatchOptions out;
+    observe::WatchOptions out;
     out.followsDiscoveredServers = m_discoverCheckBox->isChecked();
     static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
     std::vector<std::string> words;
     for (const auto& word : m_addresses->toPlainText().split(separators, Qt::SkipEmptyParts))
         words.push_back(word.toStdString());
-    auto servers = running::parseServerAddresses(words);
+    auto servers = observe::parseServerAddresses(words);
     HALAB_TRY(servers);
     out.servers = std::move(*servers);
     if (out.servers.empty())

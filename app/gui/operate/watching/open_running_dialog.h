@@ -19,7 +19,7 @@ class OpenRunningDialog : public QDialog {
 public:
     explicit OpenRunningDialog(QWidget* parent = nullptr);
 
-    const running::WatchOptions& options() const { return m_options; }
+    const observe::WatchOptions& options() const { return m_options; }
     /// Validates the input, remembers the addresses and closes the dialog. If the input is invalid, shows an error and
     /// keeps the dialog open.
     void accept() override;
@@ -33,7 +33,7 @@ private:
     /// Whether to also watch the servers that are discovered through the entered servers.
     QCheckBox* m_discoverCheckBox;
     WrapLabel* m_errorLabel;
-    running::WatchOptions m_options;
+    observe::WatchOptions m_options;
 };
 
 } // namespace halab::app

@@ -30,10 +30,11 @@ WatchLink::WatchLink(QObject* parent)
         if (generation == m_generation)
             Q_EMIT copied(folder);
     });
-    connect(m_worker, &WatchWorker::copiedForDrill, this, [this](const deploy::DrillInput& input, quint64 generation) {
-        if (generation == m_generation)
-            Q_EMIT copiedForDrill(input);
-    });
+    connect(
+        m_worker, &WatchWorker::copiedForDrill, this, [this](const rootcause::DrillInput& input, quint64 generation) {
+            if (generation == m_generation)
+                Q_EMIT copiedForDrill(input);
+        });
     connect(m_worker, &WatchWorker::copyFailed, this, [this](const QString& error, quint64 generation) {
         if (generation == m_generation)
             Q_EMIT copyFailed(error);
@@ -49,7 +50,7 @@ WatchLink::~WatchLink()
     m_thread.wait();
 }
 
-void WatchLink::open(const running::WatchOptions& options)
+void WatchLink::open(const observe::WatchOptions& options)
 {
     m_snapshot.reset();
     ++m_generation;
@@ -64,7 +65,7 @@ void WatchLink::close()
     QMetaObject::invokeMethod(m_worker, [worker = m_worker] { worker->close(); });
 }
 
-void WatchLink::addLog(const running::WatchedLogFile& log)
+void WatchLink::addLog(const observe::WatchedLogFile& log)
 {
     QMetaObject::invokeMethod(m_worker, [worker = m_worker, log] { worker->addLog(log); });
 }

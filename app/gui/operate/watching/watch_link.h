@@ -26,10 +26,10 @@ public:
 
     /// Starts watching, and closes any previous cluster. Emits snapshotChanged() once every server has responded or
     /// failed.
-    void open(const running::WatchOptions& options);
+    void open(const observe::WatchOptions& options);
     void close();
     /// Starts reading another log file from its beginning.
-    void addLog(const running::WatchedLogFile& log);
+    void addLog(const observe::WatchedLogFile& log);
     /// Copies the cluster into a lab, using only read requests. Emits copied(), copiedForDrill() or copyFailed().
     void copyCluster(bool isForDrill = false);
 
@@ -42,7 +42,7 @@ Q_SIGNALS:
     void eventsArrived(const halab::lab::EventBatch& events);
     void logFailed(const QString& error);
     void copied(const QString& folder);
-    void copiedForDrill(const halab::deploy::DrillInput& input);
+    void copiedForDrill(const halab::rootcause::DrillInput& input);
     void copyFailed(const QString& error);
 
 private:

@@ -55,7 +55,7 @@ WatchPage::WatchPage(QWidget* parent)
         m_summary->setCopying(true);
         m_link.copyCluster(true);
     });
-    connect(&m_link, &WatchLink::copiedForDrill, this, [this](const deploy::DrillInput& input) {
+    connect(&m_link, &WatchLink::copiedForDrill, this, [this](const rootcause::DrillInput& input) {
         m_summary->setCopying(false);
         Q_EMIT drillRequested(m_header->title()->text(), input);
     });
@@ -91,7 +91,7 @@ void WatchPage::buildHeader()
     connect(table, &QToolButton::clicked, this, [this] { m_panes->toggleTable(); });
 }
 
-void WatchPage::open(const running::WatchOptions& options)
+void WatchPage::open(const observe::WatchOptions& options)
 {
     m_hasSnapshot = false;
     m_panes->clear();

@@ -24,7 +24,7 @@ public:
     explicit WatchPage(QWidget* parent = nullptr);
     ~WatchPage() override;
 
-    void open(const running::WatchOptions& options);
+    void open(const observe::WatchOptions& options);
     void stopWatching(); ///< stops polling the servers
     void addLog(const QString& path);
     void chooseLog();
@@ -38,7 +38,7 @@ Q_SIGNALS:
     void themeToggleRequested();
     /// Emitted when the user asks for an explanation of the notifications in the log files `logs`.
     void storyRequested(const QStringList& logs);
-    void drillRequested(const QString& title, const halab::deploy::DrillInput& input);
+    void drillRequested(const QString& title, const halab::rootcause::DrillInput& input);
     /// Emitted when the watched cluster has been copied into the lab in `folder`, where the user can rehearse failures.
     void clusterCopied(const QString& folder);
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr int clockIntervalMs = 1000;
 
-LabAccess::Answer toLabResponse(const running::ServerResponse& response)
+LabAccess::Answer toLabResponse(const observe::ServerResponse& response)
 {
     const auto& text = response.status == 0 ? response.error : response.body;
     return {.status = response.status, .body = QByteArray::fromStdString(text)};
@@ -23,12 +23,12 @@ LabAccess::Answer toLabResponse(const running::ServerResponse& response)
 WatchWorker::WatchWorker() = default;
 WatchWorker::~WatchWorker() = default;
 
-void WatchWorker::open(running::WatchOptions options, quint64 generation)
+void WatchWorker::open(observe::WatchOptions options, quint64 generation)
 {
     close();
     m_generation = generation;
     m_machine = makeMachineHost();
-    m_watch = std::make_unique<running::WatchLoop>(m_machine->host(), std::move(options));
+    m_watch = std::make_unique<observe::WatchLoop>(m_machine->host(), std::move(options));
     if (m_tickTimer == nullptr) {
         m_tickTimer = new QTimer(this);
         m_tickTimer->setInterval(clockIntervalMs);
@@ -46,7 +46,7 @@ void WatchWorker::close()
     m_machine.reset();
 }
 
-void WatchWorker::addLog(const running::WatchedLogFile& log)
+void WatchWorker::addLog(const observe::WatchedLogFile& log)
 {
     if (m_watch)
         m_watch->addLogFile(log);
@@ -56,22 +56,22 @@ void WatchWorker::copyCluster(bool isForDrill)
 {
     if (!m_watch || m_copyObserver)
         return;
-    m_copyObserver = std::make_unique<running::ClusterObserver>(m_machine->host(), m_watch->apiClient());
+    m_copyObserver = std::make_unique<observe::ClusterObserver>(m_machine->host(), m_watch->apiClient());
     for (const auto& server : m_watch->observation().servers)
         m_copyObserver->add(server.address, server.discoveredBy, server.isAddressGuessed);
-    m_copyObserver->poll([this, isForDrill](running::ClusterObservation observation) {
-        writeCopy(running::withoutDuplicateServers(std::move(observation)), isForDrill);
+    m_copyObserver->poll([this, isForDrill](observe::ClusterObservation observation) {
+        writeCopy(observe::withoutDuplicateServers(std::move(observation)), isForDrill);
     });
 }
 
-void WatchWorker::writeCopy(const running::ClusterObservation& observation, bool isForDrill)
+void WatchWorker::writeCopy(const observe::ClusterObservation& observation, bool isForDrill)
 {
     m_copyObserver.reset();
     const auto reportFailure = [this](const Error& error) {
         Q_EMIT copyFailed(QString::fromStdString(error.toString()), m_generation);
     };
     if (isForDrill) {
-        const auto drillInput = running::copyClusterForDrill(observation);
+        const auto drillInput = observe::copyClusterForDrill(observation);
         return drillInput ? Q_EMIT copiedForDrill(*drillInput, m_generation) : reportFailure(drillInput.error());
     }
     const auto folder = writeClusterCopy(observation);
@@ -105,7 +105,7 @@ void WatchWorker::get(
     if (const auto* cached = server->findResponse(target))
         return done(toLabResponse(*cached));
     m_watch->apiClient().get(
-        server->address, target, [done](const running::ServerResponse& response) { done(toLabResponse(response)); });
+        server->address, target, [done](const observe::ServerResponse& response) { done(toLabResponse(response)); });
 }
 
 } // namespace halab::app

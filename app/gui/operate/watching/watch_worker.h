@@ -25,9 +25,9 @@ public:
     WatchWorker();
     ~WatchWorker() override;
 
-    void open(running::WatchOptions options, quint64 generation);
+    void open(observe::WatchOptions options, quint64 generation);
     void close();
-    void addLog(const running::WatchedLogFile& log);
+    void addLog(const observe::WatchedLogFile& log);
     /// Fetches everything needed for a copy of the cluster. Emits copiedForDrill() if `isForDrill` is true, and
     /// otherwise writes the copy as a lab (common/cluster_copy.h). Does nothing if a copy is already in progress.
     void copyCluster(bool isForDrill);
@@ -39,18 +39,18 @@ Q_SIGNALS:
     void eventsReady(const halab::lab::EventBatch& events, quint64 generation);
     void logFailed(const QString& error, quint64 generation);
     void copied(const QString& folder, quint64 generation);
-    void copiedForDrill(const halab::deploy::DrillInput& input, quint64 generation);
+    void copiedForDrill(const halab::rootcause::DrillInput& input, quint64 generation);
     void copyFailed(const QString& error, quint64 generation);
 
 private:
     void onPollFinished();
     /// Emits the latest snapshot again with the current time, so that the displayed clock advances between polls.
     void tick();
-    void writeCopy(const running::ClusterObservation& observation, bool isForDrill);
+    void writeCopy(const observe::ClusterObservation& observation, bool isForDrill);
 
     std::unique_ptr<MachineHost> m_machine;
-    std::unique_ptr<running::WatchLoop> m_watch;
-    std::unique_ptr<running::ClusterObserver> m_copyObserver;
+    std::unique_ptr<observe::WatchLoop> m_watch;
+    std::unique_ptr<observe::ClusterObserver> m_copyObserver;
     QTimer* m_tickTimer = nullptr;
     quint64 m_generation = 0;
 };

@@ -50,11 +50,11 @@ void LabDrill::watchTrial(int step, int trial)
     if (!trials || trial >= std::ssize(trials->runs))
         return;
     const auto& run = trials->runs[std::size_t(trial)];
-    watch([run] { return lab::drill::beginRecording(run); }, run.finding, std::nullopt);
+    watch([run] { return lab::beginRecording(run); }, run.finding, std::nullopt);
 }
 
-void LabDrill::watch(const std::function<lab::drill::RecordingSteps()>& begin, const lab::drill::DrillFinding& finding,
-    const std::optional<deploy::RootCause>& cause)
+void LabDrill::watch(const std::function<lab::RecordingSteps()>& begin, const drill::DrillFinding& finding,
+    const std::optional<rootcause::RootCause>& cause)
 {
     delete std::exchange(m_trialRecorder, new AsyncDrillRunner(this));
     connect(m_trialRecorder, &AsyncDrillRunner::recordingFailed, &m_controller, &LabController::refused);
@@ -105,24 +105,24 @@ void LabDrill::show()
             : showMessageBox(m_pages.window(), tr("Open an exercise or a cluster first."));
     const auto* tools = m_pages.lab()->cluster();
     const auto title = m_pages.lab()->header()->title()->text();
-    fetchInput([this, title, isCluster = tools->isCluster()](Result<deploy::DrillInput> input) {
+    fetchInput([this, title, isCluster = tools->isCluster()](Result<rootcause::DrillInput> input) {
         if (m_pages.isInLab())
             open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
     });
 }
 
-void LabDrill::fetchInput(const std::function<void(Result<deploy::DrillInput>)>& done)
+void LabDrill::fetchInput(const std::function<void(Result<rootcause::DrillInput>)>& done)
 {
     const auto* tools = m_pages.lab()->cluster();
     const auto& start = tools->panel()->start();
     m_timed = m_untimed = {};
     // so that findings refer to lines in the user's files
     if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
-        return done(deploy::makeDrillInput(start.files->input()));
-    const auto notes = tools->isCluster() ? deploy::textsOf(start.lab.notes) : std::vector<std::string>();
+        return done(rootcause::makeDrillInput(start.files->input()));
+    const auto notes = tools->isCluster() ? convert::textsOf(start.lab.notes) : std::vector<std::string>();
     m_controller.fetchLabFiles(this, [this, notes, done](const std::map<std::string, std::string>& files) {
-        auto input = deploy::loadLabDrillInput(untimedLabFiles(m_controller.options(), files));
-        if (const auto timed = deploy::loadLabDrillInput(files); input && timed) {
+        auto input = rootcause::loadLabDrillInput(untimedLabFiles(m_controller.options(), files));
+        if (const auto timed = rootcause::loadLabDrillInput(files); input && timed) {
             input->cluster.notes = notes;
             m_timed = timed->cluster;
             m_untimed = input->cluster;
@@ -131,9 +131,9 @@ void LabDrill::fetchInput(const std::function<void(Result<deploy::DrillInput>)>&
     });
 }
 
-void LabDrill::showCopy(const QString& title, const deploy::DrillInput& input) { open(title, input, false); }
+void LabDrill::showCopy(const QString& title, const rootcause::DrillInput& input) { open(title, input, false); }
 
-void LabDrill::open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes)
+void LabDrill::open(const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes)
 {
     if (!input)
         return showMessageBox(
@@ -148,7 +148,7 @@ void LabDrill::open(const QString& title, Result<deploy::DrillInput> input, bool
     m_pages.showOverlay(m_page);
 }
 
-bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after)
+bool LabDrill::applyFix(const drill::DrillCluster& before, const drill::DrillCluster& after)
 {
     const auto hasSameStructure = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {
         return a.name == b.name && a.names == b.names && a.machine == b.machine && a.hasVolume == b.hasVolume &&
@@ -161,7 +161,7 @@ bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill
     for (auto& nodeChange : changesBetween(before.nodes, after.nodes)) {
         const auto *timed = nodeNamed(m_timed, nodeChange.node), *untimed = nodeNamed(m_untimed, nodeChange.node);
         if (timed && untimed && timed->files.contains(nodeChange.file))
-            nodeChange.after = deploy::reapplyTiming(
+            nodeChange.after = convert::reapplyTiming(
                 nodeChange.after, untimed->files.at(nodeChange.file), timed->files.at(nodeChange.file));
         for (const auto& command : commandsFor(nodeChange))
             m_controller.perform(command);
@@ -170,7 +170,7 @@ bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill
 }
 
 void LabDrill::openFindingRecording(
-    const QByteArray& recording, const lab::drill::DrillFinding& finding, const std::optional<deploy::RootCause>& cause)
+    const QByteArray& recording, const drill::DrillFinding& finding, const std::optional<rootcause::RootCause>& cause)
 {
     auto folder = TemporaryLabFolder::make();
     const auto path = folder ? (*folder)->path() + QStringLiteral("/finding.halab") : QString();

@@ -29,28 +29,28 @@ public:
 
     void show();
     /// Opens the drill for a copy of a live cluster.
-    void showCopy(const QString& title, const deploy::DrillInput& input);
+    void showCopy(const QString& title, const rootcause::DrillInput& input);
     DrillPage* page(); ///< Returns the drill page, creating it on first use.
     /// Returns true if the drill page, or the recording of one of its findings, is on screen.
     bool isShown() const;
     WeakSpotFinder& weakSpots() const { return *m_weakSpots; }
 
     /// Calls `done` with the open lab as a drill's input, without the short intervals of its timing.
-    void fetchInput(const std::function<void(Result<deploy::DrillInput>)>& done);
+    void fetchInput(const std::function<void(Result<rootcause::DrillInput>)>& done);
     /// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is
     /// open or the nodes differ in structure, because a running node cannot gain a file, volume or machine.
-    bool applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after);
+    bool applyFix(const drill::DrillCluster& before, const drill::DrillCluster& after);
     /// Records the run of `finding` that `begin` starts, and opens the recording if the lab is still shown.
-    void watch(const std::function<lab::drill::RecordingSteps()>& begin, const lab::drill::DrillFinding& finding,
-        const std::optional<deploy::RootCause>& cause);
+    void watch(const std::function<lab::RecordingSteps()>& begin, const drill::DrillFinding& finding,
+        const std::optional<rootcause::RootCause>& cause);
 
 Q_SIGNALS:
     void linkRequested(); ///< The user wants a link to the selected finding.
 
 private:
-    void open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes);
-    void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding,
-        const std::optional<deploy::RootCause>& cause);
+    void open(const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes);
+    void openFindingRecording(const QByteArray& recording, const drill::DrillFinding& finding,
+        const std::optional<rootcause::RootCause>& cause);
 
     /// Records one trial of an exercise step's drill, and opens the recording.
     void watchTrial(int step, int trial);
@@ -59,7 +59,7 @@ private:
     WindowPages& m_pages;
     RunFiles& m_runs;
     /// The lab's nodes when the drill began, with and without the timing preset. A fix must not change the lab's pace.
-    lab::drill::DrillCluster m_timed, m_untimed;
+    drill::DrillCluster m_timed, m_untimed;
     WeakSpotFinder* m_weakSpots;
     DrillPage* m_page = nullptr;
     AsyncDrillRunner* m_trialRecorder = nullptr;

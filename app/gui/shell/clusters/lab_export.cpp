@@ -36,10 +36,10 @@ Result<deploy::Deployment> withImportedSettings(
 {
     const auto& files = tools.panel()->start().files;
     if (!tools.isCluster() || !files || files->isLab())
-        return deploy::restoreImportedSettings(disk, folder, lab);
-    const auto source = deploy::selectDeployment(files->input());
+        return convert::restoreImportedSettings(disk, folder, lab);
+    const auto source = convert::selectDeployment(files->input());
     HALAB_TRY(source);
-    return deploy::applyClusterEdits(source->deployment, lab);
+    return convert::applyClusterEdits(source->deployment, lab);
 }
 
 } // namespace
@@ -59,7 +59,7 @@ void LabExport::show()
             if (!m_page)
                 m_page = m_pages.addOverlay<ExportPage>();
             const auto machine = makeMachineHost();
-            auto lab = deploy::readRunningLab(
+            auto lab = convert::readRunningLab(
                 machine->host().disk(), options.labFolder, options.timing, files, unappliedEdits);
             if (lab)
                 lab = withImportedSettings(*lab, *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);

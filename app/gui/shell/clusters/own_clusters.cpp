@@ -57,7 +57,7 @@ void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidge
 {
     const auto machine = makeMachineHost();
     const auto written =
-        deploy::writeCluster(machine->host().disk(), folder.toStdString(), {.files = files, .notes = {}});
+        convert::writeCluster(machine->host().disk(), folder.toStdString(), {.files = files, .notes = {}});
     if (!written)
         return app::showMessageBox(
             window, ClustersText::tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
@@ -92,7 +92,7 @@ Result<std::string> OwnClusters::writeToTemporaryFolder(const Files& files)
     HALAB_TRY(folder);
     const auto path = (*folder)->path().toStdString();
     const auto machine = makeMachineHost();
-    HALAB_TRY(deploy::writeCluster(machine->host().disk(), path, {.files = files, .notes = {}}));
+    HALAB_TRY(convert::writeCluster(machine->host().disk(), path, {.files = files, .notes = {}}));
     m_folder = std::move(*folder);
     return path;
 }

@@ -45,7 +45,7 @@ void RunningClusters::choose()
     dialog->open();
 }
 
-void RunningClusters::open(const running::WatchOptions& options)
+void RunningClusters::open(const observe::WatchOptions& options)
 {
     page()->open(options);
     m_pages.showOverlay(m_page);

@@ -21,7 +21,7 @@ public:
     RunningClusters(WindowPages& pages, Explainer& explainer, LabOpener& labs, LabDrill& drill);
 
     void choose(); ///< Asks for the servers' addresses and starts watching them.
-    void open(const running::WatchOptions& options);
+    void open(const observe::WatchOptions& options);
     WatchPage* page(); ///< Returns the watch page, creating it on first use.
 
 private:

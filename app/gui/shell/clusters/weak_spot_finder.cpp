@@ -21,7 +21,7 @@
 
 namespace halab::app {
 
-using lab::drill::WeakSpot;
+using drill::WeakSpot;
 
 namespace {
 
@@ -82,21 +82,21 @@ void WeakSpotFinder::invalidate()
 
 void WeakSpotFinder::start()
 {
-    m_drill.fetchInput([this, generation = m_generation](Result<deploy::DrillInput> input) {
+    m_drill.fetchInput([this, generation = m_generation](Result<rootcause::DrillInput> input) {
         if (generation != m_generation)
             return;
         if (!input)
             return show(
                 {.result = {.report = {.headline = input.error().toString()}, .causes = {}}, .isFinished = true});
         m_input = std::move(*input);
-        m_runner.start(m_input, lab::drill::weakSpotOptions());
+        m_runner.start(m_input, drill::weakSpotOptions());
     });
 }
 
 void WeakSpotFinder::show(const DrillUpdate& update)
 {
     m_update = update;
-    m_spots = lab::drill::findWeakSpots(update.result.report);
+    m_spots = drill::findWeakSpots(update.result.report);
     QList<WeakSpotList::Item> items;
     std::vector<EditorOverlay::Mark> marks;
     for (const WeakSpot& spot : m_spots) {
@@ -154,7 +154,7 @@ void WeakSpotFinder::showStatus()
         Q_EMIT m_page.cluster()->editing().announced(heading + QStringLiteral(". ") + progress);
 }
 
-const deploy::DrillRepair* WeakSpotFinder::triedRepairOf(const WeakSpot& spot) const
+const rootcause::DrillRepair* WeakSpotFinder::triedRepairOf(const WeakSpot& spot) const
 {
     const auto* cause = m_update.result.causeOf(spot.findingIndex);
     return cause && cause->repair && cause->repair->isEffective ? &*cause->repair : nullptr;
@@ -162,7 +162,7 @@ const deploy::DrillRepair* WeakSpotFinder::triedRepairOf(const WeakSpot& spot) c
 
 std::optional<lab::DesignEdit> WeakSpotFinder::designFixOf(const WeakSpot& spot) const
 {
-    return lab::drill::suggestDesignFix({.title = {}, .site = m_input.cluster.site, .nodes = m_input.cluster.nodes},
+    return drill::suggestDesignFix({.title = {}, .site = m_input.cluster.site, .nodes = m_input.cluster.nodes},
         m_update.result.report.findings[spot.findingIndex]);
 }
 
@@ -190,7 +190,7 @@ void WeakSpotFinder::watch(std::size_t spot)
     const auto index = m_spots[spot].findingIndex;
     const auto& finding = m_update.result.report.findings[index];
     const auto* cause = m_update.result.causeOf(index);
-    m_drill.watch([scenario = m_update.scenario, finding] { return beginRecording(*scenario, finding); }, finding,
+    m_drill.watch([scenario = m_update.scenario, finding] { return lab::beginRecording(*scenario, finding); }, finding,
         cause ? std::optional(*cause) : std::nullopt);
 }
 
@@ -203,7 +203,7 @@ void WeakSpotFinder::fix(std::size_t spot)
     const auto* repair = triedRepairOf(m_spots[spot]);
     if (!repair)
         return;
-    const auto after = deploy::withRepairApplied(m_input, repair->edits);
+    const auto after = rootcause::withRepairApplied(m_input, repair->edits);
     if (!after || !m_drill.applyFix(m_input.cluster, after->cluster))
         Q_EMIT m_page.cluster()->statusMessage(tr("A running cluster cannot get this fix. Change your files."));
 }

@@ -35,8 +35,8 @@ private:
     void watch(std::size_t spot);
     void fix(std::size_t spot);
     /// Returns the repair of the files that the drill has tried with success, or nullptr.
-    const deploy::DrillRepair* triedRepairOf(const lab::drill::WeakSpot& spot) const;
-    std::optional<lab::DesignEdit> designFixOf(const lab::drill::WeakSpot& spot) const;
+    const rootcause::DrillRepair* triedRepairOf(const drill::WeakSpot& spot) const;
+    std::optional<lab::DesignEdit> designFixOf(const drill::WeakSpot& spot) const;
 
     LabPage& m_page;
     LabDrill& m_drill;
@@ -44,9 +44,9 @@ private:
     AsyncDrillRunner m_runner{nullptr};
     QTimer m_startTimer; ///< Coalesces the commands of one edit.
     int m_generation = 0; ///< Incremented by each edit, so that an input that was fetched before it is dropped.
-    deploy::DrillInput m_input;
+    rootcause::DrillInput m_input;
     DrillUpdate m_update;
-    std::vector<lab::drill::WeakSpot> m_spots;
+    std::vector<drill::WeakSpot> m_spots;
 };
 
 } // namespace halab::app

@@ -56,15 +56,15 @@ void LinkController::promptForLink()
 void LinkController::open(const QString& text)
 {
     setOpening(false);
-    const auto fragment = links::extractFragment(text.toStdString());
-    const auto link = fragment.and_then(links::decodeLink);
+    const auto fragment = share::extractFragment(text.toStdString());
+    const auto link = fragment.and_then(share::decodeLink);
     if (!link)
         return showMessageBox(m_pages.window(), sanitizeLine(link.error().message));
     setOpening(true);
     m_work.start(
-        links::LinkPlayer(*link, m_labsFolder.toStdString()), [this](int percent) { m_strip->showProgress(percent); },
+        share::LinkPlayer(*link, m_labsFolder.toStdString()), [this](int percent) { m_strip->showProgress(percent); },
         [this, fragment = QString::fromStdString(*fragment), link = *link](
-            const Result<links::LinkReplayResult>& replay) {
+            const Result<share::LinkReplayResult>& replay) {
             if (replay)
                 onLinkReplayed({.fragment = fragment, .link = link, .replay = *replay});
             else
@@ -90,7 +90,7 @@ void LinkController::onLinkReplayed(OpenedLink opened)
     if (!folder)
         return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
     opened.folder = std::move(*folder);
-    if (opened.link.kind == links::ShareLinkKind::Finding)
+    if (opened.link.kind == share::ShareLinkKind::Finding)
         showFinding(opened);
     else
         showLab(opened, opened.replay.position);
@@ -98,13 +98,13 @@ void LinkController::onLinkReplayed(OpenedLink opened)
 
 void LinkController::showLab(const OpenedLink& opened, const lab::journal::JournalPosition& until)
 {
-    const auto folder = links::writeLinkLab(opened.replay.lab, opened.folder->path().toStdString());
+    const auto folder = share::writeLinkLab(opened.replay.lab, opened.folder->path().toStdString());
     if (!folder)
         return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
     m_labs.leaveLab([this, opened, until, folder = QString::fromStdString(*folder)] {
         const auto& replay = opened.replay;
         const bool keepsRunning =
-            opened.link.kind == links::ShareLinkKind::Step || opened.link.kind == links::ShareLinkKind::Cluster;
+            opened.link.kind == share::ShareLinkKind::Step || opened.link.kind == share::ShareLinkKind::Cluster;
         m_labLink = opened;
         m_labs.openLinked(folder, replay.journal,
             {.page = replay.lab.isCluster ? PageLocation::cluster : PageLocation::ownLab, .link = opened.fragment});
@@ -144,8 +144,8 @@ void LinkController::updateStrip()
         return m_strip->hide();
     const auto& link = opened->link;
     const bool digestMatches = opened->replay.traceDigest == link.traceDigest,
-               isFinding = link.kind == links::ShareLinkKind::Finding;
-    auto details = sanitizeLine(links::describeDigestMatch(link, opened->replay.traceDigest));
+               isFinding = link.kind == share::ShareLinkKind::Finding;
+    auto details = sanitizeLine(share::describeDigestMatch(link, opened->replay.traceDigest));
     if (isFinding)
         details += u' ' +
             tr("HA Lab has not judged its finding again. The link says: “%1”").arg(sanitizeLine(link.finding.headline));

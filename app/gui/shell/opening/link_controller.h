@@ -45,9 +45,9 @@ private:
     /// A share link whose recorded run has been replayed and is open in the window.
     struct OpenedLink {
         QString fragment;
-        links::ShareLink link = {};
+        share::ShareLink link = {};
         /// The result of replaying the link.
-        links::LinkReplayResult replay = {};
+        share::LinkReplayResult replay = {};
         std::shared_ptr<TemporaryLabFolder> folder = {};
         /// The user has dismissed the details in the link status bar.
         bool isDismissed = false;

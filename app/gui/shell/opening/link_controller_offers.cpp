@@ -43,7 +43,7 @@ void addStepLinks(LinkOffers& offers, const lab::RecordedLab& lab, std::uint64_t
         const auto& step = exercise.steps[i];
         const auto& title = guide && i < guide->steps.size() ? guide->steps[i].title : exercise.shown(step.title);
         offers.drafts.emplace_back(LinkController::tr("Step %1: %2").arg(i + 1).arg(sanitizeLine(title)),
-            links::makeStepDraft(lab, seed, step.id));
+            share::makeStepDraft(lab, seed, step.id));
     }
 }
 
@@ -51,7 +51,7 @@ void addStepLinks(LinkOffers& offers, const lab::RecordedLab& lab, std::uint64_t
 
 void LinkController::copy()
 {
-    const auto offersForFinding = [](links::ShareLink draft) {
+    const auto offersForFinding = [](share::ShareLink draft) {
         auto title = tr("The finding: %1").arg(sanitizeLine(draft.finding.headline));
         return LinkOffers{.drafts = {{std::move(title), std::move(draft)}}};
     };
@@ -63,7 +63,7 @@ void LinkController::copy()
         if (!chosen || !drillState.scenario)
             return showMessageBox(m_pages.window(), tr("Choose a finding first."));
         return showLinkDialog(offersForFinding(
-            links::makeFindingDraft(*drillState.scenario, drillState.result.report.findings[*chosen])));
+            share::makeFindingDraft(*drillState.scenario, drillState.result.report.findings[*chosen])));
     }
     if (m_pages.currentWidget() == m_runs.page())
         return offerRecording();
@@ -75,7 +75,7 @@ void LinkController::copy()
 void LinkController::offerLab()
 {
     const auto snapshot = m_controller.snapshot();
-    const auto lab = links::loadLabFromFolder(m_controller.options().labFolder, snapshot->timing);
+    const auto lab = share::loadLabFromFolder(m_controller.options().labFolder, snapshot->timing);
     const auto exercise = lab.and_then(lab::exerciseOf);
     if (!exercise)
         return showMessageBox(m_pages.window(), sanitizeText(exercise.error().toString()));
@@ -89,16 +89,16 @@ void LinkController::offerLab()
         this, [=, this, moment = momentLinkTitle(playhead)](const auto& journal, const JournalPosition& now) mutable {
             if (m_controller.isSimulated()) {
                 offers.drafts.emplace(offers.drafts.begin(), moment,
-                    links::makeMomentDraft(*lab, journal, past ? JournalPosition::endOf(*past) : now));
+                    share::makeMomentDraft(*lab, journal, past ? JournalPosition::endOf(*past) : now));
                 offers.defaultIndex = past ? 0 : offers.defaultIndex + 1;
             }
             if (!lab->isCluster)
                 return showLinkDialog(offers);
             // include unapplied edits, as saving a cluster does
             m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
-            m_controller.fetchLabFiles(this, [=, this](const links::LinkFiles& files) mutable {
+            m_controller.fetchLabFiles(this, [=, this](const share::LinkFiles& files) mutable {
                 offers.drafts.emplace_back(tr("This cluster with its files and flags, from its start"),
-                    links::makeClusterDraft(lab->id, files, snapshot->seed));
+                    share::makeClusterDraft(lab->id, files, snapshot->seed));
                 offers.defaultIndex = past && offers.drafts.size() > 1 ? 0 : int(offers.drafts.size()) - 1;
                 showLinkDialog(offers);
             });
@@ -113,7 +113,7 @@ void LinkController::offerRecording()
     LinkOffers offers;
     if (const auto journal = lab::journalOf(recording))
         offers.drafts.emplace_back(momentLinkTitle(playhead),
-            links::makeMomentDraft(lab, *journal, JournalPosition::endOf(playhead.moment() - playhead.labStart())));
+            share::makeMomentDraft(lab, *journal, JournalPosition::endOf(playhead.moment() - playhead.labStart())));
     else
         offers.unavailableReason = lab.runtime != "simulated"
             ? notSimulatedNotice()
@@ -122,7 +122,7 @@ void LinkController::offerRecording()
         addStepLinks(offers, lab, lab.seed, *exercise, nullptr);
     else
         offers.drafts.emplace_back(
-            tr("The cluster as the recording began"), links::makeClusterDraft(lab.id, lab.files, lab.seed));
+            tr("The cluster as the recording began"), share::makeClusterDraft(lab.id, lab.files, lab.seed));
     showLinkDialog(offers);
 }
 

@@ -403,7 +403,7 @@ void StoryPage::requestReplay(const QString& actionId)
     if (!current || index < 0 || !current->explanations[std::size_t(index)].diagnosis.reproduction)
         return;
     const auto& replay = *current->explanations[std::size_t(index)].diagnosis.reproduction;
-    deploy::NotificationReplaySpec message{.alertmanagerCount = replay.memberCount,
+    convert::NotificationReplaySpec message{.alertmanagerCount = replay.memberCount,
         .peerTimeout = actionId == u"playBetter" ? replay.sufficientPeerTimeout : replay.peerTimeout,
         .receiverDelay = replay.responseTime,
         .receiver = current->target.receiver,

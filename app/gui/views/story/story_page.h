@@ -72,7 +72,7 @@ Q_SIGNALS:
     /// Asks to open a lab cluster that reproduces the explained duplicate notification. `message` holds the cluster's
     /// settings, with either the original or an improved peer timeout. `labels` are the alert's labels.
     void replayRequested(
-        const halab::deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels);
+        const halab::convert::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

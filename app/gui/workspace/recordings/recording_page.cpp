@@ -206,7 +206,7 @@ void RecordingPage::populatePanes()
     showMoment();
 }
 
-void RecordingPage::showFinding(const lab::drill::DrillFinding& finding, const QString& heading)
+void RecordingPage::showFinding(const drill::DrillFinding& finding, const QString& heading)
 {
     m_summary->addStory(finding, m_recording->lab.startedAt, heading);
     m_playFrom = m_recording->lab.startedAt + finding.storyStart;
@@ -215,9 +215,9 @@ void RecordingPage::showFinding(const lab::drill::DrillFinding& finding, const Q
     m_panes->rewind()->playhead().goTo(m_playFrom);
 }
 
-void RecordingPage::goToViolation(const lab::drill::DrillFinding& finding)
+void RecordingPage::goToViolation(const drill::DrillFinding& finding)
 {
-    const auto violation = std::ranges::find(finding.story, true, &lab::drill::DrillStoryLine::isViolation);
+    const auto violation = std::ranges::find(finding.story, true, &drill::DrillStoryLine::isViolation);
     if (violation != finding.story.end())
         m_panes->rewind()->playhead().goTo(m_playFrom + violation->at + violation->remainder);
 }

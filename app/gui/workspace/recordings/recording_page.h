@@ -32,9 +32,9 @@ public:
     Status open(const QString& path);
     /// Lists the events behind a drill finding, and moves the playhead to where those events begin. The open recording
     /// must be the run that demonstrates `finding`. A non-empty `heading` replaces the default title.
-    void showFinding(const lab::drill::DrillFinding& finding, const QString& heading = {});
+    void showFinding(const drill::DrillFinding& finding, const QString& heading = {});
     /// Shows the moment of the harm. Call it after showFinding().
-    void goToViolation(const lab::drill::DrillFinding& finding);
+    void goToViolation(const drill::DrillFinding& finding);
     void showCause(const QString& explanation);
     /// Shows this run's points and times beside those of another recording of the same lab.
     void compareWith(const QString& path);

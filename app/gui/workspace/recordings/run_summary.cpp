@@ -107,7 +107,7 @@ void RunSummary::setRun(const std::shared_ptr<const lab::GuideView>& guide, Time
     showProgress(guide);
 }
 
-void RunSummary::addStory(const lab::drill::DrillFinding& finding, Time start, const QString& heading)
+void RunSummary::addStory(const drill::DrillFinding& finding, Time start, const QString& heading)
 {
     m_title->setText(heading.isEmpty() ? tr("What happened") : heading);
     for (const auto& line : finding.story) {

@@ -32,7 +32,7 @@ public:
     void showProgress(const std::shared_ptr<const lab::GuideView>& guide);
     /// Lists the sequence of events behind a drill finding. Each line has a link that jumps to its time. Used for the
     /// recording of a cluster, which has no exercise steps to list.
-    void addStory(const lab::drill::DrillFinding& finding, Time start, const QString& heading);
+    void addStory(const drill::DrillFinding& finding, Time start, const QString& heading);
     void addCause(const QString& explanation);
 
 Q_SIGNALS:

@@ -125,7 +125,7 @@ void Worlds::confirmToggle()
 void Worlds::confirmSwitchTo(const std::string& runtime)
 {
     showRuntime(m_controller.options().runtime); // Keep the current world checked until the student agrees.
-    if (links::isFromLink(m_controller.options()))
+    if (share::isFromLink(m_controller.options()))
         return showMessageBox(m_badge->window(), tr("A link runs only in the simulated world."));
     const auto snapshot = m_controller.snapshot();
     const auto consequences = snapshot && snapshot->guide.isCluster

@@ -149,7 +149,7 @@ void StudentSession::onLabChanged(const lab::GuideView& guide)
 /// reporting the previous progress.
 void StudentSession::reportProgress(const lab::GuideView& guide)
 {
-    if (links::isFromLink(m_controller.options())) { // a linked lab is never the class's exercise, whatever its name
+    if (share::isFromLink(m_controller.options())) { // a linked lab is never the class's exercise, whatever its name
         m_openLabName.clear();
         return m_openFolder.clear();
     }
