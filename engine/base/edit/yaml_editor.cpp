@@ -41,7 +41,7 @@ std::string formatFlowStyle(const yaml::Node& node)
     return node.kind == yaml::Node::Kind::Map ? "{" + out + "}" : "[" + out + "]";
 }
 
-/// Returns true if YAML 1.1 sees a line break inside `line`: https://yaml.org/spec/1.1/#id871136
+/// Returns true if YAML 1.1 sees a line break inside `line`: https://yaml.org/spec/1.1/, "Line Break Characters".
 bool hasInnerLineBreak(const AnnotatedLine& line)
 {
     std::string_view text = line.text;
