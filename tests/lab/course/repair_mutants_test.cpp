@@ -6,6 +6,7 @@
 #include "lab/solved_labs.h"
 #include "lab/student_script.h"
 #include "support/forked.h"
+#include "support/registry.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -143,4 +144,3 @@ private Q_SLOTS:
 
 HALAB_TEST(RepairMutantsTest, "repair_mutants")
 #include "repair_mutants_test.moc"
-#include "support/registry.h"
