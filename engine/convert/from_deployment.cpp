@@ -49,7 +49,7 @@ void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, 
             byRule.try_emplace(finding.rule, std::set<std::string>(), finding.message)
                 .first->second.first.insert(formatFileAndLine(finding.location));
     for (const auto& [rule, locationsAndMessage] : byRule)
-        notes.push_back(formatText(I18n::tr("%1: The lab does not show this fault: %2"),
+        notes.emplace_back(formatText(I18n::tr("%1: The lab does not show this fault: %2"),
             {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
 }
 

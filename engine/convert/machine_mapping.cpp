@@ -65,7 +65,7 @@ std::set<std::string> knownHostNames(const deploy::DeployedServer& server)
 void addNoteForNames(const std::set<std::string>& names, const std::string& sentence, ClusterNotes& notes)
 {
     if (!names.empty())
-        notes.push_back(formatText(sentence, {joinAbbreviated(names)}));
+        notes.emplace_back(formatText(sentence, {joinAbbreviated(names)}));
 }
 
 } // namespace

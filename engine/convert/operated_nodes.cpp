@@ -108,7 +108,7 @@ void replaceAlertmanagerDiscovery(
     if (!file->set(path, "{static_configs: [{targets: [" + joined(targets, ", ", quoteYaml) + "]}]}", {}) ||
         (!retainedYaml.empty() && !file->addMembers(path, retainedYaml, {})))
         return;
-    guesses.push_back(guessedTargetsNote(entries.front(), targets));
+    guesses.emplace_back(guessedTargetsNote(entries.front(), targets));
     document = deploy::makeDocument(edit::textOf(file->lines()), document.location);
     server.prometheus.reset();
 }
@@ -132,7 +132,7 @@ std::string formatAlertingSection(
                 deployment.serversOfKind(deploy::ServerKind::Alertmanager))
                 targets.push_back(webHostAndPort(*alertmanager));
         if (!entry.targets.discoveryKeys.empty() || entry.relabelsTargets || !entry.isAlertRelabellingKnown)
-            guesses.push_back(guessedTargetsNote(entry, targets));
+            guesses.emplace_back(guessedTargetsNote(entry, targets));
         if (!targets.empty())
             items += "  - path_prefix: " + quoteYaml(entry.pathPrefix.empty() ? "/" : entry.pathPrefix) +
                 "\n    static_configs:\n    - targets:\n      - " + joined(targets, "\n      - ", quoteYaml) + "\n";
@@ -182,8 +182,8 @@ std::string formatScrapeConfigs(
             omittedJobs.insert(job.name.value);
     }
     if (!out.empty())
-        notes.push_back(I18n::tr("Kubernetes removes a deleted pod from the targets. A stopped node stays a target "
-                                 "here, with up equal to 0."));
+        notes.emplace_back(I18n::tr("Kubernetes removes a deleted pod from the targets. A stopped node stays a target "
+                                    "here, with up equal to 0."));
     const auto generatedConfig = std::ranges::find(
         server.operatorGeneratedFiles, operatorConfigFolder + std::string("prometheus.yml"), &deploy::ServerFile::path);
     const yaml::Node* root =
@@ -196,7 +196,7 @@ std::string formatScrapeConfigs(
             jobs.items.push_back(job);
     }
     if (!omittedJobs.empty())
-        notes.push_back(
+        notes.emplace_back(
             formatText(I18n::tr("These jobs and monitors find their targets in Kubernetes, so they are left out: %1."),
                 {joinAbbreviated(omittedJobs)}));
     std::string jobsYaml = "\n" + deploy::toBlockYaml(jobs);
@@ -249,8 +249,8 @@ void generatePrometheusFiles(
     for (const deploy::ServerFile& file : server.operatorGeneratedFiles) {
         const bool isRules = deploy::memberOf(file.document.root.get(), "groups") != nullptr;
         if (isRules && !loader.validate(file.document.text, lint::ValidatedFileKind::Rules).empty()) {
-            notes.push_back(I18n::tr("The rules cannot be loaded as they are written. Here the alerts have no "
-                                     "annotations, and recording rules and rules with placeholders are left out."));
+            notes.emplace_back(I18n::tr("The rules cannot be loaded as they are written. Here the alerts have no "
+                                        "annotations, and recording rules and rules with placeholders are left out."));
         } else if (!file.path.ends_with("/prometheus.yml")) {
             server.files.push_back(file);
             if (isRules)
@@ -268,7 +268,7 @@ void generatePrometheusFiles(
             formatAlertingSection(deployment, server, guesses) + (names.empty() ? "" : "\nrule_files:\n" + names) +
             "\n" + formatScrapeConfigs(deployment, server, notes));
     if (!server.prometheus->remoteWriteLocations.empty())
-        notes.push_back(I18n::tr("Remote write and the Thanos sidecar are left out."));
+        notes.emplace_back(I18n::tr("Remote write and the Thanos sidecar are left out."));
     std::erase_if(server.flags, [](const deploy::ServerFlag& flag) { return flag.name == "config.file"; });
     server.flags.push_back(
         {.name = "config.file", .value = {.value = server.files.back().path, .location = server.location}});

@@ -105,7 +105,7 @@ void noteIgnoredKey(std::string_view key, const deploy::SourceDocument& document
     key.remove_prefix(std::min(location.file.size() + 1, key.size()));
     std::from_chars(key.data(), key.data() + key.size(), location.line);
     location.line = lineInFile(document, location.line);
-    notes.push_back(formatText(I18n::tr("%1 has no effect here, because the lab's program does not support it."),
+    notes.emplace_back(formatText(I18n::tr("%1 has no effect here, because the lab's program does not support it."),
         {formatFileAndLine(location) + ": " + std::string(key.substr(key.find(' ') + 1))}));
 }
 
@@ -198,7 +198,7 @@ Status chooseRelease(const deploy::DeployedServer& server, const deploy::ServerF
             continue;
         }
         if (!firstFailure)
-            notes.push_back(formatText(I18n::tr("%1 runs as %2 here, because %3 refuses its files: %4"),
+            notes.emplace_back(formatText(I18n::tr("%1 runs as %2 here, because %3 refuses its files: %4"),
                 {server.name, emulatedReleaseName(candidate), emulatedReleaseName(node),
                     firstFailure.error().toString()}));
         notes.insert(notes.end(), candidateNotes.begin(), candidateNotes.end());
@@ -214,12 +214,13 @@ void noteReleaseDifferences(const deploy::DeployedServer& server, const NodeSpec
     const auto version = server.version.value_or(deploy::Version{});
     const std::string userRelease = std::to_string(version.major) + "." + std::to_string(version.minor);
     if (!server.version || lint::isReleaseAssumed(server))
-        notes.push_back(
+        notes.emplace_back(
             formatText(I18n::tr("The release of %1 is not known. Here it runs as %2."), {program, labRelease}));
     else if (userRelease != labRelease)
-        notes.push_back(formatText(I18n::tr("You run %1 %2. Here it runs as %3."), {program, userRelease, labRelease}));
+        notes.emplace_back(
+            formatText(I18n::tr("You run %1 %2. Here it runs as %3."), {program, userRelease, labRelease}));
     if (!server.image.empty() && !deploy::hasDirectEntrypoint(server.image))
-        notes.push_back(formatText(
+        notes.emplace_back(formatText(
             I18n::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
 }
 
@@ -234,7 +235,7 @@ void useWorkshopConfig(const deploy::DeployedServer& server, NodeSpec& node, Clu
     node.files = node.originalFiles = workshop.files;
     node.sources = workshop.sources;
     setFlag(node, "config.file", {workshop.files.begin()->first});
-    notes.push_back(
+    notes.emplace_back(
         formatText(I18n::tr("The configuration of %1 was not read, so it runs with the workshop's."), {server.name}));
 }
 
@@ -247,7 +248,7 @@ void copySupportedFlags(const deploy::DeployedServer& server, NodeSpec& node, Cl
     std::map<std::string, std::vector<std::string>> flags;
     for (const deploy::ServerFlag& flag : server.flags) {
         if (flag.name == "web.config.file" && flag.value.location != server.location)
-            notes.push_back(I18n::tr("The nodes use no TLS and no passwords, so --web.config.file has no effect."));
+            notes.emplace_back(I18n::tr("The nodes use no TLS and no passwords, so --web.config.file has no effect."));
         // A single-character flag belongs to a shell.
         if (flag.name.size() < 2 || isLabManagedFlag(flag.name) || !flag.value.known)
             continue;
@@ -260,8 +261,9 @@ void copySupportedFlags(const deploy::DeployedServer& server, NodeSpec& node, Cl
         if (!isOutdated && kind.validateArguments({like, lab::formatFlagArgument(flag.name, value)}))
             flags[flag.name].push_back(value);
         else
-            notes.push_back(formatText(I18n::tr("The flag --%1 is left out, because the lab's %2 does not accept it."),
-                {flag.name, lint::kindName(server.kind, 1)}));
+            notes.emplace_back(
+                formatText(I18n::tr("The flag --%1 is left out, because the lab's %2 does not accept it."),
+                    {flag.name, lint::kindName(server.kind, 1)}));
     }
     if (server.kind == deploy::ServerKind::Alertmanager && lint::isGossipOff(server))
         flags["cluster.listen-address"] = {""};
@@ -312,7 +314,7 @@ std::string expandUrlVariables(std::string text, ClusterNotes& notes)
             : urlPrefix.ends_with(':')       ? "80"
                                              : host;
         text.replace(dollar, end + 1 - dollar, value);
-        notes.push_back(formatText(
+        notes.emplace_back(formatText(
             I18n::tr("The variable %1 in the address of a receiver has no value here. It leads to a stand-in."),
             {name}));
         --at; // The URL may contain another variable.

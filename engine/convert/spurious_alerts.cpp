@@ -165,7 +165,7 @@ void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::No
     for (lab::NodeSpec& node : nodes)
         if (node.kind == lab::NodeKind::Target)
             setFlag(node, "series", {series.begin(), series.end()});
-    notes.push_back(formatText(
+    notes.emplace_back(formatText(
         I18n::tr("Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1."),
         {joinAbbreviated(alerts)}));
 }
@@ -176,12 +176,12 @@ void silenceSpuriousAlerts(ClusterNodes& cluster, const SpuriousAlertPredicate& 
     const auto persistent = addSpuriousAlertSilences(cluster, fired.persistent, isSpurious, spuriousSilenceDuration);
     const auto transient = addSpuriousAlertSilences(cluster, fired.transient, isSpurious, cluster.settlingTime);
     if (!persistent.empty())
-        cluster.notes.push_back(formatText(
+        cluster.notes.emplace_back(formatText(
             I18n::tr("These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still "
                      "delay other alerts of their group."),
             {joinAbbreviated(persistent)}));
     if (!transient.empty())
-        cluster.notes.push_back(formatText(
+        cluster.notes.emplace_back(formatText(
             I18n::tr("These alerts may fire here before the first scrape, so they are silenced at first: %1."),
             {joinAbbreviated(transient)}));
 }

@@ -127,7 +127,7 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(
         skipsTls = skipsTls || service.endpoint.port == 443 || isMail(service);
     }
     if (skipsTls)
-        notes.push_back(I18n::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
+        notes.emplace_back(I18n::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
     return out;
 }
 
@@ -156,7 +156,7 @@ std::vector<lab::NodeSpec> makeTargetStandIns(
             node.plays = formatText(I18n::tr("%1 of other jobs"), {formatTargetCount(sharedTargetCount)});
     }
     for (const NodeSpec& node : out)
-        notes.push_back(formatText(
+        notes.emplace_back(formatText(
             I18n::tr("%1 stands in for %2. It answers scrapes, without the real metrics."), {node.name, node.plays}));
     return out;
 }
@@ -178,7 +178,7 @@ void addStandInTemplates(const deploy::DeployedServer& server, lab::NodeSpec& no
         node.files[path] += "{{ define \"" + name + "\" }}stand-in{{ end }}\n";
     node.originalFiles[path] = node.files[path];
     node.sources.emplace(path, "conf/stand-ins/" + std::string(fileNameOf(path)));
-    notes.push_back(
+    notes.emplace_back(
         formatText(I18n::tr("These templates were not read, and are assumed to exist: %1."), {joinAbbreviated(names)}));
 }
 

@@ -145,7 +145,7 @@ AddressResolution DeploymentTranslator::resolveAddress(const deploy::DeployedSer
     }
     if (isGuess && out == AddressResolution::Found)
         (purpose == AddressPurpose::Alerts ? m_guesses : m_notes)
-            .push_back(formatText(I18n::tr("It is not known which server “%1” is. Here it leads to %2."),
+            .emplace_back(formatText(I18n::tr("It is not known which server “%1” is. Here it leads to %2."),
                 {address.value, lint::formatServerNames(servers)}));
     return out;
 }
@@ -166,7 +166,7 @@ bool DeploymentTranslator::addBalancer(const deploy::DeployedServer& from, const
         for (const NodeSpec* node : nodesOf(*server))
             balancer.arguments.push_back("--target=" + node->name + ":" + std::to_string(node->webPort));
     addNodeAlias(balancer, formatNodeAlias(balancer, endpointOf(address.value), balancer.webPort));
-    m_notes.push_back(
+    m_notes.emplace_back(
         formatText(I18n::tr("%1 stands in for the load balancer at %2."), {balancer.name, address.value}));
     m_nodes.push_back(std::move(balancer));
     return true;
@@ -181,11 +181,11 @@ void DeploymentTranslator::blockRefusedAlerts(
         m_view.resolveAddress(server, address, deploy::ServerKind::Alertmanager).servers) {
         const auto access = lint::checkAlertAccess(server, entry, *alertmanager);
         if (access.isAccepted == deploy::Tristate::Unknown)
-            m_guesses.push_back(
+            m_guesses.emplace_back(
                 I18n::tr("Prometheus is assumed to have the password or certificate for the Alertmanagers."));
         if (access.isAccepted != deploy::Tristate::No)
             continue;
-        m_faultNotes.push_back(formatText(
+        m_faultNotes.emplace_back(formatText(
             I18n::tr("%1: %2 Here their link is cut."), {formatFileAndLine(access.location), access.problem.text}));
         for (NodeSpec* from : nodesOf(server))
             for (const NodeSpec* to : nodesOf(*alertmanager))
@@ -215,7 +215,7 @@ void DeploymentTranslator::connectAlerts(const deploy::DeployedServer& server)
                 m_missingAlertmanagers.push_back(address.value);
         }
         if (const auto unsupported = unsupportedDiscoveries(entry.targets); !unsupported.empty())
-            m_notes.push_back(
+            m_notes.emplace_back(
                 formatText(I18n::tr("%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To "
                                     "send alerts, list the Alertmanagers there."),
                     {formatFileAndLine(entry.location), joined(unsupported)}));
@@ -229,7 +229,7 @@ void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
         if (!unsupportedDiscoveries(job.targets).empty())
             discovered.insert(job.name.value);
         if (job.targets.fileSdTargets.size() > fileTargetsMax)
-            m_notes.push_back(formatText(I18n::tr("The job %1 has %2 targets. Only the first %3 answer here."),
+            m_notes.emplace_back(formatText(I18n::tr("The job %1 has %2 targets. Only the first %3 answer here."),
                 {job.name.value, std::to_string(job.targets.fileSdTargets.size()), std::to_string(fileTargetsMax)}));
         for (const deploy::SourceValue& address : targetsOfJob(server, job)) {
             const auto endpoint = endpointOf(address.value);
@@ -255,12 +255,12 @@ void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
         }
     }
     if (!discovered.empty())
-        m_notes.push_back(
+        m_notes.emplace_back(
             formatText(I18n::tr("Service discovery finds nothing here, so these jobs miss their targets: %1."),
                 {joinAbbreviated(discovered)}));
     for (const std::string& remoteHost : remoteWriteHosts(server))
         if (std::ranges::none_of(m_nodes, [&](const NodeSpec& node) { return node.name == remoteHost; }))
-            m_notes.push_back(formatText(
+            m_notes.emplace_back(formatText(
                 I18n::tr("%1 stores no samples here, so they wait in the queue of Prometheus."), {remoteHost}));
 }
 
@@ -278,7 +278,7 @@ void DeploymentTranslator::assumePeers(const deploy::DeployedServer& server, Nod
         for (const NodeSpec* peerNode : nodesOf(*member))
             peers.push_back(peerNode->name + ":" + std::to_string(gossipPort));
     setFlag(node, "cluster.peer", peers);
-    m_notes.push_back(I18n::tr("The peers of the Alertmanagers are not known. Here they form one cluster."));
+    m_notes.emplace_back(I18n::tr("The peers of the Alertmanagers are not known. Here they form one cluster."));
 }
 
 void DeploymentTranslator::connectAlertmanager(const deploy::DeployedServer& server)
@@ -297,10 +297,10 @@ void DeploymentTranslator::connectAlertmanager(const deploy::DeployedServer& ser
                 (resolution == AddressResolution::Unknown && std::ranges::any_of(m_nodes, isPeerNode)))
                 peers.push_back(peer);
             else if (resolution == AddressResolution::Unknown)
-                m_notes.push_back(
+                m_notes.emplace_back(
                     formatText(I18n::tr("The peer %1 is left out, because it is not in your files."), {peer}));
             else
-                m_faultNotes.push_back(formatText(
+                m_faultNotes.emplace_back(formatText(
                     I18n::tr("Nobody answers at the peer %1 in your deployment, so it is left out."), {peer}));
         }
         setFlag(*node, "cluster.peer", peers);
@@ -323,7 +323,7 @@ void DeploymentTranslator::blockGossip(const deploy::DeployedServer& server)
                 from->blocked[to->name] = *blocked;
         const SourceLocation& location =
             server.gossipIngressPorts.empty() ? server.location : server.gossipIngressPorts.front().location;
-        m_faultNotes.push_back(formatText(*blocked == lab::Blocked::All
+        m_faultNotes.emplace_back(formatText(*blocked == lab::Blocked::All
                 ? I18n::tr("%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.")
                 : I18n::tr("%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here."),
             {formatFileAndLine(location), server.name}));
@@ -349,7 +349,7 @@ void DeploymentTranslator::keepUnreachable(const UnreachableAddress& unreachable
             else
                 staysUnreachable = false;
         }
-    m_faultNotes.push_back(
+    m_faultNotes.emplace_back(
         formatText(staysUnreachable ? I18n::tr("%1: Nobody answers at %2 in your deployment, and nobody does here.")
                                     : I18n::tr("%1: Nobody answers at %2 in your deployment, but a node does here."),
             {formatFileAndLine(unreachable.address.location), unreachable.address.value}));
@@ -381,7 +381,7 @@ void DeploymentTranslator::simplifyAliases()
                 owners[host].size() == 1 && std::ranges::none_of(node.names, hasOtherPort);
             const std::string& simplified = canShorten ? host : name;
             if (!lab::parseHostAlias(simplified))
-                m_notes.push_back(
+                m_notes.emplace_back(
                     formatText(I18n::tr("“%1” is not an address, so nobody answers there."), {simplified}));
             else if (std::ranges::find(names, simplified) == names.end())
                 names.push_back(simplified);

@@ -67,7 +67,7 @@ void DeploymentTranslator::addMissingNodes()
         NodeSpec& node = addNode(NodeKind::Alertmanager);
         addNodeAlias(node, formatNodeAlias(node, endpointOf(address), node.webPort));
         peers.push_back(node.name + ":" + std::to_string(gossipPort));
-        m_guesses.push_back(
+        m_guesses.emplace_back(
             formatText(I18n::tr("The Alertmanager at “%1” was not read. %2 takes its place here, with the "
                                 "workshop's configuration."),
                 {address, node.name}));
@@ -81,7 +81,7 @@ void DeploymentTranslator::addMissingNodes()
     if (hasKind(NodeKind::Prometheus))
         return;
     const std::string app = addNode(NodeKind::Target).name;
-    m_notes.push_back(formatText(
+    m_notes.emplace_back(formatText(
         I18n::tr("No Prometheus was read, so %1 runs with the workshop's rules. Stop %2 to make an alert fire."),
         {addNode(NodeKind::Prometheus).name, app}));
 }

@@ -96,12 +96,12 @@ void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, co
     for (NodeSpec* instance : nodesOf(server))
         if (isAlertmanager)
             setFlag(*instance, "cluster.peer", peers);
-    m_notes.push_back(
+    m_notes.emplace_back(
         formatText(isPair ? I18n::tr("%1 Alertmanagers use %2, because your files do not say how many you have.")
                           : I18n::tr("%1 servers use %2, because your files name that many."),
             {std::to_string(count), server.location.file}));
     if (isAlertmanager)
-        m_notes.push_back(I18n::tr("The peers of the Alertmanagers are not known. Here they form one cluster."));
+        m_notes.emplace_back(I18n::tr("The peers of the Alertmanagers are not known. Here they form one cluster."));
 }
 
 Status DeploymentTranslator::addServers()

@@ -113,7 +113,7 @@ void ClusterCopyBuilder::addPrometheus(const ObservedServer& observed, ServerFac
         prometheusFacts.rules.push_back({.path = path, .text = std::move(firing)});
     }
     if (facts.lastReloadSucceeded == false)
-        m_notes.push_back(formatText(
+        m_notes.emplace_back(formatText(
             I18n::tr(
                 "The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart."),
             {name}));
@@ -138,7 +138,7 @@ void ClusterCopyBuilder::addAlertmanager(const ObservedServer& observed, ServerF
     server.name = allocateNodeName(observed);
     server.names.clear(); // connectServers() assigns the names.
     if (facts.lastReloadSucceeded == false)
-        m_notes.push_back(formatText(
+        m_notes.emplace_back(formatText(
             I18n::tr(
                 "The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart."),
             {server.name}));
@@ -153,7 +153,7 @@ void ClusterCopyBuilder::addAlertmanager(const ObservedServer& observed, ServerF
         server.files.push_back({.path = path,
             .document = {.text = templates, .location = server.location, .root = {}},
             .mountLocation = server.location});
-        m_notes.push_back(formatText(
+        m_notes.emplace_back(formatText(
             I18n::tr("%1 does not show its templates. Here they only say which alert fires."), {server.name}));
     }
     m_alertmanagers.push_back({.observed = &observed, .facts = std::move(*facts.alertmanager), .name = server.name});
@@ -197,7 +197,7 @@ void ClusterCopyBuilder::assignAlertmanagerUrl(const std::string& url)
         if (next == m_deployment.servers.end())
             return;
         server = &*next;
-        m_notes.push_back(formatText(
+        m_notes.emplace_back(formatText(
             I18n::tr("“%1” leads to %2 here. The servers do not tell which Alertmanager it is."), {url, server->name}));
     }
     const auto port = std::to_string(address->url.portOrDefault());
@@ -231,12 +231,12 @@ void ClusterCopyBuilder::configurePeers()
             if (const auto node = convert::claimNodeName(other.name, taken); m_alertmanagers.size() > 1)
                 appendFlag(*server, "cluster.peer", node + ":9094");
         if (member.facts.peers.size() > m_alertmanagers.size())
-            m_notes.push_back(formatText(I18n::tr("The cluster has %1 Alertmanagers, but only %2 were copied."),
+            m_notes.emplace_back(formatText(I18n::tr("The cluster has %1 Alertmanagers, but only %2 were copied."),
                 {std::to_string(member.facts.peers.size()), std::to_string(m_alertmanagers.size())}));
     }
     if (!m_alertmanagers.empty())
-        m_notes.push_back(I18n::tr("The flags of the Alertmanagers have their defaults here, such as "
-                                   "--cluster.peer-timeout and --data.retention. Their notification log is empty."));
+        m_notes.emplace_back(I18n::tr("The flags of the Alertmanagers have their defaults here, such as "
+                                      "--cluster.peer-timeout and --data.retention. Their notification log is empty."));
 }
 
 void ClusterCopyBuilder::connectServers()
@@ -286,7 +286,7 @@ Result<convert::ClusterNodes> ClusterCopyBuilder::buildNodes()
     m_deployment.isRunning = true;
     for (const ObservedServer& observed : m_observation.servers) {
         if (!observed.isAvailable()) {
-            m_notes.push_back(formatText(
+            m_notes.emplace_back(formatText(
                 I18n::tr("%1 is missing here, because it could not be asked: %2."), {observed.name, observed.error}));
             continue;
         }
@@ -306,7 +306,7 @@ Result<rootcause::DrillInput> ClusterCopyBuilder::buildDrillInput()
     auto cluster = buildNodes();
     HALAB_TRY(cluster);
     cluster->notes.insert(cluster->notes.begin(), m_notes.begin(), m_notes.end());
-    cluster->notes.push_back(I18n::tr("The alerts that fire now and the silences are not part of the drill."));
+    cluster->notes.emplace_back(I18n::tr("The alerts that fire now and the silences are not part of the drill."));
     return rootcause::makeDrillInput(std::move(m_deployment), std::move(*cluster));
 }
 

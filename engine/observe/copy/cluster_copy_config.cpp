@@ -80,7 +80,7 @@ std::string makeFiringAlertRules(
             formatEscapedMapYaml("labels", labels) + formatEscapedMapYaml("annotations", alert.annotations);
     }
     if (count > 0)
-        notes.push_back(
+        notes.emplace_back(
             formatText(I18n::tr("%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml."),
                 {std::to_string(std::min(count, copiedAlertsMax)), std::to_string(count), serverName}));
     return out.empty()

@@ -31,9 +31,9 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
     const bool isUdpBlocked = isUdpGossipBlocked(member.facts),
                isGossipDisabled = member.facts.clusterStatus == "disabled";
     if (isGossipDisabled && members.size() > 1)
-        notes.push_back(formatText(I18n::tr("Gossip is switched off on %1, and so it is here."), {member.name}));
+        notes.emplace_back(formatText(I18n::tr("Gossip is switched off on %1, and so it is here."), {member.name}));
     if (isUdpBlocked)
-        notes.push_back(formatText(
+        notes.emplace_back(formatText(
             I18n::tr("%1 receives no gossip by UDP, so links to it lose all UDP packets here."), {member.name}));
     for (const CopiedAlertmanager& other : members) {
         if (&other == &member || isGossipDisabled || other.facts.clusterStatus == "disabled")
@@ -42,7 +42,7 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
         const std::string& node = cluster.nodeFor(member.name)->name;
         if (!seesPeer(member, other) && member.facts.clusterStatus != "settling") {
             blocked[node] = lab::Blocked::All;
-            notes.push_back(
+            notes.emplace_back(
                 formatText(I18n::tr("%1 does not see %2, so their link is cut here."), {member.name, other.name}));
         } else if (isUdpBlocked) {
             blocked[node] = lab::Blocked::Udp;
@@ -92,7 +92,7 @@ convert::ClusterNotes copyFaults(const std::vector<CopiedAlertmanager>& members,
     }
     for (const std::string& kind : kinds)
         if (auto note = copyReceiverFailure(kind, members, cluster); !note.empty())
-            notes.push_back(std::move(note));
+            notes.emplace_back(std::move(note));
     return notes;
 }
 
@@ -142,13 +142,13 @@ void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, conv
                 .duration = std::chrono::floor<std::chrono::seconds>(copied.silence->endsAt - now),
                 .comment = copied.silence->comment + " (" + copied.silence->createdBy + ")"});
     if (!silences.empty())
-        cluster.notes.push_back(formatText(I18n::tr("%1 of the %2 active silences are created again, with new ids."),
+        cluster.notes.emplace_back(formatText(I18n::tr("%1 of the %2 active silences are created again, with new ids."),
             {std::to_string(silences.size()), std::to_string(byId.size())}));
     if (std::ranges::any_of(silences, [&](const CopiedSilence& copied) { return copied.holderCount < members.size(); }))
-        cluster.notes.push_back(
+        cluster.notes.emplace_back(
             I18n::tr("Some silences are missing on some Alertmanagers. Here, gossip may bring them there."));
     if (!pendingIds.empty())
-        cluster.notes.push_back(formatText(
+        cluster.notes.emplace_back(formatText(
             I18n::tr("Silences that have not begun are left out: %1."), {std::to_string(pendingIds.size())}));
 }
 

@@ -92,9 +92,10 @@ Status setAlertmanagers(
             if (!failsToSendAlertsTo(facts, url))
                 continue;
             failing.push_back(*address);
-            notes.push_back(formatText(I18n::tr("%1 fails to send alerts to %2, so it fails here, too. To mend that, "
-                                                "remove “%3” from its configuration and reload it."),
-                {name, url, convert::unreachableHostSuffix}));
+            notes.emplace_back(
+                formatText(I18n::tr("%1 fails to send alerts to %2, so it fails here, too. To mend that, "
+                                    "remove “%3” from its configuration and reload it."),
+                    {name, url, convert::unreachableHostSuffix}));
         }
     for (const yaml::Node& entry : deploy::itemsOf(file.at(list))) // The remaining addresses were discovered.
         for (const auto& [path, target] : staticTargets(entry))
@@ -205,17 +206,18 @@ std::string configWithStaticTargets(
         return facts.areTargetsKnown ? setScrapeTargets(file, facts.targets, jobs) : Status{};
     });
     if (!jobs.downInstances.empty())
-        notes.push_back(formatText(I18n::tr("%1 cannot scrape these targets, so they are down here, too: %2."),
+        notes.emplace_back(formatText(I18n::tr("%1 cannot scrape these targets, so they are down here, too: %2."),
             {serverName, convert::joinAbbreviated(jobs.downInstances)}));
     if (!jobs.jobsMadeStatic.empty())
-        notes.push_back(
+        notes.emplace_back(
             formatText(I18n::tr("These jobs keep the targets and labels that they had when you copied them, "
                                 "without discovery and relabelling: %1."),
                 {convert::joinAbbreviated(jobs.jobsMadeStatic)}));
     if (!jobs.jobsFromOtherFiles.empty())
-        notes.push_back(formatText(I18n::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
-                                            "their targets, and default settings: %1."),
-            {convert::joinAbbreviated(jobs.jobsFromOtherFiles)}));
+        notes.emplace_back(
+            formatText(I18n::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
+                                "their targets, and default settings: %1."),
+                {convert::joinAbbreviated(jobs.jobsFromOtherFiles)}));
     notes.insert(notes.end(), jobs.truncationNotes.begin(), jobs.truncationNotes.end());
     return configuration;
 }
