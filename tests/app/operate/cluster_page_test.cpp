@@ -7,6 +7,7 @@
 #include "gui/operate/cluster/cluster_page.h"
 #include "gui/operate/cluster/open_card.h"
 #include "gui/operate/cluster/recent_card.h"
+#include "gui/shell/opening/lab_opener.h"
 #include "support/registry.h"
 
 #include <QDragEnterEvent>
@@ -216,4 +217,3 @@ private Q_SLOTS:
 HALAB_TEST(ClusterPageTest, "cluster_page")
 
 #include "cluster_page_test.moc"
-#include "gui/shell/opening/lab_opener.h"
