@@ -119,24 +119,25 @@ std::vector<UnitEntry> readEntries(std::string_view text, const std::string& fil
     std::string section;
     int line = 0;
     while (!text.empty()) {
-        const int first = ++line;
+        int first = 0;
         std::string logicalLine;
-        bool isContinued = true;
-        while (isContinued && !text.empty()) {
+        for (bool isContinued = true; isContinued && !text.empty();) {
             auto part = trimmed(text.substr(0, text.find('\n')), lineSpace);
             text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
+            ++line;
+            // A comment neither continues nor ends a line: systemd.syntax(7).
+            if (part.starts_with('#') || part.starts_with(';'))
+                continue;
+            first = first == 0 ? line : first;
             isContinued = part.ends_with('\\');
-            if (isContinued) {
-                part.remove_suffix(1);
-                ++line;
-            }
+            part.remove_suffix(isContinued ? 1 : 0);
             logicalLine += part;
             logicalLine += isContinued ? " " : "";
         }
         const auto equals = logicalLine.find('=');
         if (logicalLine.starts_with('['))
             section = logicalLine.substr(1, logicalLine.find(']') - 1);
-        else if (!logicalLine.starts_with('#') && !logicalLine.starts_with(';') && equals != std::string::npos)
+        else if (equals != std::string::npos)
             out.push_back({.section = section,
                 .key = std::string(trimmed(std::string_view(logicalLine).substr(0, equals), lineSpace)),
                 .value = {.value = std::string(trimmed(std::string_view(logicalLine).substr(equals + 1), lineSpace)),
