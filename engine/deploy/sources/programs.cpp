@@ -45,6 +45,13 @@ ServerKind kindOfName(std::string_view name)
     return ServerKind::Other;
 }
 
+/// Returns true for the programs in the servers' images that finish their work and exit.
+bool isTool(std::string_view program)
+{
+    constexpr std::array<std::string_view, 7> tools{"amtool", "cat", "chmod", "chown", "cp", "promtool", "sleep"};
+    return std::ranges::find(tools, fileNameOf(program)) != tools.end();
+}
+
 std::string_view flagName(std::string_view argument)
 {
     if (!argument.starts_with('-'))
@@ -66,6 +73,8 @@ bool hasKnownFlagName(const SourceValue& argument)
 
 ServerKind detectServerKind(std::string_view image, const std::vector<SourceValue>& arguments)
 {
+    if (!arguments.empty() && isTool(arguments.front().value))
+        return ServerKind::Other;
     if (const auto byImage = kindOfName(imageName(image)); byImage != ServerKind::Other)
         return byImage;
     bool isValue = false; // in "--tsdb.path /prometheus", the path is not a program

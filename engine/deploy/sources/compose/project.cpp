@@ -347,12 +347,20 @@ std::vector<ComposeProject> findProjects(DeploymentInput& input)
         if (start.files.size() < 2)
             for (const std::string& name : start.files.empty() ? mainFiles(input, start.folder, names) : start.files)
                 layered.erase(name);
+    for (const std::string& name : names) // COMPOSE_FILE may add files of other folders
+        if (const auto main = mainFiles(input, folderOf(name), names); main.size() > 1 && main.front() == name)
+            for (const std::string& added : main)
+                if (folderOf(added) != folderOf(name))
+                    layered.insert(added);
     std::map<std::string, std::vector<std::string>> folders;
     for (const std::string& name : names)
         if (!layered.contains(name))
             folders[folderOf(name)].push_back(name);
     for (auto& [folder, candidates] : folders) {
-        const auto main = mainFiles(input, folder, candidates);
+        auto available = candidates;
+        std::ranges::copy_if(layered, std::back_inserter(available),
+            [&here = folder](const std::string& name) { return folderOf(name) != here; });
+        const auto main = mainFiles(input, folder, available);
         std::erase_if(candidates, [&](const std::string& name) { return included.contains(name); });
         std::ranges::move(
             groupIntoProjects(input, {.folder = folder, .site = siteOf(folder), .files = main}, candidates),
