@@ -130,12 +130,14 @@ private Q_SLOTS:
         row("a HelmRelease",
             "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: monitoring, namespace: "
             "flux}\nspec:\n"
-            "  targetNamespace: monitoring\n  chart: {spec: {chart: kube-prometheus-stack}}\n"
+            "  targetNamespace: monitoring\n  releaseName: monitoring\n  chart: {spec: {chart: "
+            "kube-prometheus-stack}}\n"
             "  values:\n    alertmanager: {alertmanagerSpec: {replicas: 3}}\n");
         row("its values in a ConfigMap",
             "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: monitoring, namespace: "
             "flux}\nspec:\n"
-            "  targetNamespace: monitoring\n  chart: {spec: {chart: kube-prometheus-stack}}\n"
+            "  targetNamespace: monitoring\n  releaseName: monitoring\n  chart: {spec: {chart: "
+            "kube-prometheus-stack}}\n"
             "  valuesFrom: [{kind: ConfigMap, name: values}]\n"
             "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: values, namespace: flux}\ndata:\n  values.yaml: |\n"
             "    alertmanager:\n      alertmanagerSpec:\n        replicas: 3\n");

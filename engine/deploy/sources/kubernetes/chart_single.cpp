@@ -259,8 +259,8 @@ void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& clust
     Node spec = parseSnippetAt(alertmanagerWorkloadYaml, values);
     ensureMember(spec, "replicas") = replicaCountOr(values, values);
     setScalar(ensureMember(spec, "serviceName"), name + "-headless");
+    copySchedulingFields(values, podSpecOf(spec)); // this chart writes `affinity` and podAntiAffinity side by side
     setLabelsAndAntiAffinity(spec, label, release.name, values);
-    copySchedulingFields(values, podSpecOf(spec));
     setImageTag(spec, values);
     const int replicas = numberOf(memberOf(&values, "replicaCount")).value_or(0);
 

@@ -96,13 +96,13 @@ bool hasDefaultAntiAffinity(std::string_view version)
 std::string stackFullName(const HelmRelease& release)
 {
     constexpr std::size_t lengthMax = 26;
-    std::string fullNameOverride = memberText(&release.values, "fullnameOverride");
-    if (!fullNameOverride.empty())
-        return fullNameOverride;
+    std::string out = memberText(&release.values, "fullnameOverride");
     const std::string nameOverride = memberText(&release.values, "nameOverride");
     const std::string chart = nameOverride.empty() ? "kube-prometheus-stack" : nameOverride;
     const bool containsChartName = release.name.find(chart) != std::string::npos;
-    std::string out = (containsChartName ? release.name : release.name + "-" + chart).substr(0, lengthMax);
+    if (out.empty())
+        out = containsChartName ? release.name : release.name + "-" + chart;
+    out.resize(std::min(out.size(), lengthMax));
     while (out.ends_with('-'))
         out.pop_back();
     return out;
@@ -260,11 +260,12 @@ void addChartRules(const HelmRelease& release, ManifestCluster& cluster)
         rule.labels.merge(stringMapOf(memberOf(&spec, "additionalLabels")));
         cluster.objects.push_back(std::move(rule));
     };
-    if (const auto* map = memberOf(&values, "additionalPrometheusRulesMap"))
+    if (const auto* map = memberOf(&values, "additionalPrometheusRulesMap"); isNonEmpty(map))
         for (const auto& [key, value] : map->members)
             add(key.scalar, key, value);
-    for (const auto& item : itemsOf(memberOf(&values, "additionalPrometheusRules")))
-        add(memberText(&item, "name"), item, item);
+    else // the chart ignores the list beside the map
+        for (const auto& item : itemsOf(memberOf(&values, "additionalPrometheusRules")))
+            add(memberText(&item, "name"), item, item);
     const auto* rules = memberOf(&values, "defaultRules");
     const bool isWatchdogDisabled = memberText(rules, "create") == "false" ||
         memberText(memberOf(rules, "rules"), "general") == "false" || isTrue(memberAt(rules, "disabled.Watchdog"));

@@ -7,6 +7,7 @@
 #include "deploy/sources/kubernetes/generator.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/kubernetes/selector_text.h"
+#include "deploy/sources/kubernetes/sibling_clusters.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/rendering.h"
@@ -97,7 +98,7 @@ public:
             render(folder, cluster);
             out.push_back(std::move(cluster));
         }
-        return out;
+        return joinSiblingClusters(std::move(out));
     }
 
 private:
@@ -217,7 +218,7 @@ private:
 
     void applyPatches(const std::string& folder, const SourceDocument& document, ManifestCluster& cluster)
     {
-        for (const auto key : {"patches", "patchesJson6902", "patchesStrategicMerge"}) {
+        for (const auto key : {"patchesStrategicMerge", "patches", "patchesJson6902"}) { // the order of kustomize 5
             for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
                 // A scalar is either a path or an inline patch.
                 const bool isText = item.kind == yaml::Node::Kind::Scalar;
@@ -322,8 +323,10 @@ private:
             if (!nameSpace.empty())
                 manifest.nameSpace = nameSpace;
             manifest.name = prefix + manifest.name + suffix;
-            manifest.labels.insert(labels.begin(), labels.end());
-            manifest.podLabels.insert(podLabels.begin(), podLabels.end());
+            for (const auto& [name, value] : labels)
+                manifest.labels[name] = value;
+            for (const auto& [name, value] : podLabels)
+                manifest.podLabels[name] = value;
         }
         for (const auto& item : itemsOf(memberOf(&root, "images")))
             for (Manifest& manifest : cluster.objects)

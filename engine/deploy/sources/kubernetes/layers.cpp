@@ -97,7 +97,10 @@ void addValuesFile(DeploymentInput& input, HelmRelease& release, const std::stri
     const SourceDocument document = documentOf(input, name);
     if (document.root) // an invalid file still has to be reported
         input.usedFiles.insert(name);
-    addLayer(release, document, path.value);
+    if (!document.root || documentsOf(input, name).size() < 2)
+        return addLayer(release, document, path.value);
+    for (const SourceDocument& part : documentsOf(input, name)) // Helm merges all documents of a file
+        addLayer(release, part, path.value);
 }
 
 void addSetting(HelmRelease& release, const std::string& path, const SourceValue& value)

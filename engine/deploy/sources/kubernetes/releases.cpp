@@ -42,9 +42,13 @@ HelmRelease readFluxRelease(const ManifestCluster& cluster, const Manifest& mani
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");
     const auto* chart = memberAt(spec, "chart.spec");
+    const std::string target = memberText(spec, "targetNamespace");
+    std::string releaseName = memberText(spec, "releaseName");
+    if (releaseName.empty() && !target.empty()) // https://fluxcd.io/flux/components/helm/helmreleases/#release-name
+        releaseName = target + "-" + manifest.name;
     HelmRelease out = makeHelmRelease(manifest,
         chart != nullptr ? memberText(chart, "chart") : memberText(memberOf(spec, "chartRef"), "name"),
-        memberText(chart, "version"), memberText(spec, "releaseName"), memberText(spec, "targetNamespace"));
+        memberText(chart, "version"), releaseName, target);
     std::vector<std::pair<std::string, SourceValue>> settings; // these have the highest precedence
     for (const auto& item : itemsOf(memberOf(spec, "valuesFrom"))) {
         const std::string kind = memberText(&item, "kind"), name = memberText(&item, "name");
@@ -124,9 +128,17 @@ std::vector<HelmRelease> releasesOf(DeploymentInput& input, const ManifestCluste
     } else if (manifest.kind == kustomizeChartKind) {
         out.push_back(
             makeHelmRelease(manifest, manifest.name, memberText(root, "version"), memberText(root, "releaseName"), {}));
-        for (const auto& [order, document] : manifest.files)
-            addLayer(out.back(), document, document.location.file);
+        // valuesInline is merged into valuesFile, and additionalValuesFiles win over both.
+        auto file = manifest.files.begin();
+        const auto addNextFile = [&] {
+            addLayer(out.back(), file->second, file->second.location.file);
+            ++file;
+        };
+        if (!memberText(root, "valuesFile").empty())
+            addNextFile();
         addInlineValues(out.back(), manifest, memberOf(root, "valuesInline"));
+        while (file != manifest.files.end())
+            addNextFile();
     }
     return out;
 }
