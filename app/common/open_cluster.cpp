@@ -112,6 +112,10 @@ Result<std::string> writeGeneratedCluster(
     const convert::ClusterFiles& cluster, const std::string& title, const std::string& key)
 {
     const auto keyHash = QString::number(fnv1a(key), 16).right(8).toStdString();
+    // The copies have the secrets of files that may be private. A failure here shows when the files are written.
+    const auto parent = QString::fromStdString(clustersFolder());
+    if (QDir().mkpath(parent))
+        QFile::setPermissions(parent, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     const auto machine = makeMachineHost();
     return writeClusterFolder(
         machine->host().disk(), clustersFolder() + "/" + lab::labIdFromTitle(title) + "-" + keyHash, cluster);

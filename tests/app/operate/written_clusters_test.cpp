@@ -22,6 +22,13 @@ private Q_SLOTS:
     }
     void cleanup() { qunsetenv("XDG_DATA_HOME"); }
 
+    void keepsCopiesPrivate()
+    {
+        const UserConfigFolder files;
+        const QFileInfo parent(QFileInfo(generateClusterFolder(files.writeCompose())).path());
+        QVERIFY(parent.isDir() && !parent.permission(QFile::ExeGroup) && !parent.permission(QFile::ExeOther));
+    }
+
     void doesNotRewriteUnchangedFiles()
     {
         const UserConfigFolder files;
