@@ -6,6 +6,7 @@
 #include "convert/server_node.h"
 #include "convert/stand_ins.h"
 #include "convert/translation.h"
+#include "lint/rules/sending.h"
 
 #include <algorithm>
 
@@ -125,6 +126,11 @@ void DeploymentTranslator::addServices(
     const deploy::DeployedServer& from, std::vector<lab::NotificationEndpoint> services)
 {
     for (lab::NotificationEndpoint& service : services) {
+        // A stand-in must not take the address of a server, whose alerts and scrapes it would then get.
+        if (const auto* server = lint::findServerAt(m_view, from, service.endpoint.host, service.endpoint.port)) {
+            routeToNode(*nodesOf(*server).front(), from, service.endpoint, nodesOf(*server).front()->webPort);
+            continue;
+        }
         for (const std::string& proxy : service.proxyHosts)
             m_proxyMachines[service.endpoint.host].insert(proxy.empty() ? proxy : machineAt(from, proxy));
         auto& machineServices = m_missing[machineAt(from, service.endpoint.host)].services;

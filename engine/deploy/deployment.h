@@ -125,6 +125,8 @@ struct DeployedServer {
     std::vector<ServerFile> files;
     /// True if `files` is complete, so that a path which is not in it does not exist on the server.
     bool areFilesKnown = true;
+    /// The files in the ConfigMaps and Secrets of the server's pod, also those that only an init container mounts.
+    std::vector<SourceDocument> podFiles;
     bool isOperatorManaged = false; ///< an operator starts the server and adds its own flags
     /// The files that the Prometheus Operator would generate for this server. They are needed to run the server without
     /// the operator.
@@ -138,6 +140,8 @@ struct DeployedServer {
     std::vector<PublishedPort> gossipIngressPorts;
     /// The NetworkPolicy that keeps a Prometheus from this Alertmanager's web port, by the name of the Prometheus.
     std::map<std::string, SourceLocation> blockedSenders = {};
+    /// The setting that makes the server listen only inside its pod, if no other container there could forward to it.
+    std::optional<SourceLocation> localOnlySetting;
     /// Whether the server can detect its own gossip address without --cluster.advertise-address. Only an address that
     /// its peers can reach counts.
     Tristate detectsOwnAddress = Tristate::Unknown;
@@ -240,9 +244,17 @@ struct KnownDnsDomain {
 
 /// A setting that appears to take effect but does not.
 struct IgnoredSetting {
-    /// Why the setting has no effect. NamespaceMatcher means that a route cannot match because of the namespace matcher
-    /// that the Prometheus Operator adds. RefusedByOperator means that the operator rejects the whole configuration.
-    enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher, RulesNotSelected, RefusedByOperator };
+    /// Why the setting has no effect.
+    enum class Reason {
+        NotReadByChart,
+        DuplicateMapKey,
+        NamespaceMatcher, ///< A route cannot match because of the matcher that the operator adds.
+        RulesNotSelected,
+        RefusedByOperator, ///< The operator rejects the whole configuration.
+        NoScrapeSelector, ///< The operator writes an empty prometheus.yml.
+        SecretWithoutKey, ///< The Secret `key` lacks alertmanager.yaml, so the operator uses its default.
+        RouteWithoutReceiver, ///< The operator skips the AlertmanagerConfig `key`.
+    };
 
     Reason reason = Reason::NotReadByChart;
     SourceValue key;

@@ -51,6 +51,8 @@ extern const LintRule prometheusServersDiffer, serverNotMonitored, downWithoutAl
 extern const LintRule flagRejected, configKeyRejected, fileRejected, alertApiVersionRejected;
 // scrapes.cpp: the path at which a server of the deployment is scraped
 extern const LintRule scrapePathWrong;
+// operator_resources.cpp: resources that the operator does not use
+extern const LintRule operatorWritesNoConfig, operatorIgnoresSecret, operatorSkipsConfig;
 // surroundings.cpp: the operator, Helm charts and exposed endpoints
 extern const LintRule operatorRefusesKey, namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
 
@@ -108,6 +110,9 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &queriesAlternateBetweenReplicas,
     &fileMountedAlone,
     &operatorRefusesKey,
+    &operatorWritesNoConfig,
+    &operatorIgnoresSecret,
+    &operatorSkipsConfig,
     &namespaceMatcher,
     &chartIgnoresValue,
     &leftoverLabReceiver,

@@ -4,6 +4,7 @@
 #include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "base/url.h"
 #include "drill/story.h"
 #include "drill/texts.h"
 #include "lint/rule_table.h"
@@ -33,6 +34,9 @@ constexpr auto lossRules = std::to_array<std::pair<const lint::LintRule*, const 
     {&lint::alertMuted, I18n::trNoop("Time intervals keep an alert from its receiver.")},
     {&lint::ruleFileMissing, I18n::trNoop("A rule file is not loaded.")},
     {&lint::ruleNotLoaded, I18n::trNoop("A rule is not loaded.")},
+    {&lint::operatorWritesNoConfig,
+        I18n::trNoop("No alert can fire. The other results assume that Prometheus has its configuration.")},
+    {&lint::operatorSkipsConfig, I18n::trNoop("A receiver never gets an alert.")},
     {&lint::alertNeverFires, I18n::trNoop("An alert cannot fire.")},
     {&lint::seriesNotScraped, I18n::trNoop("An alert cannot fire.")},
     {&lint::receiverUnreached, I18n::trNoop("A receiver never gets an alert.")},
@@ -57,6 +61,8 @@ private:
     void reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome);
     void reviewSendFailure(const DeliveryRow& row, DeliveryOutcome& outcome);
     bool isOnLocalhost(const std::string& receiverName) const;
+    /// Returns true if the notification went to one of the user's servers, and not to a stand-in.
+    bool wasAnsweredByServer(const DeliveryOutcome& outcome) const;
     /// Adds a loss, or adds `alerts` to the known loss with this cause and receiver.
     void addLoss(RootCause cause, const std::string& headline, const std::vector<std::string>& alerts = {},
         const std::string& receiver = {});
@@ -87,10 +93,12 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
 {
     RootCause cause{.keyword = std::string(rule), .explanation = {}};
     std::vector<std::string> messages;
+    const bool loadsAlerts = std::ranges::any_of(m_context.input.source.deployment.servers,
+        [](const deploy::DeployedServer& server) { return server.prometheus && !server.prometheus->alerts.empty(); });
     for (const lint::CheckFinding& finding : m_context.checkFindings) {
-        // A pattern that matches no rule file is often meant for later.
+        // Beside other rules, a pattern that matches no file is often meant for later.
         if (finding.rule != rule || finding.severity == lint::Severity::Hint ||
-            (rule == lint::ruleFileMissing.id && finding.severity != lint::Severity::Error))
+            (rule == lint::ruleFileMissing.id && finding.severity != lint::Severity::Error && loadsAlerts))
             continue;
         if (messages.empty())
             cause.explanation = {finding.message, finding.subjects};
@@ -130,7 +138,7 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
     const bool mayBeUnread =
         error.find("template \"") != std::string::npos && !lint::wereAllTemplatesRead(m_context.server(outcome.sender));
     // Other errors may be due to a stand-in, or to the test alert's lack of annotations.
-    if ((!isTemplateError || mayBeUnread) && !m_context.input.lab) {
+    if ((!isTemplateError || mayBeUnread) && !m_context.input.lab && !wasAnsweredByServer(outcome)) {
         outcome.state = DeliveryOutcome::State::NotJudged;
         return;
     }
@@ -167,6 +175,15 @@ void BaselineReviewer::reviewEmptyReceiver(const DeliveryRow& row, const Deliver
         .advice = I18n::tr("Add an integration. If the receiver is meant to discard alerts, call it null.")};
     addLocation(m_context, cause, receiver->name.location);
     addLoss(std::move(cause), I18n::tr("The receiver %2 never gets %1."), row.rules, outcome.receiver);
+}
+
+bool BaselineReviewer::wasAnsweredByServer(const DeliveryOutcome& outcome) const
+{
+    const auto* integration = m_context.integration(outcome.sender, outcome.receiver, outcome.integration);
+    const auto url = parseUrl(integration != nullptr ? integration->url.value : std::string());
+    return integration != nullptr && url &&
+        lint::findServerAt(m_context.view, m_context.server(outcome.sender), url->host, url->portOrDefault()) !=
+        nullptr;
 }
 
 bool BaselineReviewer::isOnLocalhost(const std::string& receiverName) const

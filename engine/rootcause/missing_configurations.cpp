@@ -67,6 +67,9 @@ std::optional<deploy::SourceDocument> findLikelyConfiguration(
     for (const deploy::ServerFile& file : server.files)
         if (deploy::kindOfConfiguration(file.document.root.get()) == server.kind)
             return file.document;
+    for (const deploy::SourceDocument& document : server.podFiles)
+        if (deploy::kindOfConfiguration(document.root.get()) == server.kind)
+            return document;
     std::set<std::string> mountedElsewhere;
     for (const deploy::DeployedServer& other : input.deployment.servers)
         if (const deploy::ServerFile* file = deploy::configurationFile(other);

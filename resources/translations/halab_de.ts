@@ -10082,6 +10082,54 @@
         <source>A newer HA Lab made this link, so the run cannot be compared with the original.</source>
         <translation>Ein neueres HA Lab hat diesen Link erstellt, daher lässt sich der Lauf nicht mit dem Original vergleichen.</translation>
     </message>
+    <message>
+        <source>Kubernetes 1.25 and later refuse a budget of policy/v1beta1. HA Lab assumes that it is in effect.</source>
+        <translation>Kubernetes lehnt ab 1.25 ein Budget mit policy/v1beta1 ab. HA Lab nimmt an, dass es gilt.</translation>
+    </message>
+    <message>
+        <source>The topologyKey %1 keeps pods apart only if your nodes have this label. HA Lab assumes that they do.</source>
+        <translation>Der topologyKey %1 trennt Pods nur, wenn deine Nodes dieses Label haben. HA Lab nimmt das an.</translation>
+    </message>
+    <message>
+        <source>Correct the file.</source>
+        <translation>Korrigiere die Datei.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 has no selector for scrape jobs, so the operator writes an empty configuration: no jobs, rules or Alertmanagers.</source>
+        <translation>Der Prometheus %1 hat keinen Selektor für Scrape-Jobs, daher schreibt der Operator eine leere Konfiguration: ohne Jobs, Regeln und Alertmanager.</translation>
+    </message>
+    <message>
+        <source>The Secret %1 has no key alertmanager.yaml, so the operator uses its default configuration instead.</source>
+        <translation>Das Secret %1 hat keinen Schlüssel alertmanager.yaml, daher nimmt der Operator seine Standardkonfiguration.</translation>
+    </message>
+    <message>
+        <source>The top route of the AlertmanagerConfig %1 has no receiver, so the operator skips the whole resource.</source>
+        <translation>Die oberste Route der AlertmanagerConfig %1 hat keinen Empfänger, daher überspringt der Operator die ganze Ressource.</translation>
+    </message>
+    <message>
+        <source>Add serviceMonitorSelector: {} to the spec.</source>
+        <translation>Füge der Spec serviceMonitorSelector: {} hinzu.</translation>
+    </message>
+    <message>
+        <source>Name the key of the configuration alertmanager.yaml.</source>
+        <translation>Nenne den Schlüssel der Konfiguration alertmanager.yaml.</translation>
+    </message>
+    <message>
+        <source>Give the top route a receiver. It can be one without integrations.</source>
+        <translation>Gib der obersten Route einen Empfänger. Er darf ohne Integrationen sein.</translation>
+    </message>
+    <message>
+        <source>%2 listens only inside its pod, so %1 cannot reach it.</source>
+        <translation>%2 lauscht nur innerhalb seines Pods, daher erreicht %1 ihn nicht.</translation>
+    </message>
+    <message>
+        <source>Remove listenLocal, or add a container that forwards to port 9093.</source>
+        <translation>Entferne listenLocal, oder füge einen Container hinzu, der an Port 9093 weiterleitet.</translation>
+    </message>
+    <message>
+        <source>No alert can fire. The other results assume that Prometheus has its configuration.</source>
+        <translation>Kein Alarm kann feuern. Die anderen Ergebnisse nehmen an, dass Prometheus seine Konfiguration hat.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

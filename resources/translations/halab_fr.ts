@@ -10082,6 +10082,54 @@
         <source>A newer HA Lab made this link, so the run cannot be compared with the original.</source>
         <translation>Un HA Lab plus récent a créé ce lien, donc l&apos;exécution ne peut pas être comparée à l&apos;originale.</translation>
     </message>
+    <message>
+        <source>Kubernetes 1.25 and later refuse a budget of policy/v1beta1. HA Lab assumes that it is in effect.</source>
+        <translation>Kubernetes refuse un budget en policy/v1beta1 depuis la version 1.25. HA Lab suppose qu&apos;il s&apos;applique.</translation>
+    </message>
+    <message>
+        <source>The topologyKey %1 keeps pods apart only if your nodes have this label. HA Lab assumes that they do.</source>
+        <translation>La topologyKey %1 ne sépare les pods que si vos nœuds ont ce label. HA Lab suppose que c&apos;est le cas.</translation>
+    </message>
+    <message>
+        <source>Correct the file.</source>
+        <translation>Corrigez le fichier.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 has no selector for scrape jobs, so the operator writes an empty configuration: no jobs, rules or Alertmanagers.</source>
+        <translation>Le Prometheus %1 n&apos;a aucun sélecteur de jobs de collecte, donc l&apos;opérateur écrit une configuration vide, sans jobs, règles ni Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>The Secret %1 has no key alertmanager.yaml, so the operator uses its default configuration instead.</source>
+        <translation>Le Secret %1 n&apos;a pas de clé alertmanager.yaml, donc l&apos;opérateur utilise sa configuration par défaut.</translation>
+    </message>
+    <message>
+        <source>The top route of the AlertmanagerConfig %1 has no receiver, so the operator skips the whole resource.</source>
+        <translation>La route principale de l&apos;AlertmanagerConfig %1 n&apos;a pas de destinataire, donc l&apos;opérateur ignore toute la ressource.</translation>
+    </message>
+    <message>
+        <source>Add serviceMonitorSelector: {} to the spec.</source>
+        <translation>Ajoutez serviceMonitorSelector: {} à la spec.</translation>
+    </message>
+    <message>
+        <source>Name the key of the configuration alertmanager.yaml.</source>
+        <translation>Nommez la clé de la configuration alertmanager.yaml.</translation>
+    </message>
+    <message>
+        <source>Give the top route a receiver. It can be one without integrations.</source>
+        <translation>Donnez un destinataire à la route principale. Il peut être sans intégration.</translation>
+    </message>
+    <message>
+        <source>%2 listens only inside its pod, so %1 cannot reach it.</source>
+        <translation>%2 n&apos;écoute qu&apos;à l&apos;intérieur de son pod, donc %1 ne peut pas le joindre.</translation>
+    </message>
+    <message>
+        <source>Remove listenLocal, or add a container that forwards to port 9093.</source>
+        <translation>Supprimez listenLocal, ou ajoutez un conteneur qui transmet au port 9093.</translation>
+    </message>
+    <message>
+        <source>No alert can fire. The other results assume that Prometheus has its configuration.</source>
+        <translation>Aucune alerte ne peut se déclencher. Les autres résultats supposent que Prometheus a sa configuration.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -111,8 +111,9 @@ const std::vector<RealisticLintCase>& realisticLintCases()
     };
     const std::string alerts = "groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0, for: 5m}\n";
     const std::string withHeartbeat = alerts + "  - {alert: Beat, expr: vector(1)}\n";
-    const std::string shards = "apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: eye}\nspec:\n"
-                               "  shards: 2\n  storage: {volumeClaimTemplate: {spec: {}}}\n  replicas: ";
+    const std::string shards =
+        "apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: eye}\nspec:\n"
+        "  shards: 2\n  probeSelector: {}\n  storage: {volumeClaimTemplate: {spec: {}}}\n  replicas: ";
     const std::string release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: eye}\n"
                                 "spec:\n  chart: {spec: {chart: kube-prometheus-stack, version: @}}\n  values:\n"
                                 "    prometheus:\n      podDisruptionBudget: {enabled: true}\n"

@@ -572,6 +572,9 @@ inline const std::vector<RuleCase>& ruleCases()
 
         {"a chart", {}, withIgnoredKey(IgnoredSetting::Reason::NotReadByChart), "chart-ignores-it"},
         {"a refused key", {}, withIgnoredKey(IgnoredSetting::Reason::RefusedByOperator), "operator-refuses-key"},
+        {"no selector", {}, withIgnoredKey(IgnoredSetting::Reason::NoScrapeSelector), "operator-writes-no-config"},
+        {"a Secret's key", {}, withIgnoredKey(IgnoredSetting::Reason::SecretWithoutKey), "operator-ignores-secret"},
+        {"a top route", {}, withIgnoredKey(IgnoredSetting::Reason::RouteWithoutReceiver), "operator-skips-config"},
         {"a namespace", {}, withIgnoredKey(IgnoredSetting::Reason::NamespaceMatcher), "namespace-matcher"},
         {"an open switch", {},
             [](Deployment& d) {

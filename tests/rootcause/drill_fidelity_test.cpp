@@ -95,6 +95,13 @@ std::vector<Case> cases()
         {"right password", login("password: aboard"), "", "pager after"},
         {"wrong password", login("password: ashore"), "alerts-not-taken", "requires a login"},
         {"unknown password", login("password_file: /run/word"), "", "assumed to have the password"},
+        {"listenLocal",
+            operated("kind: Alertmanager\nmetadata: {name: ferry, namespace: dock, labels: {line: ferry}}\nspec:\n",
+                "kind: Alertmanager\nmetadata: {name: ferry, namespace: dock, labels: {line: ferry}}\nspec:\n  "
+                "listenLocal: true\n"),
+            "alerts-not-taken", "listens only inside its pod"},
+        {"no rule is loaded", compose("rule_files: [rules.yml]", "rule_files: ['*.rules']"), "rule-file-missing",
+            "No rule file matches"},
         {"port name", operated("port: api, n", "port: web, n"), "alerts-not-taken", "no port named web"},
         {"policy", operated("{port: 9093}", "{port: 80}"), "alerts-not-taken", "Allow TCP port 9093"},
         {"proxy", compose("resolve_timeout: 5m", "http_config: {proxy_url: 'http://10.7.0.1:3128'}"), "proxy-fails-too",

@@ -69,6 +69,16 @@ void checkReceiverOnLocalhost(const DeploymentView& view, RuleReporter& report)
 
 } // namespace
 
+const deploy::DeployedServer* findServerAt(
+    const DeploymentView& view, const deploy::DeployedServer& from, const std::string& host, int port)
+{
+    const auto reach = view.resolveAddress(
+        from, {.value = host + ":" + std::to_string(port), .location = {}}, deploy::ServerKind::Other);
+    const auto* server = reach.isKnown && reach.servers.size() == 1 ? reach.servers.front() : nullptr;
+    return server != nullptr && server->kind != deploy::ServerKind::Other && reach.port == webPortOf(*server) ? server
+                                                                                                              : nullptr;
+}
+
 std::vector<deploy::SourceValue> findUndefinedTemplates(const deploy::DeployedServer& alertmanager)
 {
     const deploy::ServerFile* file = deploy::configurationFile(alertmanager);

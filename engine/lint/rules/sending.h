@@ -3,6 +3,7 @@
 // Finds what keeps Alertmanager from sending a notification. Used by lint rules, and to build the simulated copy.
 
 #include "deploy/deployment.h"
+#include "lint/deployment_view.h"
 
 #include <vector>
 
@@ -13,5 +14,9 @@ std::vector<deploy::SourceValue> findUndefinedTemplates(const deploy::DeployedSe
 
 /// Returns true if each pattern under `templates` matches files, and all of them were read.
 bool wereAllTemplatesRead(const deploy::DeployedServer& alertmanager);
+
+/// Returns the Prometheus or Alertmanager whose web port `from` certainly reaches at this address, or nullptr.
+const deploy::DeployedServer* findServerAt(
+    const DeploymentView& view, const deploy::DeployedServer& from, const std::string& host, int port);
 
 } // namespace halab::lint

@@ -80,6 +80,9 @@ AlertAccess checkAlertAccess(
             formatText(I18n::tr("Allow TCP port %1 from the Prometheus pods to the Alertmanager pods."),
                 {std::to_string(webPortOf(to))}),
             policy->second);
+    if (to.localOnlySetting)
+        return refuse(I18n::tr("%2 listens only inside its pod, so %1 cannot reach it."),
+            I18n::tr("Remove listenLocal, or add a container that forwards to port 9093."), *to.localOnlySetting);
     const deploy::SourceValue* path = to.flag("web.config.file");
     if (path == nullptr || path->value.empty() || to.isOperatorManaged)
         return {};
@@ -106,7 +109,7 @@ const LintRule alertsNotAccepted{
     .id = "alerts-not-accepted",
     .severity = Severity::Error,
     .description = "Prometheus cannot deliver its alerts: it names the wrong namespace or port of a Service, a "
-                   "NetworkPolicy blocks it, or it lacks the login or TLS that Alertmanager requires.",
+                   "NetworkPolicy or listenLocal blocks it, or it lacks the login or TLS that Alertmanager requires.",
     .consequence = "The alerts fire in Prometheus, and that Alertmanager never receives them.",
     .fix = I18n::trNoop("Use the name, namespace and port name of the Alertmanagers' Service."),
     .evidence = "",

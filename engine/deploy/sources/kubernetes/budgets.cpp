@@ -1,5 +1,6 @@
 // Uses the Kubernetes model to determine how node drains affect the pods of each workload.
 
+#include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
 #include "deploy/yaml_values.h"
 #include "kubernetes/budget.h"
@@ -35,6 +36,13 @@ WorkloadBudgets readBudgets(
         if (std::ranges::none_of(replicas, [&](const k8s::Pod& pod) { return budget.covers(pod); })) {
             found.isComplete = found.isComplete && selects(memberOf(spec, "selector"), pods.labels) == Tristate::No;
         } else if (errors.empty()) {
+            if (memberText(manifest.root.get(), "apiVersion") == "policy/v1beta1")
+                addWorkloadGap(site, pods,
+                    {.reason = Gap::Reason::Assumed,
+                        .aspect = ServerAspect::Placement,
+                        .location = nameLocation(manifest),
+                        .text = I18n::tr("Kubernetes 1.25 and later refuse a budget of policy/v1beta1. HA Lab assumes "
+                                         "that it is in effect.")});
             found.budgets.push_back(std::move(budget));
             found.location = nameLocation(manifest);
         } else {

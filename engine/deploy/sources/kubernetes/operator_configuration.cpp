@@ -117,8 +117,9 @@ std::string validateFragment(const Node& fragment, const Node* global)
 /// Assembles the configuration of one Alertmanager resource and stores it in the server.
 class OperatorConfigReader {
 public:
-    OperatorConfigReader(const ClusterContext& site, const Manifest& manifest, DeployedServer& server)
+    OperatorConfigReader(ClusterContext& site, const Manifest& manifest, DeployedServer& server)
         : m_cluster(site.cluster)
+        , m_ignoredSettings(site.deployment.ignoredSettings)
         , m_manifest(manifest)
         , m_spec(memberOf(manifest.root.get(), "spec"))
         , m_server(server)
@@ -159,12 +160,26 @@ private:
         m_server.gaps.push_back({.reason = reason, .aspect = aspect, .location = location, .text = std::move(text)});
     }
 
+    void addIgnored(IgnoredSetting::Reason reason, const Manifest& resource)
+    {
+        m_ignoredSettings.push_back({.reason = reason,
+            .key = {.value = resource.name, .location = resource.location},
+            .subject = m_manifest.name});
+    }
+
     void loadSecret(SourceDocument& document)
     {
         const std::string configSecret = memberText(m_spec, "configSecret");
         const std::string name = configSecret.empty() ? "alertmanager-" + m_manifest.name : configSecret;
         const auto* secret = m_cluster.find("Secret", m_manifest.nameSpace, name);
-        for (auto& [key, file] : secret != nullptr ? filesOf(*secret) : std::map<std::string, SourceDocument>()) {
+        auto files = secret != nullptr ? filesOf(*secret) : std::map<std::string, SourceDocument>();
+        if (!files.empty() && !files.contains("alertmanager.yaml") &&
+            std::ranges::none_of(files, [](const auto& file) { return isTemplate(file.first); })) {
+            addIgnored(IgnoredSetting::Reason::SecretWithoutKey, *secret);
+            files["alertmanager.yaml"] =
+                makeDocument(std::string(operatorDefaultConfig), {.file = secret->location.file});
+        }
+        for (auto& [key, file] : files) {
             if (key == "alertmanager.yaml")
                 document = std::move(file);
             else
@@ -233,6 +248,9 @@ private:
 
     void mergeResource(const Manifest& configuration)
     {
+        if (const auto* route = memberAt(configuration.root.get(), "spec.route");
+            route != nullptr && route->kind == Node::Kind::Map && memberOf(route, "receiver") == nullptr)
+            return addIgnored(IgnoredSetting::Reason::RouteWithoutReceiver, configuration);
         const bool hasMatcher = hasNamespaceMatcher(m_manifest, configuration);
         const auto& nameSpace = configuration.nameSpace.empty() ? m_manifest.nameSpace : configuration.nameSpace;
         Node fragment = toConfigFragment(configuration, hasMatcher ? nameSpace : std::string());
@@ -267,6 +285,7 @@ private:
     }
 
     const ManifestCluster& m_cluster;
+    std::vector<IgnoredSetting>& m_ignoredSettings;
     const Manifest& m_manifest;
     const Node* m_spec;
     DeployedServer& m_server;
@@ -303,6 +322,10 @@ void recordUnreachableRoutes(ClusterContext& site, const Manifest& configuration
     AlertmanagerSetup setup; // a match-all root with this route as its child
     setup.route.routes.push_back(
         readFragmentSetup(toConfigFragment(configuration, {}), configuration.location, nullptr).route);
+    // A route without matchers is meant for the alerts of its namespace, unless there can be none.
+    const bool catchesNothing = prometheus.areRulesKnown &&
+        std::ranges::all_of(
+            prometheus.alerts, [&](const AlertRule& alert) { return hasNoNamespace(alert, prometheus); });
     for (const AlertRule& alert : prometheus.alerts) {
         if (!hasNoNamespace(alert, prometheus))
             continue;
@@ -313,7 +336,7 @@ void recordUnreachableRoutes(ClusterContext& site, const Manifest& configuration
                 std::ranges::any_of(site.deployment.ignoredSettings, [&](const IgnoredSetting& entry) {
                     return entry.key.location == route->location && entry.subject == alert.name.value;
                 });
-            if (!route->matchers.empty() && !isRecorded)
+            if ((catchesNothing || !route->matchers.empty()) && !isRecorded)
                 site.deployment.ignoredSettings.push_back({.reason = IgnoredSetting::Reason::NamespaceMatcher,
                     .key = {.value = configuration.name, .location = route->location},
                     .subject = alert.name.value});
@@ -371,7 +394,8 @@ void recordNamespaceMismatches(ClusterContext& site)
                 selectsResource(site.cluster, alertmanager, "alertmanagerConfig", manifest) != Tristate::Yes)
                 continue;
             for (const DeployedServer& server : site.deployment.servers)
-                if (server.site == site.cluster.site && server.prometheus)
+                if (server.site == site.cluster.site && server.prometheus &&
+                    memberText(server.platform.operatorSpec.get(), "enforcedNamespaceLabel") != "namespace")
                     recordUnreachableRoutes(site, manifest, *server.prometheus);
         }
     }

@@ -131,7 +131,8 @@ void setOperatorFlags(const Manifest& manifest, const std::string& service, Depl
     }
     for (const auto& peer : itemsOf(memberOf(spec, "additionalPeers")))
         server.flags.push_back({.name = "cluster.peer", .value = scalarOf(&peer, manifest.location.file)});
-    flags.addFromField("cluster.label", "clusterLabel", namespacedName(manifest));
+    if (!server.version || server.version >= Version{.minor = 26})
+        flags.addFromField("cluster.label", "clusterLabel", namespacedName(manifest));
     flags.addFromField("cluster.peer-timeout", "clusterPeerTimeout");
     flags.addFromField("cluster.gossip-interval", "clusterGossipInterval");
     flags.addFromField("cluster.pushpull-interval", "clusterPushpullInterval");
@@ -204,8 +205,10 @@ void addUnsupportedFieldGaps(const Manifest& manifest, const std::string& progra
             for (const auto* key : {"args", "command", "image"})
                 addGap(memberOf(&container, key), ServerAspect::Flags,
                     I18n::tr("HA Lab does not apply this change to the operator's container."));
+    if (program == "alertmanager" && isTrue(memberOf(spec, "listenLocal")) && !isNonEmpty(memberOf(spec, "containers")))
+        server.localOnlySetting = locationOf(*memberOf(spec, "listenLocal"), manifest.location.file);
     for (const std::string key : {"listenLocal", "paused"})
-        if (isTrue(memberOf(spec, key)))
+        if (isTrue(memberOf(spec, key)) && !(key == "listenLocal" && server.localOnlySetting))
             addGap(memberOf(spec, key), ServerAspect::Other, formatText(I18n::tr("HA Lab does not apply %1."), {key}));
     addGap(memberOf(spec, "additionalAlertManagerConfigs"), ServerAspect::Other,
         I18n::tr("HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs."));

@@ -59,7 +59,7 @@ void setExternalLabels(const Manifest& manifest, const yaml::Node* spec, const s
             constexpr std::string_view podName = "$(POD_NAME)"; // the operator's reloader fills it in
             if (const auto at = text.value.find(podName); at != std::string::npos)
                 text.value.replace(at, podName.size(), pod);
-            setup.externalLabels[key.scalar] = std::move(text);
+            setup.externalLabels.try_emplace(key.scalar, std::move(text)); // the operator's own labels are reserved
         }
 }
 
@@ -247,6 +247,20 @@ PrometheusSetup readSharedSetup(const ClusterContext& site, const Manifest& mani
     return setup;
 }
 
+/// Returns true if the operator leaves the configuration of this Prometheus to the user, who has not written one.
+bool lacksConfiguration(const ClusterContext& site, const Manifest& manifest)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const auto hasSelector = [&](std::string_view field) {
+        const auto* selector = spec == nullptr ? nullptr : spec->find(field);
+        return selector != nullptr && !selector->isNull();
+    };
+    constexpr std::array selectors{
+        "serviceMonitorSelector", "podMonitorSelector", "probeSelector", "scrapeConfigSelector"};
+    return std::ranges::none_of(selectors, hasSelector) &&
+        site.cluster.find("Secret", manifest.nameSpace, "prometheus-" + manifest.name) == nullptr;
+}
+
 } // namespace
 
 void addOperatorSetups(ClusterContext& site)
@@ -255,6 +269,10 @@ void addOperatorSetups(ClusterContext& site)
         if (manifest.group != operatorGroup || manifest.kind != "Prometheus")
             continue;
         const auto* spec = memberOf(manifest.root.get(), "spec");
+        if (lacksConfiguration(site, manifest))
+            site.deployment.ignoredSettings.push_back({.reason = IgnoredSetting::Reason::NoScrapeSelector,
+                .key = {.value = manifest.name, .location = nameLocation(manifest)},
+                .subject = manifest.name});
         std::optional<PrometheusSetup> common;
         for (DeployedServer& server : site.deployment.servers) {
             if (server.site != site.cluster.site || server.kind != ServerKind::Prometheus ||

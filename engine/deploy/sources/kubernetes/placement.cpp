@@ -1,5 +1,6 @@
 // Uses the Kubernetes model to determine where the pods of each workload may run.
 
+#include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
 #include "deploy/yaml_values.h"
 #include "kubernetes/scheduler.h"
@@ -25,6 +26,23 @@ struct Workload {
     bool isKnown = true;
 };
 
+/// Records each topology key that Kubernetes does not set itself. A rule keeps nothing apart on nodes without its
+/// label.
+void addTopologyKeyGaps(ClusterContext& site, const PodGroup& pods, const std::vector<k8s::SeparationRule>& rules,
+    const SourceLocation& location)
+{
+    for (const k8s::SeparationRule& rule : rules)
+        if (!rule.topologyKey.empty() && rule.topologyKey.find("kubernetes.io/") == std::string::npos &&
+            !isTemplate(rule.topologyKey))
+            addWorkloadGap(site, pods,
+                {.reason = Gap::Reason::Assumed,
+                    .aspect = ServerAspect::Placement,
+                    .location = location,
+                    .text = formatText(I18n::tr("The topologyKey %1 keeps pods apart only if your nodes have this "
+                                                "label. HA Lab assumes that they do."),
+                        {rule.topologyKey})});
+}
+
 Workload readWorkload(ClusterContext& site, const PodGroup& pods)
 {
     Workload workload{
@@ -32,6 +50,8 @@ Workload readWorkload(ClusterContext& site, const PodGroup& pods)
     std::vector<k8s::ManifestError> errors;
     auto rules = k8s::readSchedulingRules(k8s::ManifestField::forUserDeployment(pods.spec, errors));
     addFieldGaps(site, pods, errors, workload.resource->location.file, ServerAspect::Placement);
+    addTopologyKeyGaps(site, pods, rules.antiAffinity, workload.resource->location);
+    addTopologyKeyGaps(site, pods, rules.spread, workload.resource->location);
     for (auto& term : rules.nodeTerms)
         std::erase_if(term.requirements,
             [](const auto& requirement) { return std::ranges::any_of(requirement.values, isTemplate); });

@@ -151,6 +151,18 @@ PlatformSettings readWorkloadPlatform(const Manifest& manifest, const yaml::Node
     return out;
 }
 
+std::vector<SourceDocument> readPodFiles(const ClusterContext& site, const Manifest& manifest, const yaml::Node& pod)
+{
+    std::vector<SourceDocument> out;
+    for (const yaml::Node& volume : itemsOf(memberOf(&pod, "volumes")))
+        for (const auto& [kind, path] : {std::pair{"ConfigMap", "configMap.name"}, {"Secret", "secret.secretName"}})
+            if (const auto* name = memberAt(&volume, path))
+                if (const Manifest* source = site.cluster.find(kind, manifest.nameSpace, name->scalar))
+                    for (auto& [key, document] : filesOf(*source))
+                        out.push_back(std::move(document));
+    return out;
+}
+
 DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifest, const yaml::Node& pod,
     const yaml::Node& container, const PodIdentity& identity, const PodVolumes& volumes)
 {
@@ -184,6 +196,7 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
         out.machine.clear();
     out.startupDeadline = startLimitOf(container, file);
     volumes.mount(container, identity, environment, dataPathOf(out, command), out);
+    out.podFiles = readPodFiles(site, manifest, pod);
     addHostPorts(container, isTrue(memberOf(&pod, "hostNetwork")), file, out);
     return out;
 }
