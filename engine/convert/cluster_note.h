@@ -12,6 +12,7 @@ struct ClusterNote {
     enum class Kind {
         General,
         Unread, ///< A part of the deployment could not be read, so the lab lacks it.
+        Broken, ///< Like Unread, for a file that is there but cannot be opened or parsed.
         OtherDeployment, ///< The files describe another deployment too, which was not read. The text has its command.
         AcceptingStandIn, ///< `node` replaces a receiver, and accepts every notification.
     };
@@ -24,7 +25,10 @@ struct ClusterNote {
     {
     }
 
-    bool isAboutUnreadInput() const { return kind == Kind::Unread || kind == Kind::OtherDeployment; }
+    bool isAboutUnreadInput() const
+    {
+        return kind == Kind::Unread || kind == Kind::Broken || kind == Kind::OtherDeployment;
+    }
 
     std::string text; ///< For display only.
     Kind kind;

@@ -57,6 +57,8 @@ ClusterNote::Kind noteKindOf(const deploy::Gap& gap)
 {
     if (gap.key == deploy::otherDeploymentKey)
         return ClusterNote::Kind::OtherDeployment;
+    if (gap.reason == deploy::Gap::Reason::Unreadable)
+        return ClusterNote::Kind::Broken;
     return gap.reason == deploy::Gap::Reason::Assumed ? ClusterNote::Kind::General : ClusterNote::Kind::Unread;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "deploy/sources/source.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <utility>
@@ -169,7 +170,7 @@ std::optional<Error> findYamlError(const SourceDocument& document)
     message.remove_prefix(prefix.size());
     if (const auto colon = message.find(": "); message.starts_with("line ") && colon != std::string_view::npos)
         message.remove_prefix(colon + 2);
-    error.message = "this is not valid YAML: " + std::string(message);
+    error.message = "this is not valid YAML: " + redact::redactMessage(message);
     return error;
 }
 

@@ -179,6 +179,7 @@ CheckCoverage coverageOf(const deploy::DeploymentInput& input)
 {
     const DeploymentView view(input);
     CheckCoverage out;
+    out.brokenFiles = input.errors;
     std::map<deploy::Gap, ServersWithGap> serversByGap;
     for (const deploy::Gap& gap : input.deployment.gaps)
         serversByGap[gap].kinds.insert(deploy::ServerKind::Other);

@@ -3,6 +3,7 @@
 // Summarizes what a check covered and what it could not evaluate. Every report ends with this, for files and for
 // running servers.
 
+#include "base/result.h"
 #include "deploy/gaps.h"
 #include "deploy/sources/source.h"
 
@@ -26,6 +27,7 @@ struct CheckCoverage {
     std::vector<ReplicaGroup> groups;
     /// The missing information that kept lint rules from being fully applied. Empty if everything was evaluated.
     std::vector<UncheckedGap> gaps;
+    std::vector<Error> brokenFiles = {}; ///< The files that could not be parsed.
 };
 
 CheckCoverage coverageOf(const deploy::DeploymentInput& input);

@@ -2,10 +2,12 @@
 
 #include "base/display_escape.h"
 #include "base/html.h"
+#include "base/i18n.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "base/word_wrap.h"
+#include "lint/rule_table.h"
 
 #include <algorithm>
 #include <map>
@@ -219,10 +221,28 @@ void writeSarifInvocation(json::Writer& out, const CiReport& report)
     out.endArray().endObject().endArray();
 }
 
+/// Adds an error for each file that could not be parsed and has none yet. In the text format, the command prints these.
+std::vector<CheckFinding> withBrokenFiles(std::vector<CheckFinding> findings, const CheckCoverage& coverage)
+{
+    for (const Error& error : coverage.brokenFiles) {
+        const auto isReported = [&](const CheckFinding& finding) {
+            return finding.location.file == error.file && finding.severity == Severity::Error;
+        };
+        if (std::ranges::none_of(findings, isReported))
+            findings.push_back({.rule = std::string(fileRejected.id),
+                .severity = Severity::Error,
+                .location = {.file = error.file, .line = error.line, .column = error.column},
+                .message = formatText(I18n::tr("This file could not be read: %1."), {error.message}),
+                .fix = I18n::tr("Correct the file."),
+                .repair = {}});
+    }
+    return findings;
+}
+
 CiReport makeCiReport(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)
 {
     CiReport out{.tool = "halab check",
-        .findings = findings,
+        .findings = withBrokenFiles(findings, coverage),
         .actionVerb = "checked",
         .notes = describeCheckedGroups(coverage),
         .summary = coverageText(coverage, true),
@@ -260,7 +280,7 @@ std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckC
 {
     json::Writer out;
     out.beginObject().field("version", 1).key("findings").beginArray();
-    for (const CheckFinding& finding : findings) {
+    for (const CheckFinding& finding : withBrokenFiles(findings, coverage)) {
         out.beginObject().field("rule", finding.rule).field("severity", severityName(finding.severity));
         out.field("file", finding.location.file)
             .field("line", finding.location.line)

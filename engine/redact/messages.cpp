@@ -63,6 +63,9 @@ std::string redactMessage(std::string_view message, const SecretSet& secrets)
     for (const auto* opening : {"!!str `", "!!int `", "!!float `", "scheme \""})
         replaceQuoted(
             text, opening, [&](const std::string& value) { return secrets.anyStartsWith(trimmed(value, ".")); });
+    // An unquoted secret that begins with * is taken for an alias. The file has not been parsed, so it may be any
+    // key's.
+    replaceQuoted(text, "unknown anchor '", [](const std::string&) { return true; });
 
     std::string out;
     std::string_view rest = text;

@@ -91,6 +91,30 @@ private Q_SLOTS:
         QVERIFY2(result.err.contains("1 file that cannot be read"), result.err.constData());
     }
 
+    void reportsUnparsableFileInEveryFormat_data()
+    {
+        QTest::addColumn<QString>("format");
+        QTest::addColumn<QByteArray>("errorMark");
+        QTest::newRow("json") << "json" << QByteArray(R"("severity":"error")");
+        QTest::newRow("sarif") << "sarif" << QByteArray(R"("ruleId":"file-refused")");
+        QTest::newRow("github") << "github" << QByteArray("::error file=");
+        QTest::newRow("junit") << "junit" << QByteArray("<failure ");
+    }
+
+    /// The file is broken by an unquoted secret that begins with a star, which no output may quote.
+    void reportsUnparsableFileInEveryFormat()
+    {
+        QFETCH(const QString, format);
+        QFETCH(const QByteArray, errorMark);
+        const QTemporaryDir folder;
+        writeTexts({{"alertmanager.yml", "route: {receiver: pager}\nreceivers: [{name: pager}]\n"},
+                       {"compose.yaml", "services:\n  horn:\n    environment: {TOKEN: *hush}\n"}},
+            folder.path());
+        const auto result = run(ourProgram(), {"check", "--format=" + format, folder.path()});
+        QVERIFY2(result.code == 1 && result.out.contains(errorMark), result.out.constData());
+        QVERIFY2(!(result.out + result.err).contains("hush"), (result.out + result.err).constData());
+    }
+
     void failOnFlagSetsExitCode_data()
     {
         QTest::addColumn<QString>("level");

@@ -42,6 +42,8 @@ Result<lab::Exercise> loadLabOrDeployment(
     for (const convert::ClusterNote& note : notes)
         if (note.kind == convert::ClusterNote::Kind::OtherDeployment)
             terminal::errorPage(note.text + "\n");
+        else if (note.kind == convert::ClusterNote::Kind::Broken)
+            terminal::error("halab draw", note.text);
     HALAB_TRY(folder);
     return lab::loadExercise(makeMachineHost()->host().disk(), *folder);
 }
