@@ -76,7 +76,7 @@ private Q_SLOTS:
         const QStringList relevantRules{"budget-blocks-drains", "budget-refused", "drained-together",
             "gossip-half-open", "pod-unschedulable", "same-node"};
         QStringList found;
-        for (const auto& finding : lint::checkDeployment(input))
+        for (const auto& finding : halab::lint::checkDeployment(input))
             if (relevantRules.contains(finding.rule.c_str()))
                 found << finding.rule.c_str();
         for (const auto& listed : gapsOf(input.deployment))

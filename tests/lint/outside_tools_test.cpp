@@ -159,10 +159,11 @@ std::vector<Case> cases()
     return out;
 }
 
-QString checkVersion(Texts files, const std::string& detail)
+QString checkVersion(const Texts& templates, const std::string& detail)
 {
-    for (auto& [name, text] : files)
-        halab::replaceAll(text, "¶", detail);
+    Texts files = templates;
+    for (auto& file : files)
+        halab::replaceAll(file.second, "¶", detail);
     const auto input = halab::deploy::readDeployment(files);
     return QString::fromStdString(
         halab::lint::formatAsText(halab::lint::checkDeployment(input), halab::lint::coverageOf(input)));

@@ -303,7 +303,7 @@ const std::vector<RealisticLintCase>& realisticLintCases()
 class PracticeTest : public QObject {
     Q_OBJECT
 
-    static std::string suggestedFix(const FileTextsByPath& texts, std::string_view rule)
+    static std::string suggestedFix(const ContentsByPath& texts, std::string_view rule)
     {
         const auto findings = lint::checkDeployment(deploy::readDeployment(texts));
         const auto found = std::ranges::find(findings, rule, &lint::CheckFinding::rule);
@@ -385,7 +385,7 @@ private Q_SLOTS:
         QFETCH(const QString, rule);
         QFETCH(const QString, expectedText);
         const auto findings =
-            lint::checkDeployment(deploy::readDeployment(FileTextsByPath{{file.toStdString(), text.toStdString()}}));
+            lint::checkDeployment(deploy::readDeployment(ContentsByPath{{file.toStdString(), text.toStdString()}}));
         const auto found = std::ranges::find(findings, rule.toStdString(), &lint::CheckFinding::rule);
         QVERIFY(found != findings.end());
         const auto findingText = QString::fromStdString(found->message + "\n" + found->fix);
@@ -433,7 +433,7 @@ private Q_SLOTS:
     {
         QFETCH(const QStringList, files);
         QFETCH(const QString, names);
-        FileTextsByPath texts;
+        ContentsByPath texts;
         for (qsizetype i = 0; i + 1 < files.size(); i += 2)
             texts[files[i].toStdString()] = files[i + 1].toStdString();
         QStringList found;
