@@ -215,8 +215,8 @@ private Q_SLOTS:
         for (const auto& [name, text] : m_files)
             test::writeFile(folder.filePath(name.c_str()), text.c_str());
         const auto result = test::run("env",
-            {"NODES=1", m_tests + "/support/control_plane.sh", m_programs, m_tests + "/oracle/ask_control_plane.sh",
-                folder.path()},
+            {"NODES=1", m_tests + "/support/control_plane.sh", m_programs,
+                m_tests + "/oracle/labs/ask_control_plane.sh", folder.path()},
             15 * test::hangLimit);
         QVERIFY2(result.code == 0, result.err.constData());
         const auto answers = result.out.split('\n');
