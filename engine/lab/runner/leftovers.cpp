@@ -48,14 +48,16 @@ std::map<LinkEnds, std::vector<const Event*>> activeLinkCuts(const Evidence& evi
     return out;
 }
 
-/// Returns the machines that `command` switches to `powerState` ("on" or "off"). A zone is expanded to its machines,
-/// because a machine command can undo a zone command, and vice versa.
-std::vector<std::string> machinesSwitchedBy(const LabCommand& command, const Site& site, const std::string& powerState)
+/// Returns the machines on which `command` kills or starts all nodes, as `nodeEvent` says. A zone is expanded to its
+/// machines, because a machine command can undo a zone command, and vice versa.
+std::vector<std::string> machinesSwitchedBy(const LabCommand& command, const Site& site, std::string_view nodeEvent)
 {
+    const auto* fault = faultNamed(command.fault);
+    if (fault == nullptr || !fault->targetsMachineOrZone() || !fault->records(nodeEvent))
+        return {};
     std::vector<std::string> out;
     for (const MachineSpec& machine : site.machines)
-        if ((command.fault == "machine." + powerState && machine.name == command.machineOrZone) ||
-            (command.fault == "zone." + powerState && machine.zone == command.machineOrZone))
+        if ((fault->target == FaultDefinition::Target::Zone ? machine.zone : machine.name) == command.machineOrZone)
             out.push_back(machine.name);
     return out;
 }
@@ -68,13 +70,13 @@ std::vector<const Event*> activeFaultEvents(const Evidence& evidence)
     std::vector<const Event*> out;
     for (const auto& event : evidence.events().of(kind::fault)) {
         const auto current = commandFromFaultEvent(event);
-        for (const auto& machine : machinesSwitchedBy(current, site, "off"))
+        for (const auto& machine : machinesSwitchedBy(current, site, kind::nodeKilled))
             off[machine] = &event;
-        for (const auto& machine : machinesSwitchedBy(current, site, "on"))
+        for (const auto& machine : machinesSwitchedBy(current, site, kind::nodeStarted))
             off.erase(machine);
         std::erase_if(out, [&](const Event* earlier) {
             const auto before = commandFromFaultEvent(*earlier);
-            const bool isOnAgain = !machinesSwitchedBy(before, site, "off").empty() &&
+            const bool isOnAgain = !machinesSwitchedBy(before, site, kind::nodeKilled).empty() &&
                 std::ranges::none_of(off, [&](const auto& machine) { return machine.second == earlier; });
             return undoes(event, *earlier) || isOnAgain ||
                 (before.fault == current.fault && before.node == current.node &&
