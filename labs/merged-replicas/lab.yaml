@@ -1,5 +1,5 @@
 # With "merge" the store imitates a Thanos Querier, which was not run. With "dedup" it imitates VictoriaMetrics, and
-# tests/oracle/victoria_metrics_test.cpp compares it with release 1.79.5. Sources:
+# tests/oracle/prometheus/victoria_metrics_test.cpp compares it with release 1.79.5. Sources:
 #   [iter]       github.com/thanos-io/thanos, pkg/dedup/iter.go
 #   [dedup]      github.com/VictoriaMetrics/VictoriaMetrics, lib/storage/dedup.go
 #   [readme]     the same, README.md, "Deduplication"
