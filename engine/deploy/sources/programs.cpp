@@ -45,7 +45,7 @@ ServerKind kindOfName(std::string_view name)
     return ServerKind::Other;
 }
 
-/// Returns true for the programs in the servers' images that finish their work and exit.
+/// Returns true if `program` is a utility, such as promtool, that a server's image may run instead of the server.
 bool isTool(std::string_view program)
 {
     constexpr std::array<std::string_view, 7> tools{"amtool", "cat", "chmod", "chown", "cp", "promtool", "sleep"};

@@ -45,7 +45,7 @@ public:
     int firstUnseenStep() const;
     bool isReplaying() const { return std::holds_alternative<Replaying>(m_state); }
     bool isReviewing() const { return std::holds_alternative<Reviewing>(m_state); }
-    /// Returns std::nullopt if there is no finished step to leave, or nothing to show after it yet.
+    /// Returns where the "Next step" button leads, or std::nullopt if the guide should hide that button.
     std::optional<Destination> destination() const;
 
 private:
@@ -70,7 +70,7 @@ private:
     {
         return m_progress.currentStep < 0 ? m_progress.stepCount : m_progress.currentStep;
     }
-    /// Returns the current step, the number of steps if the lab is finished, or -1.
+    /// Returns the index of the current step, or stepCount once the lab has its result. Otherwise returns -1.
     int reachedStep() const { return m_progress.isFinished ? m_progress.stepCount : m_progress.currentStep; }
 
     std::variant<Following, Holding, Reviewing, Replaying> m_state;
