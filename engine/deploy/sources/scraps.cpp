@@ -43,6 +43,14 @@ yaml::Node wrapIn(std::string_view key, const yaml::Node& value)
     return out;
 }
 
+yaml::Node wrapInList(const yaml::Node& item)
+{
+    yaml::Node out;
+    out.kind = yaml::Node::Kind::Sequence;
+    out.items = {item};
+    return out;
+}
+
 bool hasAnyKey(const yaml::Node& map, std::initializer_list<std::string_view> keys)
 {
     return std::ranges::any_of(keys, [&](std::string_view key) { return memberOf(&map, key) != nullptr; });
@@ -100,10 +108,8 @@ yaml::Node completeRouting(yaml::Node config)
 yaml::Node completeResourceRouting(const yaml::Node& spec)
 {
     yaml::Node config = kubernetes::convertAlertmanagerConfig(spec, {});
-    if (const yaml::Node* route = memberOf(&config, "route")) {
-        const yaml::Node routes{.kind = yaml::Node::Kind::Sequence, .items = {*route}};
-        ensureAddedMember(config, "route") = wrapIn("routes", routes);
-    }
+    if (const yaml::Node* route = memberOf(&config, "route"))
+        ensureAddedMember(config, "route") = wrapIn("routes", wrapInList(*route));
     return completeRouting(std::move(config));
 }
 
@@ -111,7 +117,7 @@ yaml::Node completeResourceRouting(const yaml::Node& spec)
 yaml::Node withEnclosingKeys(const yaml::Node& node)
 {
     const yaml::Node& item = node.items.empty() ? node : node.items.front();
-    const yaml::Node list = node.items.empty() ? yaml::Node{.kind = yaml::Node::Kind::Sequence, .items = {node}} : node;
+    const yaml::Node list = node.items.empty() ? wrapInList(node) : node;
     const auto isIntegration = [](const yaml::Member& member) {
         return member.key.scalar.ends_with("_configs") || member.key.scalar.ends_with("Configs");
     };
