@@ -40,7 +40,7 @@ pack() {
 
 install_packages "${build_packages[@]}" "${bundle_packages[@]}" dpkg-dev file
 web/build.sh
-mkdir -p build/release
+configure_preset release # first, because it may discard the cached options
 cmake --preset release -D HALAB_PORTABLE=ON -D HALAB_PAGE="$PWD/build/web/page" \
     -D HALAB_MAINTAINER="${HALAB_MAINTAINER:-}" >/dev/null
 build_preset release product
