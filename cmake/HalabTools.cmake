@@ -8,6 +8,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
     target_compile_options(halab_options INTERFACE -Wno-dangling-reference -Wno-maybe-uninitialized)
 endif()
 target_compile_options(halab_options INTERFACE -Wall -Wextra -Wpedantic -Wnon-virtual-dtor -Woverloaded-virtual)
+# Qt requires -fPIC, with which GCC would not inline any function that another library could replace at run time.
+target_compile_options(halab_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 # Assertions name their file as it stands in the project, not the folder of whoever built it.
 target_compile_options(halab_options INTERFACE -fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 if(HALAB_WARNINGS_AS_ERRORS)
