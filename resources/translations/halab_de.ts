@@ -5384,10 +5384,6 @@
         <translation>%1 kam, weil %2 in seinem Cluster %3 nicht sah.</translation>
     </message>
     <message>
-        <source>List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them for TCP and UDP.</source>
-        <translation>Nenne auf jedem Alertmanager alle anderen in --cluster.peer, und öffne zwischen ihnen Port 9094 für TCP und UDP.</translation>
-    </message>
-    <message>
         <source>says that all alerts of the group are resolved.</source>
         <translation>meldet, dass alle Alarme der Gruppe resolved sind.</translation>
     </message>
@@ -6587,14 +6583,6 @@
     <message>
         <source>%1 was killed</source>
         <translation>%1 wurde abgeschossen</translation>
-    </message>
-    <message>
-        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
-        <translation>%1 ist nicht gestartet, nachdem du seine Datei geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
-    </message>
-    <message>
-        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
-        <translation>%1 konnte die Datei nicht laden, die du geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
     </message>
     <message>
         <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
@@ -10588,6 +10576,42 @@
     <message>
         <source>This Alertmanager cannot reach a peer. That is harmless if the peer is gone, as after a pod was replaced. Otherwise check that no firewall or NetworkPolicy blocks the address.</source>
         <translation>Dieser Alertmanager erreicht einen Peer nicht. Das ist harmlos, wenn es den Peer nicht mehr gibt, etwa nach dem Ersetzen eines Pods. Prüfe sonst, dass keine Firewall und keine NetworkPolicy die Adresse sperrt.</translation>
+    </message>
+    <message>
+        <source>%1 is a stand-in for a real service. Add that service in the Alertmanager&apos;s configuration.</source>
+        <translation>%1 ist ein Stellvertreter für einen echten Dienst. Trage diesen Dienst in die Konfiguration des Alertmanagers ein.</translation>
+    </message>
+    <message>
+        <source>Only an Alertmanager sends notifications to a receiver.</source>
+        <translation>Nur ein Alertmanager sendet Benachrichtigungen an einen Empfänger.</translation>
+    </message>
+    <message>
+        <source>Only a Prometheus scrapes a target.</source>
+        <translation>Nur ein Prometheus scrapt ein Target.</translation>
+    </message>
+    <message>
+        <source>Only a Prometheus writes samples to a store.</source>
+        <translation>Nur ein Prometheus schreibt Samples in einen Speicher.</translation>
+    </message>
+    <message>
+        <source>A load balancer passes alerts from a Prometheus to an Alertmanager.</source>
+        <translation>Ein Load Balancer reicht Alarme von einem Prometheus an einen Alertmanager weiter.</translation>
+    </message>
+    <message>
+        <source>List all Alertmanagers in --cluster.peer on each of them. Open the cluster port (9094 by default) between them for TCP and UDP.</source>
+        <translation>Nenne auf jedem Alertmanager alle anderen in --cluster.peer. Öffne zwischen ihnen den Cluster-Port (Vorgabe: 9094) für TCP und UDP.</translation>
+    </message>
+    <message>
+        <source>In a simulated trial, %1 of the %2 promises that could be tried held.</source>
+        <translation>Im simulierten Probelauf hielten %1 der %2 Versprechen, die sich ausprobieren ließen.</translation>
+    </message>
+    <message>
+        <source>%1 did not start after you changed its file. Correct it on the page “Configuration”.</source>
+        <translation>%1 ist nicht gestartet, nachdem du seine Datei geändert hast. Korrigiere sie auf der Seite „Konfiguration“.</translation>
+    </message>
+    <message>
+        <source>%1 could not load the file that you changed. Correct it on the page “Configuration”.</source>
+        <translation>%1 konnte die Datei nicht laden, die du geändert hast. Korrigiere sie auf der Seite „Konfiguration“.</translation>
     </message>
 </context>
 <context>

@@ -5384,10 +5384,6 @@
         <translation>%1 est arrivée parce que %2 ne voyait pas %3 dans son cluster.</translation>
     </message>
     <message>
-        <source>List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them for TCP and UDP.</source>
-        <translation>Sur chaque Alertmanager, nommez tous les autres dans --cluster.peer, et ouvrez entre eux le port 9094 en TCP et UDP.</translation>
-    </message>
-    <message>
         <source>says that all alerts of the group are resolved.</source>
         <translation>dit que toutes les alertes du groupe sont resolved.</translation>
     </message>
@@ -6587,14 +6583,6 @@
     <message>
         <source>%1 was killed</source>
         <translation>%1 a été tué</translation>
-    </message>
-    <message>
-        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
-        <translation>%1 n&apos;a pas démarré après la modification de son fichier. Sa page « Configuration » montre l&apos;erreur.</translation>
-    </message>
-    <message>
-        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
-        <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. Sa page « Configuration » montre l&apos;erreur.</translation>
     </message>
     <message>
         <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
@@ -10588,6 +10576,42 @@
     <message>
         <source>This Alertmanager cannot reach a peer. That is harmless if the peer is gone, as after a pod was replaced. Otherwise check that no firewall or NetworkPolicy blocks the address.</source>
         <translation>Cet Alertmanager ne joint pas un pair. C&apos;est sans gravité si ce pair n&apos;existe plus, par exemple après le remplacement d&apos;un pod. Sinon, vérifiez qu&apos;aucun pare-feu ni aucune NetworkPolicy ne bloque l&apos;adresse.</translation>
+    </message>
+    <message>
+        <source>%1 is a stand-in for a real service. Add that service in the Alertmanager&apos;s configuration.</source>
+        <translation>%1 est la doublure d&apos;un vrai service. Ajoutez ce service dans la configuration de l&apos;Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Only an Alertmanager sends notifications to a receiver.</source>
+        <translation>Seul un Alertmanager envoie des notifications à un destinataire.</translation>
+    </message>
+    <message>
+        <source>Only a Prometheus scrapes a target.</source>
+        <translation>Seul un Prometheus collecte une cible.</translation>
+    </message>
+    <message>
+        <source>Only a Prometheus writes samples to a store.</source>
+        <translation>Seul un Prometheus écrit des échantillons dans un stockage.</translation>
+    </message>
+    <message>
+        <source>A load balancer passes alerts from a Prometheus to an Alertmanager.</source>
+        <translation>Un répartiteur de charge transmet les alertes d&apos;un Prometheus à un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>List all Alertmanagers in --cluster.peer on each of them. Open the cluster port (9094 by default) between them for TCP and UDP.</source>
+        <translation>Sur chaque Alertmanager, nommez tous les autres dans --cluster.peer. Ouvrez entre eux le port du cluster (9094 par défaut) en TCP et UDP.</translation>
+    </message>
+    <message>
+        <source>In a simulated trial, %1 of the %2 promises that could be tried held.</source>
+        <translation>Dans un essai simulé, %1 des %2 promesses qui ont pu être essayées ont été tenues.</translation>
+    </message>
+    <message>
+        <source>%1 did not start after you changed its file. Correct it on the page “Configuration”.</source>
+        <translation>%1 n&apos;a pas démarré après la modification de son fichier. Corrigez-le sur la page « Configuration ».</translation>
+    </message>
+    <message>
+        <source>%1 could not load the file that you changed. Correct it on the page “Configuration”.</source>
+        <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. Corrigez-le sur la page « Configuration ».</translation>
     </message>
 </context>
 <context>

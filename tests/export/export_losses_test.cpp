@@ -114,6 +114,21 @@ private Q_SLOTS:
         }
     }
 
+    void untriedPromisesDoNotCountAsFailed()
+    {
+        using Verdict = exports::PromiseOutcome::Verdict;
+        const auto summarize = [](const std::vector<Verdict>& verdicts) {
+            exports::ExportResult exported;
+            for (const Verdict verdict : verdicts)
+                exported.outcomes.push_back({.verdict = verdict});
+            return exports::summarizeExport(exported).front().text;
+        };
+        QCOMPARE(summarize({Verdict::Held, Verdict::Failed}), "In a simulated trial, 1 of 2 promises held.");
+        QCOMPARE(summarize({Verdict::Held, Verdict::Held, Verdict::NotTried}),
+            "In a simulated trial, 2 of the 2 promises that could be tried held.");
+        QCOMPARE(summarize({Verdict::NotTried}), "1 promise was not tried.");
+    }
+
     void onlyTheChartKeepsItsOwnAlerts()
     {
         QVERIFY(!exportFiles(chartWithMonitorsFiles(), "helm")->alertVerdicts.hasLosses());

@@ -1,5 +1,6 @@
 #include "cluster/design/design_links.h"
 
+#include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/url.h"
 #include "cluster/design/link_settings.h"
@@ -38,6 +39,10 @@ constexpr std::array<LinkRule, 9> drawableLinks{{
     {NodeKind::Prometheus, NodeKind::Prometheus, LinkLayer::Scrape},
     {NodeKind::Prometheus, NodeKind::Alertmanager, LinkLayer::Scrape},
 }};
+
+/// Returns true for the stand-in of a service such as Slack. A webhook to it would not reach the real service after an
+/// export, so none can be drawn.
+bool isServiceStandIn(const NodeSpec& node) { return node.kind == NodeKind::Receiver && !node.plays.empty(); }
 
 std::vector<DesignLink> collectDesignLinks(const std::vector<NodeSpec>& nodes, bool includesWrongPorts)
 {
@@ -122,14 +127,35 @@ std::vector<DesignLink> listPossibleLinks(const std::vector<NodeSpec>& nodes, co
         for (const NodeSpec& other : nodes) {
             const NodeSpec &from = isOutgoing ? *own : other, &to = isOutgoing ? other : *own;
             const DesignLink link{.from = from.name, .to = to.name, .layer = rule.layer};
-            // A webhook to a stand-in would not reach the real service after an export.
-            const bool isServiceStandIn = to.kind == NodeKind::Receiver && !to.plays.empty();
-            if (other.name != node && from.kind == rule.from && to.kind == rule.to && !isServiceStandIn &&
+            if (other.name != node && from.kind == rule.from && to.kind == rule.to && !isServiceStandIn(to) &&
                 !containsValue(existing, link))
                 out.push_back(link);
         }
     }
     return out;
+}
+
+std::string explainImpossibleLink(const NodeSpec& first, const NodeSpec& second)
+{
+    for (const NodeSpec* node : {&first, &second}) {
+        if (isServiceStandIn(*node))
+            return formatText(
+                I18n::tr("%1 is a stand-in for a real service. Add that service in the Alertmanager's configuration."),
+                {node->name});
+        switch (node->kind) {
+        case NodeKind::Receiver:
+            return I18n::tr("Only an Alertmanager sends notifications to a receiver.");
+        case NodeKind::Target:
+            return I18n::tr("Only a Prometheus scrapes a target.");
+        case NodeKind::Store:
+            return I18n::tr("Only a Prometheus writes samples to a store.");
+        case NodeKind::Balancer:
+            return I18n::tr("A load balancer passes alerts from a Prometheus to an Alertmanager.");
+        default:
+            break;
+        }
+    }
+    return {};
 }
 
 std::vector<std::string> findNodesSharingFile(

@@ -32,6 +32,8 @@ std::vector<DesignLink> listDesignLinks(const std::vector<NodeSpec>& nodes);
 /// Returns the links that `node` could have and lacks. A link with a wrong port counts as lacking. Of the links to one
 /// node, the likeliest comes first.
 std::vector<DesignLink> listPossibleLinks(const std::vector<NodeSpec>& nodes, const std::string& node);
+/// Returns a translated sentence that says why listPossibleLinks() has no link between two nodes that are not linked.
+std::string explainImpossibleLink(const NodeSpec& first, const NodeSpec& second);
 
 /// Returns the other nodes that use the same file as `node` does at `path`.
 std::vector<std::string> findNodesSharingFile(

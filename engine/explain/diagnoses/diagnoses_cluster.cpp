@@ -222,8 +222,8 @@ Diagnosis checkNotConnected(const RepeatedNotification& repeat)
         .details = noGossipExplanation(),
         .advice = failure != nullptr
             ? joinAdvice(*failure)
-            : I18n::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
-                       "for TCP and UDP.")};
+            : I18n::tr("List all Alertmanagers in --cluster.peer on each of them. Open the cluster port (9094 by "
+                       "default) between them for TCP and UDP.")};
 }
 
 } // namespace halab::explain::diagnoses

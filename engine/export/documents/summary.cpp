@@ -78,11 +78,14 @@ void summarizeTrial(const std::vector<PromiseOutcome>& outcomes, std::vector<Exp
             failures.push_back(describeOutcome(outcome));
         else if (outcome.verdict == Verdict::NotTried && !outcome.detail.empty())
             addNoteOnce(reasons, outcome.detail);
-    out.push_back({failures.empty() ? reasons.empty() ? Tone::Good : Tone::Plain : Tone::Error,
-        formatText(I18n::tr("In a simulated trial, %1 of %2 promises held."),
-            {std::to_string(count(Verdict::Held)), std::to_string(outcomes.size())}),
-        firstFew(std::move(failures))});
-    if (const std::size_t untried = count(Verdict::NotTried); untried > 0)
+    const std::size_t untried = count(Verdict::NotTried), tried = outcomes.size() - untried;
+    if (tried > 0)
+        out.push_back({failures.empty() ? reasons.empty() ? Tone::Good : Tone::Plain : Tone::Error,
+            formatText(untried > 0 ? I18n::tr("In a simulated trial, %1 of the %2 promises that could be tried held.")
+                                   : I18n::tr("In a simulated trial, %1 of %2 promises held."),
+                {std::to_string(count(Verdict::Held)), std::to_string(tried)}),
+            firstFew(std::move(failures))});
+    if (untried > 0)
         out.push_back({Tone::Warning,
             I18n::tr("%n promise was not tried.|%n promises were not tried.", nullptr, asCount(untried)),
             firstFew(std::move(reasons))});

@@ -46,7 +46,7 @@ std::optional<Obstacle> findConfigLoadFailure(const std::string& node, const Evi
         if (successfulLoad || eventIdOrZero(failure) < change->id || isIntendedFailure(*failure, evidence))
             return std::nullopt;
         const auto text =
-            I18n::tr("%1 did not start after you changed its file. Its page “Configuration” shows the error.");
+            I18n::tr("%1 did not start after you changed its file. Correct it on the page “Configuration”.");
         return Obstacle{.text = formatText(text, {node}), .node = node, .repairAction = "start"};
     }
     const auto* reload = lastEventOfNode(node, kind::configReloaded, evidence);
@@ -54,8 +54,7 @@ std::optional<Obstacle> findConfigLoadFailure(const std::string& node, const Evi
     if (isNodeUnavailable(evidence.state(node)) || eventIdOrZero(reload) < since || reload->fieldBool("ok") ||
         isIntendedFailure(*reload, evidence))
         return std::nullopt;
-    const auto text =
-        I18n::tr("%1 could not load the file that you changed. Its page “Configuration” shows the error.");
+    const auto text = I18n::tr("%1 could not load the file that you changed. Correct it on the page “Configuration”.");
     return Obstacle{.text = formatText(text, {node}), .node = node, .repairAction = {}};
 }
 

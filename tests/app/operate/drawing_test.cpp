@@ -117,7 +117,9 @@ private Q_SLOTS:
             m_student->click(m_student->find(QStringLiteral("add:") + tile));
         QVERIFY(showsNode("app"));
         drawLink("prometheus-1", "webhook");
-        QVERIFY(m_student->find<WrapLabel>("message")->text().startsWith("No link can be drawn"));
+        QCOMPARE(m_student->find<WrapLabel>("message")->text(),
+            "No link can be drawn between prometheus-1 and webhook. Only an Alertmanager sends notifications to a "
+            "receiver.");
         drawLink("app", "prometheus-1");
         QVERIFY(showsLink("prometheus-1", "app", LinkLayer::Scrape));
         drawLink("prometheus-1", "alertmanager-1", "drawing-drag");

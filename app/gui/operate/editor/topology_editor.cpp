@@ -204,7 +204,12 @@ QString TopologyEditor::explainRefusal(const std::string& from, const std::strin
     for (const auto& link : lab::listDesignLinks(m_nodes))
         if (link.touches(from) && link.touches(to))
             return tr("%1 and %2 are linked already.").arg(sanitizeLine(from), sanitizeLine(to));
-    return tr("No link can be drawn between %1 and %2.").arg(sanitizeLine(from), sanitizeLine(to));
+    const auto first = std::ranges::find(m_nodes, from, &lab::NodeSpec::name),
+               second = std::ranges::find(m_nodes, to, &lab::NodeSpec::name);
+    QString text = tr("No link can be drawn between %1 and %2.").arg(sanitizeLine(from), sanitizeLine(to));
+    if (first != m_nodes.end() && second != m_nodes.end())
+        text += u' ' + sanitizeLine(lab::explainImpossibleLink(*first, *second));
+    return text.trimmed();
 }
 
 QString TopologyEditor::linkLabel(const lab::DesignLink& link) const
