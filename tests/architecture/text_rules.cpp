@@ -32,8 +32,10 @@ const std::vector<RestrictedApi>& restrictedApis()
             {}, "the trace"},
         {"app/",
             {"RichText", "AutoText", "MarkdownText", "setHtml", "setMarkdown", "insertHtml", "appendHtml", "toHtml",
-                "mightBeRichText", "QStaticText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
+                "mightBeRichText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
             {"app/gui/kit/widgets/text/markup.cpp", "app/gui/kit/widgets/text/display_text.cpp"}, "markup.h"},
+        // It reads markup unless it is told otherwise.
+        {"app/", {"QStaticText"}, {"app/gui/kit/theme/text_width.cpp"}, "drawCachedText()"},
     };
     return apis;
 }
@@ -47,8 +49,8 @@ bool isAllowed(std::string_view path, const std::vector<std::string_view>& allow
 /// Qt functions and classes that display a text or pass it to a screen reader.
 constexpr std::string_view displayCalls[] = {"setText", "setToolTip", "setWindowTitle", "setAccessibleName",
     "setAccessibleDescription", "setPlainText", "setPlaceholderText", "setStatusTip", "setWhatsThis", "setTitle",
-    "setInformativeText", "setDetailedText", "showText", "drawText", "addItem", "addAction", "addMenu", "QLabel",
-    "QPushButton", "QMessageBox::warning", "QMessageBox::information", "QMessageBox::question",
+    "setInformativeText", "setDetailedText", "showText", "drawText", "drawCachedText", "addItem", "addAction",
+    "addMenu", "QLabel", "QPushButton", "QMessageBox::warning", "QMessageBox::information", "QMessageBox::question",
     "QMessageBox::critical"};
 
 /// Returns true if `statement` creates an action, menu or button whose label comes from neither tr() nor

@@ -212,6 +212,38 @@ private Q_SLOTS:
         QCOMPARE(m_paintCount, 0);
     }
 
+    void partialRepaintEqualsFullRepaint_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("hasFooters");
+        QTest::newRow("lesson") << QSize(1080, 700) << true;
+        QTest::newRow("without footers") << QSize(1007, 480) << false;
+    }
+    void partialRepaintEqualsFullRepaint()
+    {
+        QFETCH(const QSize, size);
+        QFETCH(const bool, hasFooters);
+        TopologyView view;
+        view.resize(size);
+        view.setHasFooters(hasFooters);
+        const auto snapshot = test::sampleSnapshot();
+        auto state = StateHistory().at(*snapshot, {.samples = true, .notificationLog = true, .phone = true});
+        view.showSnapshot(snapshot, state);
+        QVERIFY(view.showsState());
+        const QImage before = view.grab().toImage();
+        for (auto& [name, card] : state.cards) {
+            if (card.strip)
+                card.strip->samples = {{.x = 0, .isUp = true}, {.x = 1, .isUp = false}};
+            if (card.log)
+                card.log->newest.emplace().isNew = true;
+        }
+        view.showSnapshot(snapshot, state);
+        const QImage partial = view.grab().toImage();
+        QVERIFY(partial != before);
+        view.setLayerVisible(lab::LinkLayer::Alert, true); // repaints everything
+        QCOMPARE(partial, view.grab().toImage());
+    }
+
     void showsStateLiveRewoundAndRecorded()
     {
         QSettings().setValue(QStringLiteral("details"), false);

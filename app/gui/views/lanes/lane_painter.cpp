@@ -1,6 +1,7 @@
 #include "gui/views/lanes/lane_painter.h"
 
 #include "common/lab_time.h"
+#include "gui/kit/theme/text_width.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/topology/state_painting.h"
@@ -90,8 +91,8 @@ private:
         for (qsizetype i = 0; i < cells.size(); ++i) {
             const auto cell = box.adjusted(edges[i], 0, i + 1 < cells.size() ? edges[i + 1] - box.right() : 0, 0);
             m_painter.setFont(i == 0 ? m_sizes.boldFont : m_sizes.plainFont);
-            m_painter.drawText(cell, Qt::AlignVCenter,
-                m_painter.fontMetrics().elidedText(cells[i], Qt::ElideMiddle, int(cell.width())));
+            drawCachedText(
+                m_painter, cell, Qt::AlignLeft, elidedText(cells[i], m_painter.font(), Qt::ElideMiddle, cell.width()));
         }
     }
 
@@ -120,19 +121,18 @@ private:
             paintCells(m_lanes.headings, occupied.emplace_back(0, 0, m_layout.headingsRight, m_sizes.axisHeight),
                 colors.muted);
         m_painter.setFont(m_sizes.plainFont);
-        const QFontMetricsF metrics(m_sizes.plainFont);
         const auto paintLine = [&](qreal x, const QString& text, const QPen& pen, const QColor& color) {
             if (x < scale.left - 1 || x > scale.right + 1)
                 return;
             m_painter.setPen(pen);
             m_painter.drawLine(QLineF(std::round(x), m_sizes.axisHeight - 2, std::round(x), linesBottom()));
-            const qreal width = metrics.horizontalAdvance(text) + 2 * m_sizes.padding;
+            const qreal width = cachedTextWidth(m_sizes.plainFont, text) + 2 * m_sizes.padding;
             const QRectF box(x - width / 2, 0, width, m_sizes.axisHeight - 1);
             if (!m_bounds.contains(box) ||
                 std::ranges::any_of(occupied, [&](const QRectF& other) { return other.intersects(box); }))
                 return;
             m_painter.setPen(color);
-            m_painter.drawText(occupied.emplace_back(box), Qt::AlignCenter, text);
+            drawCachedText(m_painter, occupied.emplace_back(box), Qt::AlignHCenter, text);
         };
         if (!isZero(m_lanes.playhead))
             paintLine(scale.xOf(m_lanes.playhead), laneTimeText(m_lanes.playhead, m_lanes.labStart),
@@ -249,7 +249,7 @@ private:
         m_painter.setPen(bar && bar->style == LaneItem::Style::Filled
                 ? contrast
                 : m_theme.readable(colorOf(placed.item()), background));
-        m_painter.drawText(box, Qt::AlignVCenter, placed.label);
+        drawCachedText(m_painter, box, Qt::AlignLeft, placed.label);
     }
 
     void paintSample(const QPointF& at, qreal size, const LaneSample& sample)
@@ -292,12 +292,12 @@ private:
         QRectF rest(m_sizes.margin, linesBottom(), m_bounds.width() - m_sizes.margin, m_sizes.barHeightMax);
         m_painter.setFont(m_sizes.plainFont);
         for (const auto& [style, text] : m_lanes.legend) {
-            const qreal width = unit + m_painter.fontMetrics().horizontalAdvance(text);
+            const qreal width = unit + cachedTextWidth(m_sizes.plainFont, text);
             if (width > rest.width() || !m_bounds.contains(rest))
                 break;
             paintSample({rest.left() + unit / 3, rest.center().y()}, 0.6 * unit, {.style = style});
             m_painter.setPen(m_theme.colors().muted);
-            m_painter.drawText(rest.adjusted(unit, 0, 0, 0), Qt::AlignVCenter, text);
+            drawCachedText(m_painter, rest.adjusted(unit, 0, 0, 0), Qt::AlignLeft, text);
             rest.setLeft(rest.left() + width + unit);
         }
     }

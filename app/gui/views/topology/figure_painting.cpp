@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 
+#include <algorithm>
 #include <array>
 
 namespace halab::app {
@@ -13,15 +14,19 @@ namespace {
 using lab::picture::DiagramColor;
 using lab::picture::Figure;
 
+/// Returns the opaque colour that `tone` has on the canvas at this opacity. Qt paints opaque colours several times
+/// faster than translucent ones.
 QColor toneColor(DiagramColor tone, double opacity)
 {
     constexpr std::array colorsByTone{&Palette::canvas, &Palette::panel, &Palette::text, &Palette::muted,
         &Palette::accentText, &Palette::ok, &Palette::pending, &Palette::scrape, &Palette::alert, &Palette::gossip,
         &Palette::notification};
     static_assert(colorsByTone.size() == std::size_t(DiagramColor::Notification));
-    QColor color = Theme::instance().colors().*colorsByTone[std::size_t(tone) - 1];
-    color.setAlphaF(float(opacity));
-    return color;
+    const auto& colors = Theme::instance().colors();
+    const QColor &color = colors.*colorsByTone[std::size_t(tone) - 1], &background = colors.canvas;
+    const auto blend = [&](float a, float b) { return a * float(opacity) + b * float(1 - opacity); };
+    return QColor::fromRgbF(blend(color.redF(), background.redF()), blend(color.greenF(), background.greenF()),
+        blend(color.blueF(), background.blueF()));
 }
 
 QFont figureFont(double fontSize, bool isBold)
@@ -37,15 +42,11 @@ QPolygonF toQPolygonF(const lab::picture::Polyline& polyline)
     return points;
 }
 
-/// Fills a translucent frame background with a pre-blended opaque colour, because blending such a large area takes
-/// longer than all other painting. The frame's outline hides the aliased edge.
+/// Fills the background of a frame without antialiasing, which is faster. The frame's outline hides the aliased edge.
 void paintTintedBox(QPainter& painter, const Figure& figure)
 {
-    const QColor tint = toneColor(figure.fill, 1), background = Theme::instance().colors().canvas;
-    const auto blend = [&](float a, float b) { return a * float(figure.opacity) + b * float(1 - figure.opacity); };
     painter.setPen(Qt::NoPen);
-    painter.setBrush(QColor::fromRgbF(blend(tint.redF(), background.redF()), blend(tint.greenF(), background.greenF()),
-        blend(tint.blueF(), background.blueF())));
+    painter.setBrush(toneColor(figure.fill, figure.opacity));
     painter.setRenderHint(QPainter::Antialiasing, false);
     painter.drawRoundedRect(toQRectF(figure.box), figure.radius, figure.radius);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -65,8 +66,10 @@ void paintFigure(QPainter& painter, const Figure& figure)
         painter.drawRoundedRect(toQRectF(figure.box), figure.radius, figure.radius);
     } else if (figure.kind == Figure::Kind::Text) {
         painter.setFont(figureFont(figure.width, figure.isBold));
-        painter.drawText(toQRectF(figure.box), int(Qt::AlignLeft | Qt::AlignVCenter) | int(Qt::TextDontClip),
-            sanitizeLine(figure.text));
+        QRectF box = toQRectF(figure.box);
+        const auto text = sanitizeLine(figure.text);
+        box.setWidth(std::max(box.width(), cachedTextWidth(painter.font(), text)));
+        drawCachedText(painter, box, Qt::AlignLeft, text);
     } else if (figure.fill == DiagramColor::None) {
         painter.drawPolyline(toQPolygonF(figure.points));
     } else {
@@ -91,9 +94,19 @@ double paintedTextWidth(const std::string& text, double fontSize, bool isBold)
 void paintFigures(QPainter& painter, const lab::picture::Figures& figures, const QRectF& area)
 {
     constexpr double widestLine = 5;
+    std::vector<const Figure*> visible;
     for (const auto& figure : figures)
         if (toQRectF(figure.box.expanded(widestLine)).intersects(area))
-            paintFigure(painter, figure);
+            visible.push_back(&figure);
+    // All colours are opaque, so among consecutive lines the faint ones go first and cannot cover the strong ones.
+    const auto isLine = [](const Figure* figure) { return figure->kind == Figure::Kind::Line; };
+    for (auto first = visible.begin(); first != visible.end();) {
+        const auto last = std::find_if_not(first, visible.end(), isLine);
+        std::ranges::stable_sort(first, last, {}, &Figure::opacity);
+        first = std::find_if(last, visible.end(), isLine);
+    }
+    for (const auto* figure : visible)
+        paintFigure(painter, *figure);
 }
 
 } // namespace halab::app

@@ -81,27 +81,67 @@ void paintIconName(QPainter& painter, const QRectF& line, const lab::NodeView& v
 
 } // namespace
 
-void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
+NodePainter::Shape NodePainter::shapeOf(const lab::NodeView& view) const
 {
     const auto* state = shownStateOf(view.name);
     if (m_topology.plan().jobOf(view.name))
-        paintJob(painter, view);
-    else if (m_cardStyle.kind == NodeCardStyle::Kind::Large)
-        AudienceCard(view, m_state, m_cardStyle).paint(painter, m_topology.boxOf(view));
-    else if (state && state->phone)
-        paintPhone(painter, view);
-    else if (view.kind == lab::NodeKind::Target && !state && !m_cardStyle.hasFooters)
-        paintTarget(painter, view);
-    else if (m_cardStyle.kind == NodeCardStyle::Kind::Icon)
-        paintIconCard(painter, view);
-    else
+        return Shape::Job;
+    if (m_cardStyle.kind == NodeCardStyle::Kind::Large)
+        return Shape::Audience;
+    if (state && state->phone)
+        return Shape::Phone;
+    if (view.kind == lab::NodeKind::Target && !state && !m_cardStyle.hasFooters)
+        return Shape::Target;
+    return m_cardStyle.kind == NodeCardStyle::Kind::Icon ? Shape::Icon : Shape::Card;
+}
+
+void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
+{
+    switch (shapeOf(view)) {
+    case Shape::Card:
         paintCard(painter, view);
+        break;
+    case Shape::Job:
+        paintJob(painter, view);
+        break;
+    case Shape::Audience:
+        AudienceCard(view, m_state, m_cardStyle).paint(painter, m_topology.boxOf(view));
+        break;
+    case Shape::Phone:
+        paintPhone(painter, view);
+        break;
+    case Shape::Target:
+        paintTarget(painter, view);
+        break;
+    case Shape::Icon:
+        paintIconCard(painter, view);
+        break;
+    }
     paintAddress(painter, view);
+}
+
+QRectF NodePainter::stateBox(const lab::NodeView& view) const
+{
+    const auto* state = shownStateOf(view.name);
+    if (!state || shapeOf(view) != Shape::Card)
+        return {};
+    QRectF box =
+        m_topology.boxOf(view).adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), -m_cardStyle.footerHeight());
+    box.setTop(box.bottom() - StateCardMetrics(m_cardStyle).heightOf(*state));
+    return box;
+}
+
+bool NodePainter::covers(const lab::NodeView& view, const QRectF& area) const
+{
+    constexpr qreal inset = 4; // keeps clear of the border, also in the rounded corners
+    return m_topology.boxOf(view).adjusted(inset, inset, -inset, -inset).contains(area) && shapeOf(view) == Shape::Card;
 }
 
 QRectF NodePainter::addressBox(const lab::NodeView& view) const
 {
     const QRectF footer = m_topology.footerOf(view).adjusted(m_cardStyle.em() / 2, 0, 0, 0);
+    if (footer.isEmpty())
+        return {};
     const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), footer.width());
     if (fitted.text != addressTextOf(view)) // half an address is of no use; the tooltip has it
         return {};
@@ -118,7 +158,7 @@ void NodePainter::paintAddress(QPainter& painter, const lab::NodeView& view) con
     const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), box.width());
     painter.setFont(fitted.font);
     painter.setPen(view.webUrl.empty() ? theme.colors().muted : theme.colors().accentText);
-    painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
+    drawCachedText(painter, box, Qt::AlignLeft, fitted.text);
 }
 
 qreal NodePainter::settlingProgress(const lab::NodeView& view) const
@@ -140,11 +180,11 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
     if (const auto* card = m_state.findCard(view.name); card && card->phone) // a receiver keeps its shape
         StatePainter(painter, m_cardStyle, m_state).paintPhoneFrame(box, view, cardRadius);
     box.adjust(0, 0, 0, -m_cardStyle.footerHeight());
-    if (const auto* state = shownStateOf(view.name)) { // the area above the state is the header
-        const qreal headerHeight = box.height() - StateCardMetrics(m_cardStyle).heightOf(*state);
-        StatePainter(painter, m_cardStyle, m_state)
-            .paintParts(box.adjusted(m_cardStyle.padding(), headerHeight, -m_cardStyle.padding(), 0), view);
-        box.setHeight(headerHeight);
+    if (const QRectF parts = stateBox(view); !parts.isEmpty()) { // the area above the state is the header
+        StatePainter(painter, m_cardStyle, m_state).paintParts(parts, view);
+        box.setBottom(parts.top());
+        if (painter.hasClipping() && painter.clipBoundingRect().top() >= box.bottom())
+            return;
     }
     box = paintBand(painter, box, view);
     // A compact card has only one line, and missing peers matter more than "no alerts".
@@ -169,7 +209,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
         const auto fitted = fittedRole(view, m_cardStyle.roleFont(), role.width());
         painter.setPen(theme.readable(colors.muted, mark.strength > 0 ? highlightColorOf(mark) : colors.panel));
         painter.setFont(fitted.font);
-        painter.drawText(role, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
+        drawCachedText(painter, role, Qt::AlignLeft, fitted.text);
     }
     const QRectF pill(inside.left(), line.bottom() + roleHeight + gap, inside.width(), pillHeight);
     if (tokenCount > 0)
@@ -209,8 +249,8 @@ void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const
     }
     painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
     painter.setFont(m_cardStyle.nameFont());
-    painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-        QFontMetricsF(painter.font()).elidedText(sanitizeLine(view.shownName()), Qt::ElideMiddle, line.width()));
+    drawCachedText(painter, line, Qt::AlignLeft,
+        elidedText(sanitizeLine(view.shownName()), painter.font(), Qt::ElideMiddle, line.width()));
 }
 
 void NodePainter::paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
@@ -235,7 +275,7 @@ void NodePainter::paintPill(QPainter& painter, const QRectF& box, const lab::Nod
     const auto fitted = fittedPill(texts, m_cardStyle.pillFont(), inner);
     painter.setPen(theme.readable(color, theme.soft(color)));
     painter.setFont(fitted.font);
-    painter.drawText(box, Qt::AlignCenter, fitted.text);
+    drawCachedText(painter, box, Qt::AlignHCenter, fitted.text);
 }
 
 void NodePainter::paintJob(QPainter& painter, const lab::NodeView& view) const
@@ -305,6 +345,8 @@ void NodePainter::paintCardBackground(
     const bool isDown = isProcessDown(view),
                isAlarming = view.state == lab::NodeState::Killed || view.state == lab::NodeState::Failed;
     const bool isSelected = view.name == m_topology.cardName(m_topology.selectedNode());
+    const bool hasShadow = !isDown && m_topology.plan().bundles.empty() && // shadows are too slow for a large cluster
+        !(painter.hasClipping() && covers(view, painter.clipBoundingRect()));
     if (isSelected && m_topology.hasFocus()) {
         QColor halo = colors.accent;
         halo.setAlphaF(0.3F);
@@ -313,7 +355,7 @@ void NodePainter::paintCardBackground(
         // an icon has its name directly below
         const qreal outset = m_cardStyle.kind == NodeCardStyle::Kind::Icon ? 1 : 3;
         painter.drawRoundedRect(box.adjusted(-outset, -outset, outset, outset), radius + outset, radius + outset);
-    } else if (!isDown && m_topology.plan().bundles.empty()) { // shadows are too slow for a large cluster
+    } else if (hasShadow) {
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));

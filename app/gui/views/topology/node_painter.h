@@ -17,8 +17,15 @@ public:
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     /// Returns the bounds of the address in the card's footer. They are empty if it does not fit.
     QRectF addressBox(const lab::NodeView& view) const;
+    /// Returns the part of an ordinary card that shows the node's NodeCardState. It is empty for other kinds of cards.
+    QRectF stateBox(const lab::NodeView& view) const;
+    /// Returns true if the node's card hides everything behind `area`.
+    bool covers(const lab::NodeView& view, const QRectF& area) const;
 
 private:
+    enum class Shape { Card, Job, Audience, Phone, Target, Icon };
+
+    Shape shapeOf(const lab::NodeView& view) const;
     /// Returns the state details that the node's card displays, or nullptr.
     const NodeCardState* shownStateOf(const std::string& node) const
     {

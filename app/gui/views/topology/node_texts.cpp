@@ -63,11 +63,6 @@ qsizetype lastClauseSeparator(const QString& text)
     return std::max(text.lastIndexOf(u','), text.lastIndexOf(QStringLiteral(" · ")));
 }
 
-QString elided(const QString& text, const QFont& font, Qt::TextElideMode mode, qreal width)
-{
-    return cachedTextWidth(font, text) <= width ? text : QFontMetricsF(font).elidedText(text, mode, width);
-}
-
 QFont fittingFont(QFont font, const QString& text, qreal width)
 {
     constexpr qreal scaleMin = 0.8, step = 0.04; // font sizes are whole pixels, so one step may not reduce the width
@@ -102,7 +97,7 @@ FittedText fittedText(const QString& fullText, const QFont& font, qreal width)
         out.text.truncate(end);
         out.font = fittingFont(font, out.text, width);
     }
-    out.text = elided(out.text, out.font, Qt::ElideRight, width);
+    out.text = elidedText(out.text, out.font, Qt::ElideRight, width);
     return out;
 }
 
@@ -128,6 +123,8 @@ FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width)
 
 FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax)
 {
+    if (!fullText.contains(u'\n') && cachedTextWidth(font, fullText) <= width)
+        return {.text = fullText, .font = font};
     const QFontMetricsF metrics(font);
     const auto linesOf = [&](const QString& text) {
         const auto bounds = metrics.boundingRect({0, 0, width, 1e6}, Qt::TextWordWrap, text);
@@ -144,7 +141,7 @@ FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, 
 FittedText fittedName(const QString& name, const QFont& font, qreal width)
 {
     const auto fitting = fittingFont(font, name, width);
-    return {.text = elided(name, fitting, Qt::ElideMiddle, width), .font = fitting};
+    return {.text = elidedText(name, fitting, Qt::ElideMiddle, width), .font = fitting};
 }
 
 QColor highlightColorOf(const NodeMark& mark)

@@ -126,8 +126,7 @@ void StatePainter::drawTextLine(
     const auto fitted = fittedLines(text, font, box.width(), 1);
     m_painter.setFont(fitted.font);
     m_painter.setPen(color);
-    m_painter.drawText(QRectF(box.topLeft(), QSizeF(box.width(), QFontMetricsF(font).height())),
-        int(align | Qt::AlignVCenter), fitted.text);
+    drawCachedText(m_painter, {box.topLeft(), QSizeF(box.width(), QFontMetricsF(font).height())}, align, fitted.text);
 }
 
 void StatePainter::drawName(const QRectF& box, const QString& name, const QFont& font, const QColor& color)
@@ -138,8 +137,7 @@ void StatePainter::drawName(const QRectF& box, const QString& name, const QFont&
         fitted = fittedName(name.section(QStringLiteral(" · "), 0, 0), font, box.width());
     m_painter.setFont(fitted.font);
     m_painter.setPen(color);
-    m_painter.drawText(
-        QRectF(box.topLeft(), QSizeF(box.width(), metrics.height())), Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
+    drawCachedText(m_painter, {box.topLeft(), QSizeF(box.width(), metrics.height())}, Qt::AlignLeft, fitted.text);
 }
 
 void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)

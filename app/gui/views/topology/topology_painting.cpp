@@ -102,9 +102,16 @@ void TopologyView::paintStaticPart(QPainter& painter, const QRect& part) const
     painter.setClipRect(part);
     painter.fillRect(part, Theme::instance().colors().canvas);
     painter.setTransform(transform, true);
-    if (!m_isProjector)
-        paintGrid(painter, area);
-    paintStatic(painter, area);
+    const NodePainter nodePainter(*this);
+    const auto covering =
+        std::ranges::find_if(plan().nodes, [&](const lab::NodeView& view) { return nodePainter.covers(view, area); });
+    if (covering != plan().nodes.end()) {
+        nodePainter.paintNode(painter, *covering);
+    } else {
+        if (!m_isProjector)
+            paintGrid(painter, area);
+        paintStatic(painter, area);
+    }
     painter.restore();
 }
 

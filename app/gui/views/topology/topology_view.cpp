@@ -7,6 +7,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/node_painter.h"
 #include "gui/views/topology/topology_accessible.h"
 #include "gui/views/topology/topology_style.h"
 #include "gui/views/topology/topology_viewport.h"
@@ -93,7 +94,7 @@ void TopologyView::invalidateChanges(const TopologyState& before)
         return;
     for (const auto& [name, card] : m_state.cards)
         if (card != *before.findCard(name) || before.stepStart != m_state.stepStart)
-            invalidateCard(name);
+            invalidateCardState(name);
     for (const auto& [name, tokens] : m_state.tokens)
         if (tokens != before.tokens.at(name))
             invalidateCard(name);
@@ -305,6 +306,17 @@ void TopologyView::invalidateCard(const std::string& card)
         updateAccessibility();
     if (const auto entry = m_scene.layout.cards.find(card); entry != m_scene.layout.cards.end())
         invalidate(toQRectF(entry->second.card.expanded(cardInvalidationMargin)));
+}
+
+/// Schedules a repaint of the part of a card that shows its NodeCardState. That part changes with every scrape.
+void TopologyView::invalidateCardState(const std::string& card)
+{
+    constexpr qreal outlineWidth = 2; // of the boxes in that part; its first row is text
+    const auto* view = plan().cardOf(card);
+    const QRectF box = view ? NodePainter(*this).stateBox(*view) : QRectF();
+    if (box.isEmpty())
+        return invalidateCard(card);
+    invalidate(box.adjusted(-outlineWidth, 1, outlineWidth, -outlineWidth));
 }
 
 void TopologyView::resizeEvent(QResizeEvent* /*event*/) { layOut(); }

@@ -195,6 +195,7 @@ private:
     void invalidate(); ///< Schedules a repaint of everything.
     void invalidate(const QRectF& area);
     void invalidateCard(const std::string& card);
+    void invalidateCardState(const std::string& card);
     void invalidateChanges(const lab::picture::DiagramPlan& before);
     void invalidateChanges(const TopologyState& before);
 
