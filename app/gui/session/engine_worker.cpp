@@ -35,7 +35,8 @@ bool showsOnlySeconds(const lab::Snapshot& snapshot)
 {
     const auto& guide = snapshot.guide;
     const auto countsDown = [](const lab::CheckView& check) {
-        return check.running && check.windowTo < lab::Temporal::studentWindowMin;
+        const bool hasProgressBar = check.windowTo > Duration::zero() || check.progress > 0; // a question has none
+        return check.running && hasProgressBar && check.windowTo < lab::Temporal::studentWindowMin;
     };
     const bool hasCountdown =
         guide.currentStep >= 0 && std::ranges::any_of(guide.steps[std::size_t(guide.currentStep)].checks, countsDown);

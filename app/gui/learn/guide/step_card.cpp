@@ -263,6 +263,10 @@ void StepCard::showDraftFindings(const std::optional<std::vector<lab::LintFindin
 
 void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
 {
+    const bool isStillWaiting = stepView.id == m_step.id && stepView.state == lab::StepState::Waiting &&
+        m_step.state == lab::StepState::Waiting;
+    if (isStillWaiting && isHidden())
+        return;
     const auto step = withoutDuplicateExplanations(stepView);
     const bool isCurrent = step.state == lab::StepState::Current;
     const auto* focus = QApplication::focusWidget();
