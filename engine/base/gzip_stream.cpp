@@ -18,7 +18,7 @@ Bytef* asZlibInput(std::string_view bytes) { return reinterpret_cast<Bytef*>(con
 /// Compresses the stream's pending input and appends the output to `out`.
 void deflatePending(z_stream& stream, int flush, std::string& out)
 {
-    std::array<char, gzipChunkBytes> buffer{};
+    std::array<char, 1024> buffer{}; // small, because it is cleared for every line and most lines produce no output
     do {
         stream.next_out = reinterpret_cast<Bytef*>(buffer.data());
         stream.avail_out = static_cast<uInt>(buffer.size());
