@@ -1,5 +1,10 @@
 # Targets of the web build, which web/build.sh runs.
 
+# Writes the index of the labs during the build.
+add_executable(index_labs index_labs.cpp)
+target_link_libraries(index_labs PRIVATE halab_options halab::lab embind)
+target_link_options(index_labs PRIVATE -O1 -sNODERAWFS=1 -sEXIT_RUNTIME=1)
+
 # The GUI, loaded by web/page. Labs, their configurations, time zones and fonts are preloaded into its file system.
 qt_add_executable(halab ${CMAKE_SOURCE_DIR}/app/window_main.cpp places.cpp reader.cpp)
 target_link_libraries(halab PRIVATE halab_app)
@@ -9,6 +14,17 @@ list(APPEND files /usr/share/zoneinfo@/usr/share/zoneinfo)
 foreach(weight Regular SemiBold)
     list(APPEND files /usr/share/fonts/opentype/inter/Inter-${weight}.otf@/fonts/Inter-${weight}.otf)
 endforeach()
+file(GLOB_RECURSE contents CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/labs/* ${CMAKE_SOURCE_DIR}/conf/*)
+file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/halab_*.ts)
+list(TRANSFORM translations REPLACE "^.*/halab_(.*)\\.ts$" "\\1" OUTPUT_VARIABLE languages)
+foreach(language ${languages})
+    set(index ${CMAKE_CURRENT_BINARY_DIR}/index.${language}.json)
+    add_custom_command(OUTPUT ${index} DEPENDS index_labs ${contents} VERBATIM
+        COMMAND node $<TARGET_FILE:index_labs> ${CMAKE_SOURCE_DIR}/labs ${language} ${index})
+    list(APPEND indexes ${index})
+    list(APPEND files ${index}@/share/halab/labs/index.${language}.json)
+endforeach()
+target_sources(halab PRIVATE ${indexes})
 list(TRANSFORM files PREPEND "SHELL:--preload-file ")
 target_link_options(halab PRIVATE ${files})
 if(HALAB_QUICK_PAGE) # with the cheap size reductions that -Os includes
@@ -17,8 +33,7 @@ else()
     target_link_options(halab PRIVATE -Os)
 endif()
 set_target_properties(halab PROPERTIES QT_WASM_EXTRA_EXPORTED_METHODS "addRunDependency,removeRunDependency")
-file(GLOB_RECURSE contents CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/labs/* ${CMAKE_SOURCE_DIR}/conf/*)
-set_target_properties(halab PROPERTIES LINK_DEPENDS "${contents}")
+set_target_properties(halab PROPERTIES LINK_DEPENDS "${contents};${indexes}")
 
 # `halab grade` for Node.js. It reads labs from the real file system, like the desktop build.
 add_executable(grade grade.cpp)

@@ -91,7 +91,7 @@ make_program() {
     "$qt/bin/qt-cmake" -G Ninja -S . -B build/web -D HALAB_LIBRARIES="$libraries" -D CMAKE_BUILD_TYPE=Release \
         -D CMAKE_CXX_FLAGS_RELEASE="$optimization -DNDEBUG" -D HALAB_QUICK_PAGE=${#quick[@]} -D HALAB_QUICK_BUILD=ON \
         -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=64 >/dev/null
-    run_ninja "Compiling HA Lab" build/web halab_app grade
+    run_ninja "Compiling HA Lab" build/web halab_app grade index_labs
     [ $optimization != -Os ] || echo "Making it small, which takes some minutes"
     ninja -C build/web --quiet halab
     rm -f build/web/bin/is-quick # tells the tests which size to expect

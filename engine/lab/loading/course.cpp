@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "exercise/lab_files.h"
 #include "exercise/map_reader.h"
+#include "lab/loading/course_index.h"
 
 #include <algorithm>
 #include <set>
@@ -169,7 +170,8 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
 Course loadCourse(const Disk& disk, const std::string& labsFolder)
 {
     Course course;
-    auto exercises = listExercises(disk, labsFolder);
+    auto indexed = readCourseIndex(disk, labsFolder);
+    auto exercises = indexed ? std::move(*indexed) : listExercises(disk, labsFolder);
     CoursePlan plan;
     const auto translation = loadTranslation(disk, labsFolder + "/course.yaml", I18n::language()).value_or(nullptr);
     const auto translate = [&](const std::string& text) { return translation ? translation->translate(text) : text; };

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "lab/loading/course.h"
+#include "lab/loading/course_index.h"
 #include "lab/support.h"
 #include "support/registry.h"
 
@@ -65,6 +66,33 @@ class CourseTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void indexKeepsEverySummary()
+    {
+        const auto fieldsOf = [](const halab::lab::ExerciseSummary& summary) {
+            // Stops compiling if ExerciseSummary gets a field, which the index must then store.
+            const auto& [folder, id, title, level, minutes, objectives, timings, nodes, says, configuration, isByModel,
+                isChallenge, isCluster, passPoints, error] = summary;
+            return std::tuple(folder.substr(folder.rfind('/')), id, title, level, minutes, objectives, timings, nodes,
+                says, configuration, isByModel, isChallenge, isCluster, passPoints, error);
+        };
+        const auto machine = halab::makeMachineHost();
+        const auto parsed = halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs");
+        const TempCourseFolder course;
+        course.write("index.en.json", halab::lab::formatCourseIndex(parsed));
+        const auto indexed = halab::lab::readCourseIndex(machine->host().disk(), course.folder()).value();
+        QVERIFY(std::ranges::equal(parsed, indexed, {}, fieldsOf, fieldsOf));
+        QVERIFY(indexed.front().folder.starts_with(course.folder() + "/"));
+        QCOMPARE(course.course().chapters.at(0).exercises.size(), parsed.size());
+    }
+
+    void parsesLabsWithoutUsableIndex()
+    {
+        const TempCourseFolder course({"a"});
+        course.write("index.de.json", "[]");
+        course.write("index.en.json", "[{");
+        QCOMPARE(course.course().chapters.at(0).exercises.at(0).title, "About a");
+    }
+
     /// Teachers plan from docs/course.md, so it must list each exercise in its chapter, with its current title and
     /// duration.
     void coursePageIsUpToDate()
