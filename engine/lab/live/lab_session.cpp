@@ -1,16 +1,17 @@
 #include "lab/live/lab_session.h"
 
 #include "base/i18n.h"
+
+#include "host/vocabulary.h"
 #include "cluster/design/lab_text.h"
+#include "lab/live/silence_preview.h"
+#include "lab/loading/loader.h"
+#include "lab/predicates/api_responses.h"
 #include "cluster/nodes/binaries.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
 #include "exercise/vocabulary.h"
-#include "host/vocabulary.h"
-#include "lab/live/silence_preview.h"
-#include "lab/loading/loader.h"
-#include "lab/predicates/api_responses.h"
 #include "lab/silence_file.h"
 #include "lab/words/event_text.h"
 
@@ -51,18 +52,15 @@ bool setsClockOfProgram(const Exercise& exercise)
         const auto* fault = faultNamed(action.command.fault);
         return fault && fault->target == FaultDefinition::Target::Clock && node != nullptr && hasRealBinary(node->kind);
     };
-    return std::ranges::any_of(
-        exercise.steps, [&](const Step& step) { return std::ranges::any_of(step.solve, doesIt); });
+    return std::ranges::any_of(exercise.steps, [&](const Step& step) { return std::ranges::any_of(step.solve, doesIt); });
 }
 
 Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
 {
     if (options.runtime == "loopback") {
-        if (auto world =
-                makeLoopbackWorld({.speed = options.speed, .reach = options.reach, .openToPages = options.openToPages}))
+        if (auto world = makeLoopbackWorld({.speed = options.speed, .reach = options.reach, .openToPages = options.openToPages}))
             return world;
-        return fail(
-            ErrorKind::Unsupported, "a browser cannot open sockets, so labs run only in the simulated runtime here");
+        return fail(ErrorKind::Unsupported, "a browser cannot open sockets, so labs run only in the simulated runtime here");
     }
     if (options.runtime == "simulated")
         return makeSimulatedWorld({.seed = options.seed});
@@ -70,8 +68,7 @@ Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
         return fail(ErrorKind::Unsupported, "real programs reach only the nodes of their lab; use --runtime=loopback");
     if (options.runtime == "binaries")
         return makeProgramWorld({.folders = options.binaries, .openToPages = options.openToPages});
-    return fail(
-        ErrorKind::InvalidInput, "unknown runtime “" + options.runtime + "”; use loopback, simulated or binaries");
+    return fail(ErrorKind::InvalidInput, "unknown runtime “" + options.runtime + "”; use loopback, simulated or binaries");
 }
 
 } // namespace session_detail
@@ -108,9 +105,7 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
 }
 
 LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_ptr<World> world)
-    : m_options(std::move(options))
-    , m_exercise(std::move(exercise))
-    , m_world(std::move(world))
+    : m_options(std::move(options)), m_exercise(std::move(exercise)), m_world(std::move(world))
 {
     m_startedAt = m_world->now();
     m_student = &m_world->addHost({.name = session_detail::studentName, .publishedPorts = {}, .mountedFiles = {}});
@@ -133,11 +128,9 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
         return node ? Poller::Web{node->webPort, webPathOf(*node)} : Poller::Web{};
     };
     m_poller = std::make_unique<Poller>(*m_student, web, pace);
-    m_fleet = std::make_unique<Fleet>(
-        *m_world, *m_student, m_exercise, [this](const std::string& node) { m_poller->drop(node); });
+    m_fleet = std::make_unique<Fleet>(*m_world, *m_student, m_exercise, [this](const std::string& node) { m_poller->drop(node); });
     m_wires = std::make_unique<LinkFaultController>(*m_world, *m_student);
-    m_controller =
-        std::make_unique<kubernetes::ClusterController>(*m_world, *m_student, m_exercise, *m_fleet, *m_wires);
+    m_controller = std::make_unique<kubernetes::ClusterController>(*m_world, *m_student, m_exercise, *m_fleet, *m_wires);
     m_fleet->setController(m_controller.get());
     m_view = std::make_unique<SessionView>(
         *m_world, m_startedAt, static_cast<Evidence&>(*this), *m_fleet, *m_wires, *m_poller);
@@ -241,8 +234,7 @@ bool LabSession::isSecret(const Event& event) const
         return false; // nobody has to find out what is in a cluster of their own
     const auto by = event.fieldText("by");
     // A silence does not say whose it is.
-    return by == actorName(Actor::Setup) ||
-        (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
+    return by == actorName(Actor::Setup) || (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
             (formatEventAsCommand(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
 }
 
@@ -342,8 +334,7 @@ const ApiResponse* LabSession::said(const std::string& node, const std::string& 
     return m_isShown ? m_view->latestResponse(node, path) : m_poller->get(node, path);
 }
 
-/// Returns the part of a snapshot that a recording stores. The guide would take as long to build as all the rest.
-Snapshot LabSession::snapshotWithoutGuide()
+Snapshot LabSession::snapshot()
 {
     if (m_world->speed() <= 0 && !isVirtual())
         lookWhileItStands();
@@ -352,52 +343,36 @@ Snapshot LabSession::snapshotWithoutGuide()
     out.actualSpeed = m_pace.effectiveSpeed();
     out.manualAlerts = m_fired->view();
     out.error = m_error;
-    out.pause = m_stops->lastPause();
-    m_isShown = true;
-    if (const auto* created = findSilenceToPreview())
-        showSilenceCount(out, created->node, previewSilences(*created));
-    const auto hasWrongPort = [](const LinkView& link) { return link.wrongPort != 0; };
-    if (std::ranges::any_of(out.links, hasWrongPort) && !m_runner->view().awaitsDiagnosis())
-        for (auto& link : out.links)
-            if (hasWrongPort(link))
-                link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
-    m_isShown = false;
-    return out;
-}
-
-Snapshot LabSession::snapshot()
-{
-    auto out = snapshotWithoutGuide();
     m_isShown = true;
     out.guide = m_runner->view();
-    if (const auto* created = findSilenceToPreview(); created && m_runner->step()) {
-        m_silencePreview = {created->node, previewSilences(*created)};
-        showChecksPassedBy(*created, *m_runner->step(), *this, out.guide.steps[std::size_t(m_runner->currentStep())]);
-        m_silencePreview.reset();
-    }
+    out.pause = m_stops->lastPause();
+    if (isVirtual())
+        previewNewSilence(out);
     m_isShown = false;
     m_autopilot->fillGuideView(out.guide);
     for (auto& step : out.guide.steps) {
         step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
         step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
     }
+    for (auto& link : out.links)
+        if (link.wrongPort != 0 && !out.guide.awaitsDiagnosis())
+            link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
     out.scenes = m_demo ? m_demo->scenes(out.guide) : nullptr;
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
 }
 
-/// Returns the event of a silence that was created just before a simulated lab paused, or nullptr. See
-/// silence_preview.h.
-const Event* LabSession::findSilenceToPreview() const
+/// Adds a silence to `out` that was created just before the lab paused. See silence_preview.h.
+void LabSession::previewNewSilence(Snapshot& out)
 {
-    const auto* created = isVirtual() ? findSilenceBeforePause(m_stops->lastPause().event, *this) : nullptr;
-    return created && !isSecret(*created) ? created : nullptr;
-}
-
-/// Returns the polled silences of the node of the event `created`, with that silence added.
-ApiResponse LabSession::previewSilences(const Event& created) const
-{
-    return addSilenceToResponse(said(created.node, silencesPath), created);
+    const auto* created = findSilenceBeforePause(out.pause.event, *this);
+    if (!created || isSecret(*created))
+        return;
+    m_silencePreview = {created->node, addSilenceToResponse(said(created->node, silencesPath), *created)};
+    showSilenceCount(out, created->node, m_silencePreview->second);
+    if (const auto* step = m_runner->step())
+        showChecksPassedBy(*created, *step, *this, out.guide.steps[std::size_t(m_runner->currentStep())]);
+    m_silencePreview.reset();
 }
 
 /// No timer runs then, yet what is done in a pause is to be seen. In virtual time the nodes could not answer; and a run
@@ -424,8 +399,7 @@ void LabSession::watchStarting()
         if (!answer || answer->status != 200)
             continue;
         const auto& name = slot.spec->name;
-        const bool itSaidSo =
-            m_events.first(kind::nodeReady, slot.startedEvent, [&](const Event& e) { return e.node == name; });
+        const bool itSaidSo = m_events.first(kind::nodeReady, slot.startedEvent, [&](const Event& e) { return e.node == name; });
         if (!itSaidSo)
             slot.host->trace().record(kind::nodeReady, {{"node_kind", std::string(kindOf(slot.spec->kind).keyword)}});
         m_fleet->markReady(name);
@@ -442,9 +416,9 @@ bool LabSession::isGuest(const std::string& address) const
 {
     const auto names = m_world->hostNames();
     const auto ip = IpAddress::parse(std::string_view(address).substr(0, address.rfind(':')));
-    return !address.empty() && !m_fleet->isFormerAddress(address) &&
-        std::none_of(names.begin(), names.end(),
-            [&](const std::string& name) { return ip && *ip == m_world->host(name)->network().ownAddress(); });
+    return !address.empty() && !m_fleet->isFormerAddress(address) && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
+        return ip && *ip == m_world->host(name)->network().ownAddress();
+    });
 }
 
 /// Which Alertmanager has this place in the cluster, by its own word.
@@ -482,8 +456,7 @@ Status LabSession::perform(const LabCommand& command, Actor by)
     HALAB_TRY(validateFaultParameter(*fault, command));
     if (const auto* node = m_exercise.node(command.node))
         HALAB_TRY(validateNodeKind(*fault, *node));
-    const bool isInSight =
-        (fault->target == FaultDefinition::Target::Node && !fault->requiredNodeKind) || fault->targetsMachineOrZone();
+    const bool isInSight = (fault->target == FaultDefinition::Target::Node && !fault->requiredNodeKind) || fault->targetsMachineOrZone();
     if (by == Actor::Setup && m_runner->isReady() && isInSight)
         by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
     const auto stateBefore = state(command.node);
@@ -508,9 +481,8 @@ std::uint64_t LabSession::request(const std::string& node, http::Request request
     static constexpr std::size_t callsMax = 256;
     const auto* spec = m_exercise.node(node);
     if (!spec || m_calls.size() >= callsMax) {
-        const auto why = !spec
-            ? fail(ErrorKind::NotFound, "there is no node “" + node + "” in this lab")
-            : fail(ErrorKind::Limit, "too many requests at once (limit: " + std::to_string(callsMax) + ")");
+        const auto why = !spec ? fail(ErrorKind::NotFound, "there is no node “" + node + "” in this lab")
+                               : fail(ErrorKind::Limit, "too many requests at once (limit: " + std::to_string(callsMax) + ")");
         answer(why);
         return 0;
     }
@@ -525,15 +497,14 @@ std::uint64_t LabSession::request(const std::string& node, http::Request request
     out.headers = request.headers;
     out.body = std::move(request.body);
     const auto id = m_nextCall++;
-    m_calls[id] =
-        m_client->send(std::move(out), [this, id, node, answer = std::move(answer)](Result<http::Response> response) {
-            const auto call = std::move(m_calls[id]); // lives until the answer has been used
-            m_calls.erase(id);
-            m_poller->touch(node);
-            if (response && response->bodyError)
-                response = tl::unexpected(*response->bodyError);
-            answer(std::move(response));
-        });
+    m_calls[id] = m_client->send(std::move(out), [this, id, node, answer = std::move(answer)](Result<http::Response> response) {
+        const auto call = std::move(m_calls[id]); // lives until the answer has been used
+        m_calls.erase(id);
+        m_poller->touch(node);
+        if (response && response->bodyError)
+            response = tl::unexpected(*response->bodyError);
+        answer(std::move(response));
+    });
     return id;
 }
 
@@ -544,14 +515,16 @@ Result<std::uint64_t> LabSession::fire(const PostedAlert& alert, std::function<v
     if (alert.nodes.empty())
         return fail(ErrorKind::InvalidInput, "choose at least one Alertmanager for the alert");
     if (m_fired->repeating().size() >= firedMax)
-        return fail(ErrorKind::Limit,
-            "too many alerts are firing (limit: " + std::to_string(firedMax) + "); resolve some first");
+        return fail(ErrorKind::Limit, "too many alerts are firing (limit: " + std::to_string(firedMax) + "); resolve some first");
     auto repeated = alert;
     repeated.resendInterval = resendEvery;
     return m_fired->post(std::move(repeated), std::move(done));
 }
 
-Status LabSession::resolve(std::uint64_t alert) { return m_fired->resolve(alert); }
+Status LabSession::resolve(std::uint64_t alert)
+{
+    return m_fired->resolve(alert);
+}
 
 void LabSession::opened(const std::string& what)
 {
@@ -577,7 +550,10 @@ void LabSession::beginRound(const std::string& name, const std::string& title)
     judge();
 }
 
-Status LabSession::skipStep() { return m_runner->skipStep(); }
+Status LabSession::skipStep()
+{
+    return m_runner->skipStep();
+}
 
 Result<std::string> LabSession::redesign(const DesignEdit& change, Actor by)
 {

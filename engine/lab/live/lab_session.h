@@ -2,24 +2,24 @@
 
 // The Session (session.h) itself: joins world, fleet, poller, runner, autopilot and view.
 
-#include "cluster/nodes/fleet.h"
-#include "cluster/nodes/kubernetes/controller.h"
-#include "cluster/nodes/link_fault_controller.h"
-#include "cluster/nodes/poller.h"
-#include "cluster/nodes/prometheus_watch.h"
 #include "host/http/client.h"
 #include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
+#include "lint/lab_linter.h"
+#include "cluster/nodes/fleet.h"
+#include "cluster/nodes/kubernetes/controller.h"
+#include "cluster/nodes/poller.h"
+#include "cluster/nodes/prometheus_watch.h"
+#include "cluster/nodes/link_fault_controller.h"
 #include "lab/live/pace_log.h"
 #include "lab/live/session_view.h"
-#include "lab/live/stop_points.h"
 #include "lab/pilot/autopilot.h"
 #include "lab/recording/recorder.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
-#include "lint/lab_linter.h"
+#include "lab/live/stop_points.h"
 
 namespace halab::lab {
 
@@ -77,10 +77,7 @@ private:
     Duration delay() const override { return m_poller->delay(); }
     Duration late(Time since) const override { return m_pace.lagSince(since); }
     double speed() const override { return m_world->speed(); }
-    bool tells(std::string_view kind) const override
-    {
-        return m_world->programs() == nullptr || isToldByPrograms(kind);
-    }
+    bool tells(std::string_view kind) const override { return m_world->programs() == nullptr || isToldByPrograms(kind); }
     bool isGuest(const std::string& address) const override;
     const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
     std::optional<std::string> role(const std::string& name) const override;
@@ -92,9 +89,7 @@ private:
     bool isAtRest() const;
     void tick();
     void lookWhileItStands();
-    Snapshot snapshotWithoutGuide();
-    const Event* findSilenceToPreview() const;
-    ApiResponse previewSilences(const Event& created) const;
+    void previewNewSilence(Snapshot& out);
     void judge();
     bool canStop() const;
     void pollDemo();
@@ -137,7 +132,7 @@ private:
     std::uint64_t m_nextCall = 1;
     Timer m_tick, m_soon;
     Time m_lastNewsAt = zeroTime; ///< The time of the last event that may have changed a check or a response.
-    /// A node, and the list of silences that replaces its polled one. Set only during snapshot().
+    /// A node, and the list of silences that replaces its polled one. Set only during previewNewSilence().
     std::optional<std::pair<std::string, ApiResponse>> m_silencePreview;
     /// recordPicture() builds no new snapshot before `m_recordedPictureEnd`, as long as Poller::version() still equals
     /// `m_recordedPollerVersion`. An event that may change the picture resets the time.

@@ -37,7 +37,7 @@ void LabSession::recordPicture()
         return;
     if (m_world->now() < m_recordedPictureEnd && m_poller->version() == m_recordedPollerVersion)
         return m_recorder->recordLinkRates([this](const LinkView& link) { return m_view->messagesPerSecond(link); });
-    const auto current = snapshotWithoutGuide();
+    const auto current = snapshot();
     constexpr auto ageMax = std::chrono::seconds{2}; // a few values change without an event, such as a file on disk
     m_recordedPictureEnd = std::min<Time>(current.now + ageMax, m_view->nextTimedChange());
     m_recordedPollerVersion = m_poller->version();
