@@ -106,6 +106,16 @@ private Q_SLOTS:
                         .notified(85.1)
                         .text()}},
             "slept", "a was suspended or overloaded when it had to notify");
+        addRow("a member that slept, in logs without its gossip name",
+            {{"a.log", AlertmanagerLogBuilder().flush(70, appGroup, firingAlert).notified(75.5).text()},
+                {"b.log",
+                    AlertmanagerLogBuilder()
+                        .flush(70, appGroup, firingAlert)
+                        .line(72.5,
+                            R"(memberlist="2026/12/18 10:01:12 [INFO] memberlist: Suspect A has failed, no acks received\n")")
+                        .notified(74)
+                        .text()}},
+            "unknown", "The logs do not say why");
         addRow("members that do not see each other",
             {{"a.log", logUpToFlush("A", "").notified(71).text()},
                 {"b.log", logUpToFlush("B", "").notified(71.3).text()}},

@@ -125,6 +125,12 @@ Diagnosis checkPeerWaitTooShort(const RepeatedNotification& repeat)
             formatText(I18n::tr("when %1 started to wait for its turn"), {memberDisplayName(second.member)}));
     if (wasFirstSenderPaused(repeat, order))
         return ruledOut();
+    // In log files, a pause of either sender looks the same as a wait or a slow receiver.
+    const auto mayHaveBeenPaused = [&](const SentNotification& sent) {
+        return repeat.cluster.mayBeUnidentifiedSuspect(sent.member, *second.flushedAt, repeat.current.at);
+    };
+    if (!second.logCheckedAt && (mayHaveBeenPaused(first) || mayHaveBeenPaused(second)))
+        return inconclusive(I18n::tr("whether one of them was suspended"));
     const auto entryArrival = entryArrivalTime(repeat.history, first, second.member);
     const auto arrived = entryArrival.value_or(first.at); // a lower bound if the arrival is not logged
     if (repeat.cluster.wasStarted(second.member, first.at, *second.flushedAt))

@@ -223,4 +223,13 @@ std::ptrdiff_t ClusterTimeline::countUnresponsive(const std::string& member, Tim
         });
 }
 
+bool ClusterTimeline::mayBeUnidentifiedSuspect(const std::string& member, Time from, Time until) const
+{
+    const auto* state = membershipAt(member, from);
+    const auto overlaps = [&](const UnresponsivePeriod& period) {
+        return period.until >= from && period.from <= until;
+    };
+    return (state == nullptr || state->ownName.empty()) && std::ranges::any_of(m_unresponsivePeriods, overlaps);
+}
+
 } // namespace halab::explain

@@ -38,6 +38,9 @@ public:
     {
         return countUnresponsive(member, from, until) > 0;
     }
+    /// Returns true if some peer was unresponsive in the interval, and the logs cannot tell whether it was `member`.
+    /// Logs identify peers by gossip name, and a member logs its own name only when it starts.
+    bool mayBeUnidentifiedSuspect(const std::string& member, Time from, Time until) const;
     /// Returns true if one of the two Alertmanagers logged that it reached the other over TCP but not over UDP. Only
     /// warnings between `after` and `before` count.
     bool wasUdpBlocked(const std::string& member, const std::string& other, Time after, Time before) const;
