@@ -10602,8 +10602,8 @@
         <translation>Nenne auf jedem Alertmanager alle anderen in --cluster.peer. Öffne zwischen ihnen den Cluster-Port (Vorgabe: 9094) für TCP und UDP.</translation>
     </message>
     <message>
-        <source>In a simulated trial, %1 of the %2 promises that could be tried held.</source>
-        <translation>Im simulierten Probelauf hielten %1 der %2 Versprechen, die sich ausprobieren ließen.</translation>
+        <source>The simulation could try %2 of the promises, and %1 held.</source>
+        <translation>Die Simulation konnte %2 der Versprechen ausprobieren. Davon gehalten: %1.</translation>
     </message>
     <message>
         <source>%1 did not start after you changed its file. Correct it on the page “Configuration”.</source>

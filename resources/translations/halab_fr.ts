@@ -10602,8 +10602,8 @@
         <translation>Sur chaque Alertmanager, nommez tous les autres dans --cluster.peer. Ouvrez entre eux le port du cluster (9094 par défaut) en TCP et UDP.</translation>
     </message>
     <message>
-        <source>In a simulated trial, %1 of the %2 promises that could be tried held.</source>
-        <translation>Dans un essai simulé, %1 des %2 promesses qui ont pu être essayées ont été tenues.</translation>
+        <source>The simulation could try %2 of the promises, and %1 held.</source>
+        <translation>La simulation a pu essayer %2 des promesses. Promesses tenues : %1.</translation>
     </message>
     <message>
         <source>%1 did not start after you changed its file. Correct it on the page “Configuration”.</source>

@@ -125,7 +125,7 @@ private Q_SLOTS:
         };
         QCOMPARE(summarize({Verdict::Held, Verdict::Failed}), "In a simulated trial, 1 of 2 promises held.");
         QCOMPARE(summarize({Verdict::Held, Verdict::Held, Verdict::NotTried}),
-            "In a simulated trial, 2 of the 2 promises that could be tried held.");
+            "The simulation could try 2 of the promises, and 2 held.");
         QCOMPARE(summarize({Verdict::NotTried}), "1 promise was not tried.");
     }
 

@@ -81,7 +81,7 @@ void summarizeTrial(const std::vector<PromiseOutcome>& outcomes, std::vector<Exp
     const std::size_t untried = count(Verdict::NotTried), tried = outcomes.size() - untried;
     if (tried > 0)
         out.push_back({failures.empty() ? reasons.empty() ? Tone::Good : Tone::Plain : Tone::Error,
-            formatText(untried > 0 ? I18n::tr("In a simulated trial, %1 of the %2 promises that could be tried held.")
+            formatText(untried > 0 ? I18n::tr("The simulation could try %2 of the promises, and %1 held.")
                                    : I18n::tr("In a simulated trial, %1 of %2 promises held."),
                 {std::to_string(count(Verdict::Held)), std::to_string(tried)}),
             firstFew(std::move(failures))});
