@@ -32,7 +32,8 @@ std::vector<DesignLink> listDesignLinks(const std::vector<NodeSpec>& nodes);
 /// Returns the links that `node` could have and lacks. A link with a wrong port counts as lacking. Of the links to one
 /// node, the likeliest comes first.
 std::vector<DesignLink> listPossibleLinks(const std::vector<NodeSpec>& nodes, const std::string& node);
-/// Returns a translated sentence that says why listPossibleLinks() has no link between two nodes that are not linked.
+/// Returns a translated sentence that tells the user why no link can be drawn between these two nodes. Returns an empty
+/// string if their kinds give no reason.
 std::string explainImpossibleLink(const NodeSpec& first, const NodeSpec& second);
 
 /// Returns the other nodes that use the same file as `node` does at `path`.

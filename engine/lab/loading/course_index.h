@@ -1,8 +1,7 @@
 #pragma once
 
 // Stores the summaries of all labs in one file, so that the start page need not parse every lab. The web build writes
-// an index for each language, because parsing takes seconds in a browser. Nothing detects an outdated index, so only a
-// folder that cannot change may have one.
+// an index for each language. Nothing detects an outdated index, so only a folder that cannot change may have one.
 
 #include "lab/loading/loader.h"
 
@@ -12,7 +11,7 @@
 
 namespace halab::lab {
 
-/// Returns the content of the index for `exercises`, whose texts are in the current language.
+/// Returns `exercises` as JSON, for saving as index.LANGUAGE.json. Their texts must already be in that language.
 std::string formatCourseIndex(const std::vector<ExerciseSummary>& exercises);
 
 /// Reads `labsFolder`/index.LANGUAGE.json for the current language. Returns std::nullopt if the file is missing or

@@ -66,7 +66,7 @@ QString elidedText(const QString& text, const QFont& font, Qt::TextElideMode mod
 void drawCachedText(QPainter& painter, const QRectF& box, Qt::Alignment align, const QString& text)
 {
     const auto shaped = ShapedTextCache::instance().find(painter.font(), text);
-    // A PDF has its own font metrics, and a text that does not fit must be clipped.
+    // QStaticText cannot clip, and the cached size is right only for one line on the screen, not in a PDF.
     if (painter.paintEngine()->type() != QPaintEngine::Raster || shaped.size.width() > box.width() ||
         text.contains(u'\n'))
         return painter.drawText(box, int(align | Qt::AlignVCenter), text);

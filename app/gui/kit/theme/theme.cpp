@@ -82,12 +82,6 @@ Palette projectorPalette()
     return palette;
 }
 
-QColor mix(const QColor& a, const QColor& b, qreal share)
-{
-    return QColor::fromRgbF(float(a.redF() * share + b.redF() * (1 - share)),
-        float(a.greenF() * share + b.greenF() * (1 - share)), float(a.blueF() * share + b.blueF() * (1 - share)));
-}
-
 double luminance(const QColor& color)
 {
     const auto part = [](double c) { return c <= 0.03928 ? c / 12.92 : std::pow((c + 0.055) / 1.055, 2.4); };
@@ -120,6 +114,12 @@ Theme& Theme::instance()
 {
     static Theme theme;
     return theme;
+}
+
+QColor Theme::mix(const QColor& a, const QColor& b, qreal share)
+{
+    return QColor::fromRgbF(float(a.redF() * share + b.redF() * (1 - share)),
+        float(a.greenF() * share + b.greenF() * (1 - share)), float(a.blueF() * share + b.blueF() * (1 - share)));
 }
 
 QFont Theme::font(qreal scale, QFont::Weight weight)

@@ -73,6 +73,8 @@ public:
     QColor readable(const QColor& color, const QColor& ground) const;
     /// The ratio of WCAG 2 between two colours, 1 to 21.
     static double contrast(const QColor& a, const QColor& b);
+    /// Returns the opaque colour that consists of `share` (0 to 1) of `a`, and the rest of `b`.
+    static QColor mix(const QColor& a, const QColor& b, qreal share);
 
     static QFont font(qreal scale = 1.0, QFont::Weight weight = QFont::Normal);
     static QFont mono(qreal scale = 1.0);

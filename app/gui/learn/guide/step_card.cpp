@@ -265,7 +265,7 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
 {
     const bool isStillWaiting = stepView.id == m_step.id && stepView.state == lab::StepState::Waiting &&
         m_step.state == lab::StepState::Waiting;
-    if (isStillWaiting && isHidden())
+    if (isStillWaiting && isHidden()) // nobody sees a step that has not begun, so skip the work
         return;
     const auto step = withoutDuplicateExplanations(stepView);
     const bool isCurrent = step.state == lab::StepState::Current;

@@ -14,8 +14,8 @@ namespace {
 using lab::picture::DiagramColor;
 using lab::picture::Figure;
 
-/// Returns the opaque colour that `tone` has on the canvas at this opacity. Qt paints opaque colours several times
-/// faster than translucent ones.
+/// Returns the opaque colour that `tone` has on the canvas at this opacity. Qt paints opaque colours faster than
+/// translucent ones.
 QColor toneColor(DiagramColor tone, double opacity)
 {
     constexpr std::array colorsByTone{&Palette::canvas, &Palette::panel, &Palette::text, &Palette::muted,
@@ -23,10 +23,7 @@ QColor toneColor(DiagramColor tone, double opacity)
         &Palette::notification};
     static_assert(colorsByTone.size() == std::size_t(DiagramColor::Notification));
     const auto& colors = Theme::instance().colors();
-    const QColor &color = colors.*colorsByTone[std::size_t(tone) - 1], &background = colors.canvas;
-    const auto blend = [&](float a, float b) { return a * float(opacity) + b * float(1 - opacity); };
-    return QColor::fromRgbF(blend(color.redF(), background.redF()), blend(color.greenF(), background.greenF()),
-        blend(color.blueF(), background.blueF()));
+    return Theme::mix(colors.*colorsByTone[std::size_t(tone) - 1], colors.canvas, opacity);
 }
 
 QFont figureFont(double fontSize, bool isBold)
@@ -98,7 +95,8 @@ void paintFigures(QPainter& painter, const lab::picture::Figures& figures, const
     for (const auto& figure : figures)
         if (toQRectF(figure.box.expanded(widestLine)).intersects(area))
             visible.push_back(&figure);
-    // All colours are opaque, so among consecutive lines the faint ones go first and cannot cover the strong ones.
+    // Paint faint lines before strong ones. Their colours are opaque, so a faint line would otherwise cut a gap into a
+    // strong line that it crosses. Other figures keep their place in the order.
     const auto isLine = [](const Figure* figure) { return figure->kind == Figure::Kind::Line; };
     for (auto first = visible.begin(); first != visible.end();) {
         const auto last = std::find_if_not(first, visible.end(), isLine);

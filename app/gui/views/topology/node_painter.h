@@ -19,7 +19,7 @@ public:
     QRectF addressBox(const lab::NodeView& view) const;
     /// Returns the part of an ordinary card that shows the node's NodeCardState. It is empty for other kinds of cards.
     QRectF stateBox(const lab::NodeView& view) const;
-    /// Returns true if the node's card hides everything behind `area`.
+    /// Returns true if `area` lies completely inside the node's opaque card, so that nothing below it needs painting.
     bool covers(const lab::NodeView& view, const QRectF& area) const;
 
 private:

@@ -148,10 +148,7 @@ QColor highlightColorOf(const NodeMark& mark)
 {
     const auto& colors = Theme::instance().colors();
     constexpr double tintMax = 0.24;
-    const auto tint = float(tintMax * mark.strength);
-    const auto blend = [&](float a, float b) { return a * tint + b * (1 - tint); };
-    return QColor::fromRgbF(blend(colors.gossip.redF(), colors.panel.redF()),
-        blend(colors.gossip.greenF(), colors.panel.greenF()), blend(colors.gossip.blueF(), colors.panel.blueF()));
+    return Theme::mix(colors.gossip, colors.panel, tintMax * mark.strength);
 }
 
 } // namespace halab::app

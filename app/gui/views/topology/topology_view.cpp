@@ -311,11 +311,13 @@ void TopologyView::invalidateCard(const std::string& card)
 /// Schedules a repaint of the part of a card that shows its NodeCardState. That part changes with every scrape.
 void TopologyView::invalidateCardState(const std::string& card)
 {
-    constexpr qreal outlineWidth = 2; // of the boxes in that part; its first row is text
     const auto* view = plan().cardOf(card);
     const QRectF box = view ? NodePainter(*this).stateBox(*view) : QRectF();
     if (box.isEmpty())
         return invalidateCard(card);
+    // Outlines reach beyond the left and right of the box. The top is moved down, so that rounding to whole pixels does
+    // not include the card's header.
+    constexpr qreal outlineWidth = 2;
     invalidate(box.adjusted(-outlineWidth, 1, outlineWidth, -outlineWidth));
 }
 
