@@ -6,9 +6,15 @@
 
 namespace halab {
 
+/// How far an external program's clock is ahead of the world's.
+struct ClockOffset {
+    /// Rounded up, and constant while both clocks run at the same speed. Zero if the offset is negligible.
+    Duration rounded{};
+    Duration exact{};
+};
+
 /// Returns how far the clock of the program at `peer` is ahead of the world's clock. Pausing a lab or changing its
-/// speed creates such an offset for programs outside the lab. The offset stays constant while both clocks run at the
-/// same speed.
-Duration clockAhead(const Network& network, const SocketAddress& peer);
+/// speed creates such an offset for programs outside the lab.
+ClockOffset clockAhead(const Network& network, const SocketAddress& peer);
 
 } // namespace halab

@@ -50,8 +50,30 @@ private Q_SLOTS:
     {
         QFETCH(QString, json);
         QFETCH(QString, expectedJson);
-        QCOMPARE(
-            QString::fromStdString(halab::alertmanager::api::shiftTimestamps(json.toStdString(), 2h)), expectedJson);
+        const auto shifted =
+            halab::alertmanager::api::shiftTimestamps(json.toStdString(), [](halab::Time) { return 2h; });
+        QCOMPARE(QString::fromStdString(shifted), expectedJson);
+    }
+
+    void keepsLabsPastInClientsPast_data()
+    {
+        QTest::addColumn<int>("ageMs"); // in the lab; negative in the future
+        QTest::addColumn<int>("expectedShiftMs");
+        QTest::newRow("now") << 0 << 2000;
+        QTest::newRow("within the rounding") << 3 << 2003;
+        QTest::newRow("before the rounding") << 9 << 2008;
+        QTest::newRow("long ago") << 3'600'000 << 2008;
+        QTest::newRow("in the future") << -1 << 2008;
+    }
+
+    void keepsLabsPastInClientsPast()
+    {
+        QFETCH(int, ageMs);
+        QFETCH(int, expectedShiftMs);
+        const halab::Time labNow{500'000h};
+        const auto shift = halab::alertmanager::api::shiftToClientTime(
+            labNow - ageMs * 1ms, labNow, {.rounded = 2008ms, .exact = 2000ms});
+        QCOMPARE(shift / 1ms, expectedShiftMs);
     }
 };
 

@@ -3,6 +3,8 @@
 #include "base/ascii.h"
 #include "base/rfc3339.h"
 
+#include <algorithm>
+
 namespace halab::alertmanager::api {
 
 namespace {
@@ -14,14 +16,16 @@ constexpr Time earliestShiftableTime{std::chrono::hours{24 * 365}};
 bool isTimestampField(std::string_view name) { return name == "startsat" || name == "endsat" || name == "updatedat"; }
 bool isUserTextField(std::string_view name) { return name == "labels" || name == "annotations"; }
 
-/// Adds `shift` to the RFC 3339 timestamp `date`. Returns `date` unchanged if it is invalid, is before
+/// Shifts the RFC 3339 timestamp `date`. Returns `date` unchanged if it is invalid, is before
 /// earliestShiftableTime, or would overflow. The result has three fractional digits if `date` has three, otherwise as
 /// many as needed.
-std::string shiftTimestamp(std::string_view date, Duration shift)
+std::string shiftTimestamp(std::string_view date, const TimestampShift& shiftFor)
 {
     auto shifted = parseApiDateTime(date);
-    if (!shifted || shifted->instant < earliestShiftableTime ||
-        (shift > Duration::zero() && shifted->instant > Time::max() - shift))
+    if (!shifted || shifted->instant < earliestShiftableTime)
+        return std::string(date);
+    const auto shift = shiftFor(shifted->instant);
+    if (shift > Duration::zero() && shifted->instant > Time::max() - shift)
         return std::string(date);
     shifted->instant += shift;
     constexpr std::size_t decimalPointIndex = 19;
@@ -45,7 +49,12 @@ std::size_t endOfString(std::string_view json, std::size_t from)
 
 } // namespace
 
-std::string shiftTimestamps(std::string_view json, Duration shift)
+Duration shiftToClientTime(Time timestamp, Time labNow, ClockOffset ahead)
+{
+    return timestamp > labNow ? ahead.rounded : std::min(ahead.rounded, labNow - timestamp + ahead.exact);
+}
+
+std::string shiftTimestamps(std::string_view json, const TimestampShift& shiftFor)
 {
     std::string out;
     out.reserve(json.size());
@@ -74,7 +83,7 @@ std::string shiftTimestamps(std::string_view json, Duration shift)
         if (isName && isTerminated)
             field = userTextDepth == 0 ? lowerAscii(std::string(string.substr(1, string.size() - 2))) : std::string();
         if (!isName && isTerminated && isTimestampField(field))
-            out += '"' + shiftTimestamp(string.substr(1, string.size() - 2), shift) + '"';
+            out += '"' + shiftTimestamp(string.substr(1, string.size() - 2), shiftFor) + '"';
         else
             out += string;
         at = end;
@@ -82,12 +91,13 @@ std::string shiftTimestamps(std::string_view json, Duration shift)
     return out;
 }
 
-http::Request convertToLabTime(http::Request request, Duration ahead, const http::Responder& responder)
+http::Request convertToLabTime(http::Request request, Time labNow, ClockOffset ahead, const http::Responder& responder)
 {
-    request.body = shiftTimestamps(request.body, -ahead);
-    responder.edit([ahead](http::Response& response) {
+    request.body = shiftTimestamps(request.body, [&](Time) { return -ahead.rounded; });
+    responder.edit([labNow, ahead](http::Response& response) {
         if (response.headers.value("Content-Type").starts_with("application/json"))
-            response.body = shiftTimestamps(response.body, ahead);
+            response.body = shiftTimestamps(
+                response.body, [&](Time timestamp) { return shiftToClientTime(timestamp, labNow, ahead); });
     });
     return request;
 }

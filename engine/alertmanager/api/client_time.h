@@ -5,9 +5,11 @@
 // converted back.
 
 #include "base/time.h"
+#include "host/clock_ahead.h"
 #include "host/http/message.h"
 #include "host/http/server.h"
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -15,10 +17,17 @@ namespace halab::alertmanager::api {
 
 /// Returns `request` with its timestamps converted to lab time, and makes `responder` convert the response's timestamps
 /// back to client time. `ahead` is how far the client's clock is ahead of the lab's.
-http::Request convertToLabTime(http::Request request, Duration ahead, const http::Responder& responder);
+http::Request convertToLabTime(http::Request request, Time labNow, ClockOffset ahead, const http::Responder& responder);
 
-/// Returns `json` with the startsAt, endsAt and updatedAt of alerts and silences shifted by `shift`. Labels,
+/// Returns what to add to the lab's `timestamp` to get client time. The lab's past never becomes the client's future:
+/// amtool would list a silence that has just expired as active.
+Duration shiftToClientTime(Time timestamp, Time labNow, ClockOffset ahead);
+
+/// Returns what to add to a timestamp.
+using TimestampShift = std::function<Duration(Time)>;
+
+/// Returns `json` with the startsAt, endsAt and updatedAt of alerts and silences shifted by `shiftFor`. Labels,
 /// annotations and values that are not timestamps stay unchanged.
-std::string shiftTimestamps(std::string_view json, Duration shift);
+std::string shiftTimestamps(std::string_view json, const TimestampShift& shiftFor);
 
 } // namespace halab::alertmanager::api

@@ -114,8 +114,8 @@ void Web::addApiV1()
 
 void Web::handle(const http::Request& request, const http::Responder& responder)
 {
-    if (const auto ahead = clockAhead(m_parts.host.network(), request.peer); ahead != Duration{})
-        answer(api::convertToLabTime(request, ahead, responder), responder);
+    if (const auto ahead = clockAhead(m_parts.host.network(), request.peer); ahead.rounded != Duration{})
+        answer(api::convertToLabTime(request, m_parts.host.clock().now(), ahead, responder), responder);
     else
         answer(request, responder);
 }

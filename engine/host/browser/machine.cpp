@@ -104,7 +104,7 @@ Duration steadyTime() { return std::chrono::steady_clock::now().time_since_epoch
 
 Time machineDate() { return std::chrono::time_point_cast<Duration>(std::chrono::system_clock::now()); }
 
-Duration clockAhead(const Network& /*network*/, const SocketAddress& /*peer*/) { return {}; }
+ClockOffset clockAhead(const Network& /*network*/, const SocketAddress& /*peer*/) { return {}; }
 
 std::string machineFqdn() { return browser::browserHostName; }
 

@@ -94,14 +94,14 @@ double LabTimeline::achievedFactor() const { return std::min(m_achievedFactor, m
 /// Returns how far the machine's wall clock is ahead of the lab's. The offset is rounded up. Otherwise an external
 /// program's "now" could lie in the lab's future, and its request would not take effect yet. The offset is also kept
 /// stable, so that repeated requests see the same timestamps despite clock jitter.
-Duration LabTimeline::outsideAhead() const
+ClockOffset LabTimeline::outsideAhead() const
 {
     const auto exact = lagBehindRealTime();
     if (std::chrono::abs(exact) < negligibleClockOffset)
-        return {};
+        return {.rounded = {}, .exact = exact};
     if (m_outsideAhead < exact || m_outsideAhead > exact + 2 * clockOffsetMargin)
         m_outsideAhead = std::chrono::ceil<std::chrono::milliseconds>(exact + clockOffsetMargin);
-    return m_outsideAhead;
+    return {.rounded = m_outsideAhead, .exact = exact};
 }
 
 void LabTimeline::setFactor(double factor)

@@ -27,7 +27,7 @@ public:
     double achievedFactor() const;
     /// Returns how far the machine's wall clock is ahead of the lab's.
     Duration lagBehindRealTime() const { return clocks().wall() - wall(); }
-    Duration outsideAhead() const override;
+    ClockOffset outsideAhead() const override;
 
 protected:
     std::optional<Duration> wallUntil(Duration when) const override;

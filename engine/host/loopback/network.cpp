@@ -126,11 +126,11 @@ bool SocketNetwork::answersPagesOf(std::string_view place) const
 
 namespace halab {
 
-Duration clockAhead(const Network& network, const SocketAddress& peer)
+ClockOffset clockAhead(const Network& network, const SocketAddress& peer)
 {
     // A simulated world has no outside.
     const auto* sockets = dynamic_cast<const loopback::SocketNetwork*>(&network);
-    return sockets ? sockets->clockAhead(peer) : Duration{};
+    return sockets ? sockets->clockAhead(peer) : ClockOffset{};
 }
 
 } // namespace halab

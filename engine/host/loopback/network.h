@@ -33,9 +33,9 @@ public:
     }
     bool answersPagesOf(std::string_view place) const override;
     /// See host/clock_ahead.h.
-    Duration clockAhead(const SocketAddress& address) const
+    ClockOffset clockAhead(const SocketAddress& address) const
     {
-        return m_fabric->isOurs(address) ? Duration{} : m_fabric->timeline().outsideAhead();
+        return m_fabric->isOurs(address) ? ClockOffset{} : m_fabric->timeline().outsideAhead();
     }
 
 private:

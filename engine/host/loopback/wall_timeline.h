@@ -3,6 +3,7 @@
 // Time that the machine's clock drives, together with the sockets that live in it. Two kinds: the machine's own time
 // (machine_timeline.h) and a lab's (lab_timeline.h).
 
+#include "host/clock_ahead.h"
 #include "host/kernel/timeline.h"
 #include "host/loopback/reactor.h"
 #include "host/world.h"
@@ -21,7 +22,7 @@ public:
     /// For how long, all in all, timers that were due had to wait for the machine, in the time of this timeline.
     Duration late() const { return m_late; }
     /// How far programs outside are ahead (host/clock_ahead.h).
-    virtual Duration outsideAhead() const { return {}; }
+    virtual ClockOffset outsideAhead() const { return {}; }
 
 protected:
     /// How long the machine's clock takes until `when`; none = for ever.

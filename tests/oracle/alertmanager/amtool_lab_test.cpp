@@ -61,6 +61,7 @@ private Q_SLOTS:
         QTest::newRow("as it starts") << 1.0 << 1.0 << 0;
         QTest::newRow("after a pause") << 0.0 << 1.0 << 2;
         QTest::newRow("slow") << 0.2 << 0.2 << 2;
+        QTest::newRow("very slow") << 0.02 << 0.02 << 2;
         QTest::newRow("after slow") << 0.2 << 1.0 << 2;
         QTest::newRow("fast") << 50.0 << 50.0 << -120;
         QTest::newRow("after fast") << 50.0 << 1.0 << -120;
