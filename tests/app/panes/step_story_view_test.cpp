@@ -174,6 +174,18 @@ private Q_SLOTS:
         QCOMPARE(fixture.clockText(), QStringLiteral("● live 00:24.0"));
     }
 
+    void saysLiveOnlyWhileThePresentIsInView()
+    {
+        StepStoryFixture idle(1030, 10min);
+        QVERIFY2(idle.clockText().startsWith("until 00:"), qPrintable(idle.clockText()));
+        idle.appendEvent(11min, "alertmanager-2", kind::nodeKilled, {{"by", StoryText("student")}});
+        QCOMPARE(idle.clockText(), "● live 11:01.0");
+
+        const StepStoryFixture scrolled;
+        scrolled.story.view()->horizontalScrollBar()->setValue(0);
+        QVERIFY2(scrolled.clockText().startsWith("until 00:1"), qPrintable(scrolled.clockText()));
+    }
+
     void keepsRowsAcrossSteps()
     {
         StepStoryFixture fixture;

@@ -8,6 +8,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <array>
@@ -109,6 +110,7 @@ StepStoryPanel::StepStoryPanel(QWidget* parent)
     connect(&m_refreshTimer, &QTimer::timeout, this, &StepStoryPanel::refresh);
     connect(m_view, &StepStoryView::itemActivated, this, &StepStoryPanel::eventRequested);
     connect(m_view, &StepStoryView::nodeSelected, this, &StepStoryPanel::nodeSelected);
+    connect(m_view->horizontalScrollBar(), &QScrollBar::valueChanged, this, &StepStoryPanel::refreshHeader);
     connect(&Theme::instance(), &Theme::changed, this, &StepStoryPanel::applyTheme);
     applyTheme();
     refreshHeader();
@@ -175,7 +177,12 @@ void StepStoryPanel::updateFrozenState()
 
 void StepStoryPanel::refresh()
 {
+    refreshView();
     refreshHeader();
+}
+
+void StepStoryPanel::refreshView()
+{
     if (!m_snapshot)
         return m_view->clear();
     // Redraw only after new events, or once per second to extend the blocks in progress.
@@ -196,14 +203,16 @@ void StepStoryPanel::refreshHeader()
     const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
     // the question isn't visible while a finished step is reviewed
     const bool hasOpenQuestion = isFrozen() && m_reviewedStep < 0;
-    const auto note = hasOpenQuestion ? tr("not updated until you answer the question")
-                                      : tr("main events only · scroll left for earlier steps");
+    const auto scopeNote =
+        m_reader.steps().size() > 1 ? tr("main events only · scroll left for earlier steps") : tr("main events only");
+    const auto note = hasOpenQuestion ? tr("not updated until you answer the question") : scopeNote;
     if (m_note->text() != note)
         m_note->setText(note);
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();
     const bool isPaused = m_snapshot && m_snapshot->speed <= 0;
     const auto presentText = isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
-    const auto shownTimeText = isFrozen() ? tr("until %1").arg(timeOf(m_frozenAt)) : presentText;
+    const bool endsInPast = isFrozen() || m_view->shownUntil() < m_shownTime;
+    const auto shownTimeText = endsInPast ? tr("until %1").arg(timeOf(m_view->shownUntil())) : presentText;
     const bool isOver = !m_snapshot || (m_snapshot->guide.finished && !isPaused); // the story ends with the last step
     const auto text = isOver ? QString() : shownTimeText;
     if (text == m_clock->text())
@@ -214,13 +223,13 @@ void StepStoryPanel::refreshHeader()
     if (neededSize.width() > m_clock->width() || neededSize.height() != m_clock->height())
         m_clock->setFixedSize(neededSize);
     m_clock->setText(text);
+    setLook(m_clock, "role", endsInPast ? QStringLiteral("muted") : QStringLiteral("ok"));
 }
 
 void StepStoryPanel::applyTheme()
 {
     m_clock->setFont(Theme::font(0.95, QFont::DemiBold));
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_clock->setStyleSheet(QStringLiteral("color:%1;").arg(Theme::instance().colors().ok.name()));
 }
 
 } // namespace halab::app

@@ -48,6 +48,7 @@ protected:
 
 private:
     void refresh();
+    void refreshView();
     void refreshHeader();
     void applyTheme();
     void updateFrozenState();

@@ -4,6 +4,8 @@
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/sequence/story_rows.h"
 
+#include <algorithm>
+
 namespace halab::app {
 
 /// The time range of a run that the story of one step shows.
@@ -26,6 +28,8 @@ public:
     /// `snapshot` supplies the nodes and the lab's start time.
     void showPart(const StoryPart& part, const lab::Snapshot& snapshot);
     void clear();
+    /// Returns the last moment in view.
+    Time shownUntil() const { return std::min(lanes().to, m_part.until); }
 
 protected:
     void wheelEvent(QWheelEvent* event) override;
