@@ -149,7 +149,8 @@ void NodeActionBar::placeButtons()
                 excess -= std::exchange(widths[i], width) - width;
     };
     for (const bool areNeeded : {false, true}) {
-        shrink({pause, restart, kill}, areNeeded, side); // the icon of Pause is the best known
+        // The icon of Pause is the best known. Kill keeps its short label, because its cross would read as "close".
+        shrink({pause, restart}, areNeeded, side);
         shrink({restart, pause, kill}, areNeeded, -actionButtonGap);
     }
     const auto shownCount = int(std::ranges::count_if(widths, [](int width) { return width > 0; }));
