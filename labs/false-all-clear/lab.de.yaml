@@ -123,8 +123,10 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: prometheus-1 is not running. Start it, and leave it running.
     de: prometheus-1 läuft nicht. Starte ihn und lass ihn laufen.
-  - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
-    de: Es kam eine Benachrichtigung, oder der Alarm von prometheus-2 war nicht die ganze Zeit firing. Warte, bis er es ist, und starte prometheus-1 dann noch einmal neu.
+  - en: A notification arrived. Restart prometheus-1 again while the alert of prometheus-2 is firing.
+    de: Es kam eine Benachrichtigung. Starte prometheus-1 noch einmal neu, während der Alarm von prometheus-2 firing ist.
+  - en: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
+    de: Der Alarm von prometheus-2 war nicht die ganze Zeit firing. Starte prometheus-1 noch einmal neu, während er firing ist.
   - en: |-
       Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
 

@@ -123,8 +123,10 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: prometheus-1 is not running. Start it, and leave it running.
     fr: prometheus-1 ne tourne pas. Démarrez-le et laissez-le tourner.
-  - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
-    fr: Une notification est arrivée, ou l'alerte de prometheus-2 n'était pas firing tout le temps. Attendez qu'elle le soit, puis redémarrez prometheus-1.
+  - en: A notification arrived. Restart prometheus-1 again while the alert of prometheus-2 is firing.
+    fr: Une notification est arrivée. Redémarrez prometheus-1 pendant que l'alerte de prometheus-2 est firing.
+  - en: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
+    fr: L'alerte de prometheus-2 n'était pas firing tout le temps. Redémarrez prometheus-1 pendant qu'elle l'est.
   - en: |-
       Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
 

@@ -265,7 +265,9 @@ steps:
             say: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
           - when: {node: {name: prometheus-1, state: away}}
             say: prometheus-1 is not running. Start it, and leave it running.
-          - say: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
+          - when: {notification: {receiver: webhook, match: {instance: "app:8080"}}}
+            say: A notification arrived. Restart prometheus-1 again while the alert of prometheus-2 is firing.
+          - say: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
 
 finish:
   text: |-

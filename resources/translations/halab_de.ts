@@ -5640,10 +5640,6 @@
         <translation>%1 sagt, dass %2 wieder feuert. Das „resolved“ davor bedeutete nur, dass der Alarm auf %3 abgelaufen war.</translation>
     </message>
     <message>
-        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
-        <translation>%1 sagt, dass %2 resolved ist, aber der Alarm ist nur abgelaufen: Die letzte Meldung, die %3 bekommen hatte, sagte „firing“.</translation>
-    </message>
-    <message>
         <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
         <translation>Ein Alarm gilt als resolved, wenn er nicht rechtzeitig erneut gesendet wird. %1 bekam ihn zuletzt %2 vor dem Flush, von %3.</translation>
     </message>
@@ -10612,6 +10608,14 @@
     <message>
         <source>%1 could not load the file that you changed. Correct it on the page “Configuration”.</source>
         <translation>%1 konnte die Datei nicht laden, die du geändert hast. Korrigiere sie auf der Seite „Konfiguration“.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, but the alert only ran out: it was still firing when %3 last received it.</source>
+        <translation>%1 sagt, dass %2 resolved ist, aber der Alarm ist nur abgelaufen: Er war noch firing, als %3 ihn zuletzt empfing.</translation>
+    </message>
+    <message>
+        <source>rest of the group wait</source>
+        <translation>restliche Wartezeit der Gruppe</translation>
     </message>
 </context>
 <context>
@@ -19382,10 +19386,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::StepCard</name>
     <message>
-        <source>WHAT YOU SHOULD SEE</source>
-        <translation>DAS SOLLTEST DU SEHEN</translation>
-    </message>
-    <message>
         <source>Draw: %1</source>
         <translation>Zeichnen: %1</translation>
     </message>
@@ -19401,12 +19401,20 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Take back your last action. This costs nothing.</source>
         <translation>Nimm deine letzte Aktion zurück. Das kostet nichts.</translation>
     </message>
+    <message>
+        <source>THE LAB CHECKS</source>
+        <translation>DAS LAB PRÜFT</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepDetails</name>
     <message>
         <source>Show the instruction and the checks of this step</source>
         <translation>Die Anweisung und die Prüfungen dieses Schritts zeigen</translation>
+    </message>
+    <message>
+        <source>Instruction</source>
+        <translation>Anleitung</translation>
     </message>
 </context>
 <context>
@@ -19500,6 +19508,10 @@ Zum Ansehen klicken</translation>
     <message>
         <source>until %1</source>
         <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>main events only</source>
+        <translation>nur das Wichtige</translation>
     </message>
 </context>
 <context>

@@ -5640,10 +5640,6 @@
         <translation>%1 dit que %2 est de nouveau firing. Le « resolved » précédent signifiait seulement que l&apos;alerte avait expiré sur %3.</translation>
     </message>
     <message>
-        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
-        <translation>%1 dit que %2 est resolved, mais l&apos;alerte a seulement expiré : le dernier signalement reçu par %3 disait « firing ».</translation>
-    </message>
-    <message>
         <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
         <translation>Une alerte compte comme resolved si elle n&apos;est pas renvoyée à temps. %1 l&apos;a reçue pour la dernière fois %2 avant son flush, de %3.</translation>
     </message>
@@ -10612,6 +10608,14 @@
     <message>
         <source>%1 could not load the file that you changed. Correct it on the page “Configuration”.</source>
         <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. Corrigez-le sur la page « Configuration ».</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, but the alert only ran out: it was still firing when %3 last received it.</source>
+        <translation>%1 dit que %2 est resolved, mais l&apos;alerte a seulement expiré : elle était encore firing quand %3 l&apos;a reçue pour la dernière fois.</translation>
+    </message>
+    <message>
+        <source>rest of the group wait</source>
+        <translation>reste de l&apos;attente du groupe</translation>
     </message>
 </context>
 <context>
@@ -19382,10 +19386,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::StepCard</name>
     <message>
-        <source>WHAT YOU SHOULD SEE</source>
-        <translation>CE QUE VOUS DEVRIEZ VOIR</translation>
-    </message>
-    <message>
         <source>Draw: %1</source>
         <translation>Tracer : %1</translation>
     </message>
@@ -19401,12 +19401,20 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Take back your last action. This costs nothing.</source>
         <translation>Annulez votre dernière action. Cela ne coûte rien.</translation>
     </message>
+    <message>
+        <source>THE LAB CHECKS</source>
+        <translation>LE LAB VÉRIFIE</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepDetails</name>
     <message>
         <source>Show the instruction and the checks of this step</source>
         <translation>Afficher la consigne et les vérifications de cette étape</translation>
+    </message>
+    <message>
+        <source>Instruction</source>
+        <translation>Consigne</translation>
     </message>
 </context>
 <context>
@@ -19500,6 +19508,10 @@ Cliquez pour revoir</translation>
     <message>
         <source>until %1</source>
         <translation>jusqu&apos;à %1</translation>
+    </message>
+    <message>
+        <source>main events only</source>
+        <translation>seulement l&apos;essentiel</translation>
     </message>
 </context>
 <context>

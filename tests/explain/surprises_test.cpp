@@ -138,7 +138,7 @@ private Q_SLOTS:
                 lab.perform("partition", "prom-1", "app").perform("partition", "prom-2", "app").runFor(20s);
                 lab.perform("heal", "prom-1", "app").runFor(2min);
             });
-        addRow("no server left", "ran-out", "the last report that am-1 had got said “firing”", "disagree",
+        addRow("no server left", "ran-out", "it was still firing when am-1 last received it", "disagree",
             [](TracedLab& lab) {
                 lab.perform("stop", "app").runFor(15s).perform("kill", "prom-1").perform("kill", "prom-2").runFor(1min);
             });

@@ -191,8 +191,8 @@ Diagnosis checkAlertExpired(const RepeatedNotification& repeat)
             .summary = formatText(change.alert.isFiring
                     ? I18n::tr("%1 says that %2 is firing again. The “resolved” before it only meant that the alert "
                                "had run out on %3.")
-                    : I18n::tr("%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had "
-                               "got said “firing”."),
+                    : I18n::tr("%1 says that %2 is resolved, but the alert only ran out: it was still firing when %3 "
+                               "last received it."),
                 {notificationSubject(repeat), change.alert.name, last.member}),
             .details = formatText(I18n::tr("An alert counts as resolved when it is not sent again in time. %1 last "
                                            "received it %2 before its flush, from %3."),

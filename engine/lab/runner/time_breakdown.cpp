@@ -195,8 +195,9 @@ const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const 
 }
 
 /// Appends the stages in which the alert group waited, latest first. A new group waits for group_wait after its
-/// creation. An existing group waits for group_interval after its previous flush.
-void addGroupStages(const explain::GroupDeliveryState& group, std::vector<StageEnd>& out)
+/// creation. An existing group waits for group_interval after its previous flush. The measurement starts
+/// at the event `since`.
+void addGroupStages(const explain::GroupDeliveryState& group, EventId since, std::vector<StageEnd>& out)
 {
     const auto& created = group.created;
     const auto* earlier = group.previous && group.previous->flush ? group.previous.get() : nullptr;
@@ -206,8 +207,9 @@ void addGroupStages(const explain::GroupDeliveryState& group, std::vector<StageE
         return;
     }
     const bool isDelayed = created && created->field("start_delay");
-    out.push_back(
-        {&*group.flush, isDelayed ? I18n::trNoop("start delay") : I18n::trNoop("group wait"), "notification"});
+    const auto* const waitLabel =
+        created && created->id < since ? I18n::trNoop("rest of the group wait") : I18n::trNoop("group wait");
+    out.push_back({&*group.flush, isDelayed ? I18n::trNoop("start delay") : waitLabel, "notification"});
     if (created)
         out.push_back({&*created, I18n::trNoop("until the group is created"), "pending"});
 }
@@ -225,7 +227,7 @@ std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredic
         return {};
     std::vector<StageEnd> out, alertStages;
     addDeliveryStages(group, arrival, evidence.events(), out);
-    addGroupStages(group, out);
+    addGroupStages(group, since, out);
     addAlertStages(judge, predicate, flush, arrival.fieldText("status") == "resolved", evidence, alertStages);
     // Group stages that ended before the alert arrived did not delay it.
     const auto alertArrival = alertStages.empty() ? since : alertStages.front().event->id;

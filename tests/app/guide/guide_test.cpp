@@ -5,6 +5,7 @@
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/choice_button.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/wrap_label.h"
@@ -279,6 +280,33 @@ private Q_SLOTS:
         details->click();
         test::waitForStableLayout();
         QVERIFY(visibleText().contains(u"both were ready to send") && visibleText().contains(u"The alert fires"));
+    }
+
+    void predictionsDoNotCountAsPassedChecks()
+    {
+        PanelFixture window;
+        window.show(guideAtStep(0));
+        window.show(guideAtStep(1));
+        QCOMPARE(window.find<QToolButton>("stepDetails")->text(), "Instruction");
+    }
+
+    void hourglassMeansWaitingForServers_data()
+    {
+        QTest::addColumn<int>("windowSeconds");
+        QTest::addColumn<bool>("hasHourglass");
+        QTest::newRow("the servers have ten seconds") << 10 << true;
+        QTest::newRow("the student has an hour") << 3600 << false;
+        QTest::newRow("no time limit") << 0 << false;
+    }
+    void hourglassMeansWaitingForServers()
+    {
+        QFETCH(const int, windowSeconds);
+        auto check = makeCheck("You opened the silences", lab::ExerciseVerdict::Unknown, 0, 5, "");
+        check.running = true;
+        check.windowTo = windowSeconds * 1s;
+        CheckRow row(nullptr);
+        row.show(check);
+        QTEST(row.findChild<RowMark*>()->mark() == CardRow::Mark::Current, "hasHourglass");
     }
 
     void resultHasLessonsThenScoreThenOneButton()

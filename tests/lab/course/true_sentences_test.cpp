@@ -227,6 +227,18 @@ private Q_SLOTS:
         QCOMPARE(halab::joined(explained), halab::joined(asked));
     }
 
+    /// The crash happens during the group wait, so the bar's segment is shorter than group_wait.
+    void namesAWaitThatWasUnderWay()
+    {
+        CarelessStudent student(
+            qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/three-ways-to-leave", 1, m_tally);
+        student.play(0);
+        const auto guide = student.guide();
+        const auto step = std::ranges::find(guide.steps, "crash", &halab::lab::StepView::id);
+        QVERIFY(step != guide.steps.end() && !step->checks.front().latencyParts.empty());
+        QCOMPARE(step->checks.front().latencyParts.front().text, "rest of the group wait");
+    }
+
     /// Verifies that each listed category of statement was checked at least once. Otherwise a reworded text could stop
     /// matching its pattern, and the tests would silently skip it.
     void cleanupTestCase()

@@ -38,6 +38,7 @@ class RowMark : public QWidget {
 public:
     explicit RowMark(CardRow::Mark mark, QWidget* parent = nullptr);
     void set(CardRow::Mark mark);
+    CardRow::Mark mark() const { return m_mark; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -104,10 +104,14 @@ void CheckRow::show(const lab::CheckView& check)
     using lab::ExerciseVerdict;
     const bool passed = check.verdict == ExerciseVerdict::Pass, failed = check.verdict == ExerciseVerdict::Fail;
     const bool isWrong = failed || check.reportsMistake, isRunning = check.running && !passed && !isWrong;
-    m_mark->set(passed  ? CardRow::Mark::Done
-            : isWrong   ? CardRow::Mark::Stop
-            : isRunning ? CardRow::Mark::Current
-                        : CardRow::Mark::Todo);
+    const bool hasWindow = check.windowTo > Duration::zero() && check.windowTo < lab::Temporal::studentWindowMin;
+    const bool showsProgress = isRunning && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0));
+    // A check that only waits for the student gets no hourglass.
+    const bool waitsForServers = showsProgress || (isRunning && check.remaining > Duration::zero());
+    m_mark->set(passed        ? CardRow::Mark::Done
+            : isWrong         ? CardRow::Mark::Stop
+            : waitsForServers ? CardRow::Mark::Current
+                              : CardRow::Mark::Todo);
     m_title->setText(sanitizeLine(check.title));
     const auto points =
         passed ? tr("%1 of %2 points").arg(check.earned).arg(check.points) : tr("worth %1 points").arg(check.points);
@@ -118,8 +122,7 @@ void CheckRow::show(const lab::CheckView& check)
     const bool isTiming = check.text.empty();
     setLook(m_text, "role", isWrong ? QStringLiteral("error") : isTiming ? QStringLiteral("muted") : QString());
     showBreakdown(passed ? check.latencyParts : std::vector<lab::LatencyPart>());
-    const bool hasWindow = check.windowTo > Duration::zero() && check.windowTo < lab::Temporal::studentWindowMin;
-    m_bar->setVisible(isRunning && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0)));
+    m_bar->setVisible(showsProgress);
     m_bar->set(check.progress, QStringLiteral("accent"));
     const auto notPassedText = failed ? tr("failed") : tr("not yet");
     const QStringList nameParts{m_title->text(), passed ? tr("passed") : notPassedText};

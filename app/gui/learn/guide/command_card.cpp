@@ -87,7 +87,7 @@ void CommandCard::updateLayout()
     m_copyButton->setVisible(isOpen);
     m_introLabel->setVisible(isOpen && !m_isCompact);
     m_commandLabel->setVisible(isOpen);
-    layout()->setContentsMargins(0, 2, isOpen ? 8 : 0, isOpen ? 12 : 2);
+    layout()->setContentsMargins(isOpen ? QMargins(0, 6, 6, 8) : QMargins(0, 2, 0, 2));
     for (auto* line : {m_introLabel, m_commandLabel})
         line->setContentsMargins(expandedContentIndent, 0, 0, 0);
     setLook(this, "card", isOpen ? QStringLiteral("soft") : QStringLiteral("none"));

@@ -122,7 +122,7 @@ QWidget* StepCard::makeExpectedHeading(const lab::StepView& step)
     auto* column = new QVBoxLayout(m_expectedHeading);
     column->setContentsMargins(0, 10, 0, 2);
     column->setSpacing(12);
-    auto* title = new QLabel(tr("WHAT YOU SHOULD SEE"), m_expectedHeading);
+    auto* title = new QLabel(tr("THE LAB CHECKS"), m_expectedHeading);
     if (step.moves)
         title->setText(tr("YOUR GOAL"));
     title->setProperty("role", "section");

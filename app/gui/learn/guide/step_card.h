@@ -77,7 +77,7 @@ private:
     /// The part of the card that holds the feedback on the student's prediction (m_predictionFeedback).
     QWidget* m_predictionSection = nullptr;
     PredictionFeedback* m_predictionFeedback = nullptr;
-    QWidget* m_expectedHeading = nullptr; ///< The "What you should see" heading.
+    QWidget* m_expectedHeading = nullptr; ///< The heading above the checks.
     /// The part of the card that holds the step's action button and questions. Shown only while the step is current.
     QWidget* m_inputSection = nullptr;
     /// The part of the card that shows the step's checks, rounds and help. Visible only while the step is current.

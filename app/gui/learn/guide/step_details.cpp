@@ -44,7 +44,10 @@ StepDetails::StepDetails(QWidget* parent)
 void StepDetails::show(const lab::StepView& step)
 {
     const auto passed = std::ranges::count(step.checks, lab::ExerciseVerdict::Pass, &lab::CheckView::verdict);
-    m_expandButton->setText(sanitizeLine(I18n::tr("%n check passed|%n checks passed", nullptr, int(passed))));
+    // Any answer passes the check of a prediction, so a count would suggest that the answers were right.
+    m_expandButton->setText(step.kind.isPrediction
+            ? tr("Instruction")
+            : sanitizeLine(I18n::tr("%n check passed|%n checks passed", nullptr, int(passed))));
     m_step = step;
     if (m_expandButton->isChecked())
         updateContent();

@@ -78,6 +78,7 @@ void StepLesson::showExplanation(const lab::CheckView* check)
         connect(m_breakdown, &DurationBreakdownBar::showEventRequested, this, &StepLesson::showEventRequested);
         layout()->addWidget(m_breakdown);
     }
+    m_headline->setContentsMargins(0, 0, 0, hasBreakdown && m_explanation->isHidden() ? 8 : 0);
     if (hasBreakdown)
         m_breakdown->setParts(check->latencyParts, std::nullopt);
     if (m_breakdown)
