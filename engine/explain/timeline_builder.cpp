@@ -261,7 +261,12 @@ const HistoryEvent* TimelineBuilder::findTriggeringUpdate(
         if (matchesFlush && (out == nullptr || update < out))
             out = update;
     }
-    return out;
+    // A reload creates the groups again, so this group has not collected alerts since the update.
+    const auto isReloadInBetween = [&](const HistoryEvent* event) {
+        return event->kind == HistoryEventKind::ConfigLoaded && event->member == flush.member && out < event &&
+            event < &flush;
+    };
+    return out != nullptr && std::ranges::any_of(m_lifecycleEvents, isReloadInBetween) ? nullptr : out;
 }
 
 void TimelineBuilder::fillTimeline(const Selection& selection, NotificationStory& story) const

@@ -227,6 +227,21 @@ private Q_SLOTS:
             reportText.c_str());
     }
 
+    static void regroupedAlertWasNotCollectedBeforeTheReload()
+    {
+        TracedLab lab;
+        lab.perform("stop", "app").runFor(30s).configure({.groupBy = "job"}).runFor(10s);
+        const auto report = lab.diagnose();
+        int flushCount = 0;
+        for (const auto& entry : report.stories.at(0).timeline) {
+            if (entry.kind != explain::HistoryEventKind::Flushed)
+                continue;
+            ++flushCount;
+            QVERIFY2(entry.duration.value_or(0s) < 10s, entry.description.c_str());
+        }
+        QVERIFY(flushCount >= 2);
+    }
+
     /// The exercise "tcp-is-not-enough" blocks UDP in secret, and the student has to find that out.
     static void namesHiddenUdpBlockOnlyAfterRepair()
     {
