@@ -73,7 +73,7 @@ bool isInResetScope(const Judge& judge, ResetScope resetScope)
 void StepAttempt::applyOutcome(Outcome outcome, EventId newest)
 {
     const auto next = nextPhase.at(static_cast<std::size_t>(m_phase)).at(static_cast<std::size_t>(outcome));
-    if (!isLost())
+    if (!isLost() && !isReopened())
         m_lostAt = std::max(newest, m_anchor.event);
     if (next == Phase::Failed && m_phase != Phase::Failed)
         ++m_failureCount;
@@ -112,7 +112,7 @@ std::optional<EventId> StepAttempt::anchorSearchStart(EventId earliest) const
 {
     if (m_buttonPressEvent > m_anchor.event)
         return std::max(m_buttonPressEvent, m_earliestAnchor);
-    if (isLost())
+    if (isLost() || isReopened())
         return m_lostAt + 1;
     if (!m_anchor.set)
         return std::max(earliest, m_earliestAnchor);

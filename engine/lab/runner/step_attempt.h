@@ -92,6 +92,10 @@ public:
     const std::map<std::string, std::vector<LatencyPart>>& timeBreakdowns() const { return m_timeBreakdowns; }
 
 private:
+    /// Returns true if the attempt was lost and goes on. The next anchor must still replace it: its passed checks would
+    /// describe an earlier restart or reload.
+    bool isReopened() const { return m_cause == RestartCause::Reopened && m_phase != Phase::Passed; }
+
     Phase m_phase = Phase::Waiting;
     RestartCause m_cause = RestartCause::Untouched; ///< Cause of the last restart.
     Judge::Anchor m_anchor;

@@ -82,3 +82,14 @@
     - restart: alertmanager-1
   for: 25s
   ticks: [c8, c9]
+
+- step: upgrade-2
+  name: a delay that is too long is replaced by one that is too short
+  do:
+    - args.set: {node: alertmanager-1, args: {dispatch.start-delay: 12m}}
+    - restart: alertmanager-1
+    - wait: 40s
+    - args.set: {node: alertmanager-1, args: {dispatch.start-delay: 2s}}
+    - restart: alertmanager-1
+  for: 5s
+  says: Without a delay that is long enough
