@@ -40,6 +40,9 @@ struct Snapshot {
     Duration clockBehind{}; ///< How far the lab's clock is behind the system clock. Negative if it is ahead.
     Time startedAt = zeroTime;
     Time now = zeroTime; ///< The lab time at which the snapshot was taken.
+    /// The time of the first event that the views do not have yet, because its message is still being animated. They
+    /// must conclude nothing from the lack of later events.
+    Time eventsKnownUntil = Time::max();
     std::vector<NodeView> nodes;
     std::vector<LinkView> links;
     SiteView site;

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "common/lab_time.h"
+#include "common/node_state/event_fields.h"
 #include "common/plain_text.h"
 #include "host/vocabulary.h"
 
@@ -15,16 +16,7 @@ namespace {
 
 constexpr std::size_t alertsPerNodeMax = 200, statesPerAlertMax = 500, trackedGroupsMax = 2000;
 
-/// Returns a field that holds seconds. Limits it to ten years, because it may come from a file.
-double boundedSeconds(const Event& event, std::string_view field)
-{
-    return std::fmin(std::fmax(event.fieldNumber(field), 0), 3e8);
-}
-
-Time expiryOf(const Event& event)
-{
-    return event.at + std::chrono::milliseconds{std::llround(1000 * boundedSeconds(event, "valid_for"))};
-}
+Time expiryOf(const Event& event) { return event.at + boundedDuration(event, "valid_for"); }
 
 } // namespace
 
@@ -254,7 +246,7 @@ CardToken AlertHistory::describe(const State& state, Time moment)
     return idle();
 }
 
-std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment, Time stepStart) const
+std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment, Time stepStart, Time knownUntil) const
 {
     if (!m_alerts.contains(node))
         return {};
@@ -264,7 +256,8 @@ std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment
     for (const auto& [holder, alerts] : m_alerts)
         for (const auto& [fingerprint, alert] : alerts) {
             const auto after = std::ranges::upper_bound(alert.states, moment, {}, &State::at);
-            const auto state = after == alert.states.begin() ? State{} : std::prev(after)->asOf(moment);
+            const auto state =
+                after == alert.states.begin() ? State{} : std::prev(after)->asOf(std::min(moment, knownUntil));
             if (state.phase == Phase::Gone || (state.isResolved && state.since <= stepStart))
                 continue;
             auto& onset = onsets.try_emplace({alert.title, state.isResolved}, state.since).first->second;

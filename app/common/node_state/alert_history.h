@@ -20,8 +20,10 @@ public:
     /// Returns false if the trace cannot tell: it is from release 1.1, or has more alerts than its events list.
     bool isComplete() const { return m_isComplete; }
     /// Returns the alerts of `node` at `moment`, most recent first. Resolved alerts are listed until the step ends in
-    /// which they resolved. `stepStart` is the start of the current step.
-    std::vector<CardToken> tokens(const std::string& node, Time moment, Time stepStart) const;
+    /// which they resolved. `stepStart` is the start of the current step. No alert expires after `knownUntil`, because
+    /// the event that renews it may still come.
+    std::vector<CardToken> tokens(
+        const std::string& node, Time moment, Time stepStart, Time knownUntil = Time::max()) const;
 
 private:
     enum class Phase {

@@ -1,5 +1,6 @@
 #include "common/node_state/scrape_history.h"
 
+#include "common/node_state/event_fields.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -86,7 +87,8 @@ void ScrapeHistory::addScrape(const Event& event)
         .successCount = previous.successCount + (isUp ? 1 : 0),
         .isUp = isUp,
         .isChange = std::exchange(isInterrupted, false) || isUp != previous.isUp,
-        .timestampMs = std::clamp<std::int64_t>(event.fieldInteger("timestamp_ms"), 0, timestampMaxMs)});
+        .timestampMs = std::clamp<std::int64_t>(event.fieldInteger("timestamp_ms"), 0, timestampMaxMs),
+        .duration = boundedDuration(event, "duration")});
     if (scrapes.size() > scrapesMax)
         scrapes.pop_front();
 }

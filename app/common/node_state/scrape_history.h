@@ -29,6 +29,7 @@ public:
         /// interruption in scraping.
         bool isChange = false;
         std::int64_t timestampMs = 0; ///< The timestamp of its samples, by the server's clock. 0 in older recordings.
+        Duration duration{}; ///< Zero for a failed scrape.
     };
     using ScrapeIterator = std::deque<Scrape>::const_iterator;
 

@@ -144,7 +144,8 @@ void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) 
     const bool showsWrites =
         out.parts.evidence == lab::StepEvidence::Samples || out.parts.evidence == lab::StepEvidence::Charts;
     for (const auto& node : snapshot.nodes) {
-        auto tokens = knowsAlerts ? m_alerts.tokens(node.name, snapshot.now, out.stepStart) : std::vector<CardToken>();
+        auto tokens = knowsAlerts ? m_alerts.tokens(node.name, snapshot.now, out.stepStart, snapshot.eventsKnownUntil)
+                                  : std::vector<CardToken>();
         // A request on a cut link gets no answer for a while, so the last answer would stay on the card.
         const bool isCutOff = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
             return link.layer == lab::LinkLayer::Write && link.from == node.name && link.cut;

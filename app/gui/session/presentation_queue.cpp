@@ -321,6 +321,7 @@ lab::SnapshotPtr PresentationQueue::composeSnapshot()
     while (m_snapshots.size() > 1 && m_snapshots[1].first < first)
         m_snapshots.pop_front();
     auto out = *newest;
+    out.eventsKnownUntil = m_queue.front().event().at; // only an event blocks the queue
     out.guide = guideSnapshotBefore(first)->guide;
     if (m_isPaused)
         showImmediateChecks(out.guide, *newest);

@@ -2,6 +2,7 @@
 
 #include "app/lab_window.h"
 #include "app/played_lab.h"
+#include "app/sample_snapshot.h"
 #include "base/json.h"
 #include "common/node_state/state_history.h"
 #include "gui/inspector/figures/legend_label.h"
@@ -117,6 +118,26 @@ private Q_SLOTS:
         Played played;
         play(name, played);
         QVERIFY2(!played.rows.filter(QRegularExpression(row)).isEmpty(), qPrintable(played.rows.join(u'\n')));
+    }
+
+    /// A scrape that hangs at a cut link succeeds late, once the link is restored.
+    void slowScrapeLeavesNoGap()
+    {
+        auto snapshot = *test::sampleSnapshot();
+        snapshot.nodes = {test::sampleNode("prometheus-1", lab::NodeKind::Prometheus, lab::NodeState::Running, "")};
+        snapshot.now = snapshot.startedAt + 12s;
+        ScrapeHistory scrapes;
+        for (Duration begin = 2s; begin <= 12s; begin += 2s) {
+            const Duration duration = begin == 8s ? 1900ms : 0ms;
+            auto event = test::sampleEvent("prometheus-1", kind::scrapeOk,
+                {{"to", std::string("app")}, {"duration", seconds(duration)},
+                    {"timestamp_ms", std::int64_t{begin / 1ms}}});
+            event.at = snapshot.startedAt + begin + duration;
+            scrapes.add(event);
+        }
+        const auto lane = SampleHistory().lanes(snapshot, scrapes, "app").rows.at(0);
+        QCOMPARE(lane.samples.size(), 6U);
+        QVERIFY(lane.items.empty());
     }
 
     /// The first step of this lab asks which replica is elected, which the samples would give away.

@@ -208,6 +208,14 @@ private Q_SLOTS:
         QVERIFY(history.tokens("a", timeAt(61), timeAt(0)).at(0).isResolved);
     }
 
+    void alertDoesNotExpireWhileEventsAreHeldBack()
+    {
+        const auto history =
+            buildHistory<AlertHistory>({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0)});
+        QVERIFY(!history.tokens("a", timeAt(20), timeAt(0), timeAt(2)).at(0).isResolved);
+        QVERIFY(history.tokens("a", timeAt(20), timeAt(0), timeAt(9)).at(0).isResolved);
+    }
+
     void mergesConsecutiveDeliveryFailures()
     {
         const auto fails = [](double second, const char* node) {

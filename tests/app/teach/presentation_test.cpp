@@ -127,6 +127,7 @@ private Q_SLOTS:
         QVERIFY2(fixture.secondShowsSilence(), "who made it shows it at once");
         QVERIFY2(!fixture.firstShowsSilence(), "it has not arrived yet");
         QCOMPARE(fixture.shownSnapshot->guide.score, 0);
+        QVERIFY(fixture.shownSnapshot->eventsKnownUntil < Time::max());
         QCOMPARE(fixture.deliveredEvents, QStringList({"am-2 silence.created", "am-2 gossip.send"}));
         QCOMPARE(fixture.glyphCount(), std::size_t{1}); // the echo departs only after the original has arrived
         fixture.advance(travelTime * 9 / 10);

@@ -110,10 +110,10 @@ Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistor
     const auto [begin, end] = scrapes.scrapesUntil(server, target, snapshot.now);
     std::optional<Time> clockOrigin; // the lab time at which the server's clock read zero
     for (auto scrape = end - std::min<std::ptrdiff_t>(end - begin, sampleAxisMax + 1); scrape != end; ++scrape) {
-        // A scrape that times out is recorded late, but its sample has the time at which it began.
+        // A scrape that is slow or times out is recorded late, but its sample has the time at which it began.
         const std::chrono::milliseconds timestamp{scrape->timestampMs};
         if (scrape->isUp && scrape->timestampMs != 0)
-            clockOrigin = scrape->at - timestamp;
+            clockOrigin = scrape->at - scrape->duration - timestamp;
         const Time previous = scrape == begin ? scrape->at : std::min(std::prev(scrape)->at, scrape->at);
         const LaneSample sample{
             .at = clockOrigin ? std::clamp<Time>(*clockOrigin + timestamp, previous, scrape->at) : scrape->at,
@@ -150,13 +150,14 @@ Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& s
         interval = std::max(interval, medianMarkInterval(lane));
         out.rows.push_back(std::move(lane));
     }
+    const Time knownUntil = std::min(snapshot.now, snapshot.eventsKnownUntil);
     for (auto& lane : out.rows)
-        addSampleGaps(lane, interval, snapshot.now, interval / 2); // a scrape may be running into its timeout
+        addSampleGaps(lane, interval, knownUntil, interval / 2); // a scrape may be running into its timeout
 
     for (auto& [name, lane] : stores) {
         lane.cells = QStringList{sanitizeLine(name)};
         std::ranges::sort(lane.samples, {}, &LaneSample::at);
-        addSampleGaps(lane, interval, snapshot.now, batchDelayMax);
+        addSampleGaps(lane, interval, knownUntil, batchDelayMax);
         out.rows.push_back(std::move(lane));
     }
 

@@ -186,7 +186,7 @@ void StepStoryPanel::refreshView()
     if (!m_snapshot)
         return m_view->clear();
     // Redraw only after new events, or once per second to extend the blocks in progress.
-    const auto now = isFrozen() ? m_frozenAt : m_snapshot->now;
+    const auto now = isFrozen() ? m_frozenAt : std::min(m_snapshot->now, m_snapshot->eventsKnownUntil);
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
     if (m_shownRevision == m_reader.revision() && m_shownTime == second)
         return;
