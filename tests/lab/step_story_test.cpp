@@ -503,7 +503,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count_if(solved.blocksOfStep("trial"), isOutage), 1);
     }
 
-    void groupWaitIncludesStartDelay()
+    void startDelayIsNotCalledGroupWait()
     {
         StoryBuilder reader;
         reader.onEvent({.id = 1,
@@ -513,7 +513,7 @@ private Q_SLOTS:
             .fields = {{"group", std::string("{}")}, {"group_wait", 2.0}, {"start_delay", 12.0}},
             .reason = {},
             .text = {}});
-        QCOMPARE(reader.blocks().back().text, std::string("group waits 12 s"));
+        QCOMPARE(reader.blocks().back().text, std::string("start delay"));
     }
 
     /// The app is not labelled as down while another of its ports responds.

@@ -70,7 +70,7 @@ StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
     case StoryBlockKind::NotSent:
         return {"gossip", Symbol::Minus};
     case StoryBlockKind::LostPeer:
-        return {"gossip", Glyph::Membership};
+        return {"gossip", Symbol::Circle}; // the diamond of gossip would read as a log entry
     case StoryBlockKind::Notification:
     case StoryBlockKind::Received:
         return {explain::isUnwanted(block.notificationKind) ? "alert" : "notification", envelope};
