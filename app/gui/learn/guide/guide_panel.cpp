@@ -6,6 +6,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/glossary_links.h"
 #include "gui/kit/widgets/text/markup.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"
@@ -80,6 +81,11 @@ GuidePanel::GuidePanel(QWidget* parent)
     m_stepBar->hide();
     connect(m_stepBar, &StepBar::stepClicked, this, &GuidePanel::reviewStep);
     outer->addWidget(makeStepsArea(), 1);
+    auto* scrollEdge = makeHairline(this); // or a text that is cut off would run into the one below
+    scrollEdge->hide();
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, scrollEdge,
+        [scrollEdge](int /*min*/, int max) { scrollEdge->setVisible(max > 0); });
+    outer->addWidget(scrollEdge);
 
     m_tryCard = new CommandCard({.name = QStringLiteral("tryIt"),
                                     .title = tr("Try it"),

@@ -302,8 +302,9 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
             step, guide.mode != lab::LabMode::Student, step.solved ? sanitizeText(guide.solveError) : QString());
     }
     const auto countFailed = [](const lab::StepView& view) {
-        return std::ranges::count_if(view.checks,
-            [](const auto& check) { return isObservationCheck(check) && check.verdict == lab::ExerciseVerdict::Fail; });
+        return std::ranges::count_if(view.checks, [](const auto& check) {
+            return isObservationCheck(check) && (check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake);
+        });
     };
     const bool hasNewFailure = isCurrent && countFailed(step) > countFailed(m_step);
     m_step = step;
