@@ -120,7 +120,7 @@ texts:
       2. Decide which link to cut. One server must still be able to scrape the app.
       3. Right-click that link and choose *Cut*.
 
-      The step passes when `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
+      The step passes when the series `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
     de: |-
       Bring den Speicher dazu, die gesunde App als ausgefallen zu melden. Trenne nur eine Verbindung und lass alle Knoten laufen.
 
@@ -128,7 +128,7 @@ texts:
       2. Entscheide, welche Verbindung du trennst. Ein Server muss die App weiter scrapen können.
       3. Klick mit der rechten Maustaste auf diese Verbindung und wähle *Trennen*.
 
-      Der Schritt ist bestanden, wenn `up` im Speicher 25 Sekunden lang 0 war. Das ist länger als das Failover-Timeout.
+      Der Schritt ist bestanden, wenn die Zeitreihe `up` im Speicher 25 Sekunden lang 0 war. Das ist länger als das Failover-Timeout.
   - en: The app as the store sees it
     de: Die App aus Sicht des Speichers
   - en: The store says “down” for 25 seconds

@@ -120,7 +120,7 @@ texts:
       2. Decide which link to cut. One server must still be able to scrape the app.
       3. Right-click that link and choose *Cut*.
 
-      The step passes when `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
+      The step passes when the series `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
     fr: |-
       Amenez le stockage à déclarer en panne l'app, qui est saine. Ne coupez qu'une liaison, et laissez tous les nœuds en marche.
 
@@ -128,7 +128,7 @@ texts:
       2. Décidez quelle liaison couper. Un serveur doit encore pouvoir collecter l'app.
       3. Faites un clic droit sur cette liaison et choisissez *Couper*.
 
-      L'étape est réussie quand `up` vaut 0 dans le stockage depuis 25 secondes. C'est plus long que le délai de bascule.
+      L'étape est réussie quand la série `up` vaut 0 dans le stockage depuis 25 secondes. C'est plus long que le délai de bascule.
   - en: The app as the store sees it
     fr: L'app vue par le stockage
   - en: The store says “down” for 25 seconds

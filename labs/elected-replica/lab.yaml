@@ -226,7 +226,7 @@ steps:
       2. Decide which link to cut. One server must still be able to scrape the app.
       3. Right-click that link and choose *Cut*.
 
-      The step passes when `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
+      The step passes when the series `up` in the store has been 0 for 25 seconds. That is longer than the failover timeout.
     takeaway: A replica can stay elected even while its scrapes fail.
     kind: do
     production: promtool query instant http://prometheus-1:9090 up

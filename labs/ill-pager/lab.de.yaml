@@ -119,12 +119,14 @@ texts:
     de: Die Alertmanager länger warten lassen
   - en: Both Alertmanagers wait long enough
     de: Beide Alertmanager warten lang genug
-  - en: Both Alertmanagers use the new value and are connected again.
-    de: Beide Alertmanager benutzen den neuen Wert und sind wieder verbunden.
+  - en: Both Alertmanagers wait long enough, and are connected again.
+    de: Beide Alertmanager warten lange genug und sind wieder verbunden.
   - en: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
     de: Im Betrieb kannst du einen Empfänger oft nicht schneller machen. Setz answer.delay des Webhooks auf {{slow}} und ändere stattdessen die Alertmanager.
   - en: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
     de: Du hast „Neu laden“ gedrückt. Das liest Dateien, aber keine Flags. Ein geändertes Flag braucht „Neu starten“.
+  - en: A peer timeout this long delays every notification after a crash. Try {{enough}} on both, and press “Restart”.
+    de: Ein so langer Peer-Timeout verzögert nach einem Absturz jede Benachrichtigung. Probiere {{enough}} auf beiden und klick auf „Neu starten“.
   - en: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
     de: alertmanager-2 wartet weiterhin nur {{turn_time}}. Von ihm kam das Duplikat, also ändere ihn auch.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.

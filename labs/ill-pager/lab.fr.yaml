@@ -119,12 +119,14 @@ texts:
     fr: Faire attendre les Alertmanagers plus longtemps
   - en: Both Alertmanagers wait long enough
     fr: Les deux Alertmanagers attendent assez longtemps
-  - en: Both Alertmanagers use the new value and are connected again.
-    fr: Les deux Alertmanagers utilisent la nouvelle valeur et sont de nouveau reliés.
+  - en: Both Alertmanagers wait long enough, and are connected again.
+    fr: Les deux Alertmanagers attendent assez longtemps et sont de nouveau reliés.
   - en: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
     fr: En production, il est souvent impossible d'accélérer un destinataire. Mettez answer.delay du webhook à {{slow}}, et modifiez plutôt les Alertmanagers.
   - en: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
     fr: Vous avez cliqué sur « Recharger », qui lit les fichiers mais pas les options. Une option modifiée demande « Redémarrer ».
+  - en: A peer timeout this long delays every notification after a crash. Try {{enough}} on both, and press “Restart”.
+    fr: Un « peer timeout » aussi long retarde chaque notification après un plantage. Essayez {{enough}} sur les deux, et cliquez sur « Redémarrer ».
   - en: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
     fr: alertmanager-2 n'attend toujours que {{turn_time}}. C'est lui qui a envoyé le doublon, modifiez-le donc aussi.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.

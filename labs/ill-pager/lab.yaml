@@ -271,10 +271,14 @@ steps:
         points: 10
         all:
           - config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}, in_use: true}
+          - not: &tooLong
+              any:
+                - config: {at: alertmanager-1, flag: cluster.peer-timeout, at_least: {workshop: 2m, classroom: 1m}}
+                - config: {at: alertmanager-2, flag: cluster.peer-timeout, at_least: {workshop: 2m, classroom: 1m}}
           - config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}}
           - am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2, status: ready}
         eventually: {within: 30m}
-        pass: Both Alertmanagers use the new value and are connected again.
+        pass: Both Alertmanagers wait long enough, and are connected again.
         fail:
           - when: {not: {config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}}}}
             say: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
@@ -283,10 +287,14 @@ steps:
                 - all: [{event: {kind: config.reloaded, at: alertmanager-1}}, {not: {event: {kind: node.started, at: alertmanager-1}}}]
                 - all: [{event: {kind: config.reloaded, at: alertmanager-2}}, {not: {event: {kind: node.started, at: alertmanager-2}}}]
             say: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
+          - when: *tooLong
+            say: A peer timeout this long delays every notification after a crash. Try {{enough}} on both, and press “Restart”.
           - when: {all: [{event: {kind: flags.changed, at: alertmanager-1}}, {config: {at: alertmanager-2, flag: cluster.peer-timeout, has: "={{turn}}"}}]}
             say: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
+            progress: true
           - when: {all: [{event: {kind: flags.changed, at: alertmanager-2}}, {config: {at: alertmanager-1, flag: cluster.peer-timeout, has: "={{turn}}"}}]}
             say: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
+            progress: true
           - when: {not: {config: {at: alertmanager-1, flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}}}}
             say: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and press “Restart”.
           - when: {not: {config: {at: alertmanager-2, flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}}}}
@@ -294,6 +302,7 @@ steps:
           - when: {not: {config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer-timeout, in_use: true}}}
             say: You changed the flag, but the program still runs with the old value. Press “Restart”.
           - say: The Alertmanagers are not connected yet.
+            progress: true
       - id: survives
         title: A copy of your cluster survives failures
         points: 0

@@ -15,8 +15,8 @@ texts:
     de: Die Platte von alertmanager-2 ist jetzt leer. alertmanager-1 hat die Silence noch im Speicher.
   - en: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
     de: alertmanager-2 startet mit einer leeren Platte und bekommt alle Silences von alertmanager-1.
-  - en: The Alertmanager has crashed. Its disk is undamaged.
-    de: Der Alertmanager ist abgestürzt. Seine Platte ist unbeschädigt.
+  - en: A kill is a crash. It does not damage the disk.
+    de: Ein Kill ist ein Absturz. Er beschädigt die Platte nicht.
   - en: Silence an old alert
     de: Einen alten Alarm stummschalten
   - en: Both Alertmanagers have the silence
@@ -191,8 +191,8 @@ texts:
     de: Eine exportierte Datei bewahrt deine Silences außerhalb des Clusters auf.
   - en: After a crash of both, the cluster has only what is on its disks.
     de: Nach einem Absturz beider hat das Cluster nur noch, was auf seinen Platten liegt.
-  - en: Gossip cannot save a silence when all Alertmanagers crash together.
-    de: Gossip kann eine Silence nicht retten, wenn alle Alertmanager zugleich abstürzen.
+  - en: If all Alertmanagers crash together, silences newer than their snapshots are lost.
+    de: Stürzen alle Alertmanager zugleich ab, sind Silences verloren, die neuer als ihre Snapshots sind.
   - en: One import restores a silence. Gossip brings it to the other Alertmanager.
     de: Ein Import stellt eine Silence wieder her. Gossip bringt sie zum anderen Alertmanager.
   - en: A new silence reaches the disk only with the next snapshot.

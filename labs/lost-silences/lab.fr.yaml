@@ -15,8 +15,8 @@ texts:
     fr: Le disque d'alertmanager-2 est vide maintenant. alertmanager-1 a encore le silence en mémoire.
   - en: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
     fr: alertmanager-2 démarre avec un disque vide et reçoit tous les silences d'alertmanager-1.
-  - en: The Alertmanager has crashed. Its disk is undamaged.
-    fr: L'Alertmanager a planté. Son disque est intact.
+  - en: A kill is a crash. It does not damage the disk.
+    fr: Tuer un processus, c'est le faire planter. Son disque reste intact.
   - en: Silence an old alert
     fr: Mettre une vieille alerte en silence
   - en: Both Alertmanagers have the silence
@@ -191,8 +191,8 @@ texts:
     fr: Un fichier exporté garde vos silences en dehors du cluster.
   - en: After a crash of both, the cluster has only what is on its disks.
     fr: Après un plantage des deux, le cluster n'a plus que ce qui est sur ses disques.
-  - en: Gossip cannot save a silence when all Alertmanagers crash together.
-    fr: Le gossip ne peut pas sauver un silence si tous les Alertmanagers plantent ensemble.
+  - en: If all Alertmanagers crash together, silences newer than their snapshots are lost.
+    fr: Si tous les Alertmanagers plantent ensemble, les silences plus récents que leurs instantanés sont perdus.
   - en: One import restores a silence. Gossip brings it to the other Alertmanager.
     fr: Un seul import restaure un silence. Le gossip l'apporte à l'autre Alertmanager.
   - en: A new silence reaches the disk only with the next snapshot.

@@ -79,7 +79,7 @@ narration:
     say: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
     demo: false
   - on: {kind: node.killed, node_kind: alertmanager}
-    say: The Alertmanager has crashed. Its disk is undamaged.
+    say: A kill is a crash. It does not damage the disk.
     demo: false
 
 steps:
@@ -275,7 +275,7 @@ steps:
     page: silences
     title: Start both again
     text: Start both Alertmanagers, and open their *Silences*. Then watch the webhook.
-    takeaway: Gossip cannot save a silence when all Alertmanagers crash together.
+    takeaway: If all Alertmanagers crash together, silences newer than their snapshots are lost.
     kind: do
     anchor: {kind: node.started, node_kind: alertmanager}
     solve:

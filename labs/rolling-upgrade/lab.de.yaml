@@ -99,8 +99,8 @@ texts:
     de: alertmanager-2 sicher neu starten
   - en: alertmanager-2 waits long enough
     de: alertmanager-2 wartet lange genug
-  - en: It notifies only after every rule has sent its alerts again.
-    de: Er benachrichtigt erst, wenn die Alarme aller Regeln wieder da sind.
+  - en: The Alertmanager notifies only after every rule has sent its alerts again.
+    de: Der Alertmanager benachrichtigt erst, wenn die Alarme aller Regeln wieder da sind.
   - en: The flag is set, but alertmanager-2 is still running without it. Press “Restart”.
     de: Das Flag ist gesetzt, aber alertmanager-2 läuft noch ohne. Drücke „Neu starten“.
   - en: The delay is too short. AppDown comes only every {{slow}}, so the delay has to be longer.

@@ -99,8 +99,8 @@ texts:
     fr: Redémarrer alertmanager-2 sans risque
   - en: alertmanager-2 waits long enough
     fr: alertmanager-2 attend assez longtemps
-  - en: It notifies only after every rule has sent its alerts again.
-    fr: Il ne notifie qu'après avoir reçu de nouveau les alertes de toutes les règles.
+  - en: The Alertmanager notifies only after every rule has sent its alerts again.
+    fr: L'Alertmanager ne notifie qu'après avoir reçu de nouveau les alertes de toutes les règles.
   - en: The flag is set, but alertmanager-2 is still running without it. Press “Restart”.
     fr: L'option est écrite, mais alertmanager-2 tourne encore sans elle. Appuyez sur « Redémarrer ».
   - en: The delay is too short. AppDown comes only every {{slow}}, so the delay has to be longer.

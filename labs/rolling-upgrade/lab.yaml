@@ -285,7 +285,7 @@ steps:
         points: 10
         config: {at: alertmanager-2, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}, in_use: true}
         eventually: {within: 15m}
-        pass: It notifies only after every rule has sent its alerts again.
+        pass: The Alertmanager notifies only after every rule has sent its alerts again.
         fail:
           - when: {config: {at: alertmanager-2, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}
             say: The flag is set, but alertmanager-2 is still running without it. Press “Restart”.

@@ -79,8 +79,8 @@ texts:
     de: Die Verbindung zwischen den beiden Alertmanagern muss getrennt bleiben, und beide müssen laufen.
   - en: Stop the other app
     de: Die andere App stoppen
-  - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
-    de: Die Verbindung ist noch getrennt, aber jetzt wissen es beide Alertmanager. Stoppe **app-2** und vergleiche, wann die Benachrichtigungen ankommen.
+  - en: The link is still cut, but now each Alertmanager considers its peer dead. Stop **app-2** and compare when the notifications arrive.
+    de: Die Verbindung ist noch getrennt, aber jetzt hält jeder Alertmanager seinen Peer für tot. Stoppe **app-2** und vergleiche, wann die Benachrichtigungen ankommen.
   - en: Once the split is noticed, both Alertmanagers notify at the same time.
     de: Ist die Trennung bemerkt, benachrichtigen beide Alertmanager gleichzeitig.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.

@@ -79,8 +79,8 @@ texts:
     fr: La liaison entre les deux Alertmanagers doit rester coupée, et les deux doivent fonctionner.
   - en: Stop the other app
     fr: Arrêter l'autre app
-  - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
-    fr: La liaison est toujours coupée, mais les deux Alertmanagers le savent maintenant. Arrêtez **app-2** et comparez l'heure d'arrivée des notifications.
+  - en: The link is still cut, but now each Alertmanager considers its peer dead. Stop **app-2** and compare when the notifications arrive.
+    fr: La liaison est toujours coupée, mais chaque Alertmanager croit maintenant son pair mort. Arrêtez **app-2** et comparez l'heure d'arrivée des notifications.
   - en: Once the split is noticed, both Alertmanagers notify at the same time.
     fr: Une fois la coupure remarquée, les deux Alertmanagers notifient en même temps.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.

@@ -176,7 +176,7 @@ steps:
 
   - id: noticed
     title: Stop the other app
-    text: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
+    text: The link is still cut, but now each Alertmanager considers its peer dead. Stop **app-2** and compare when the notifications arrive.
     takeaway: Once the split is noticed, both Alertmanagers notify at the same time.
     kind: do
     anchor: {kind: node.stopped, at: app-2}

@@ -65,8 +65,8 @@ texts:
     de: Beide Alertmanager haben die erste Benachrichtigung geschickt. Klick auf „Schritt wiederholen“.
   - en: A notification names both apps
     de: Eine Benachrichtigung nennt beide Apps
-  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
-    de: Sie kam {{elapsed}} nach der ersten an. Eine Gruppe, die schon benachrichtigt hat, meldet einen neuen Alarm erst beim nächsten Flush.
+  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at the next flush after that alert arrives.
+    de: Sie kam {{elapsed}} nach der ersten an. Eine Gruppe, die schon benachrichtigt hat, meldet einen neuen Alarm erst beim ersten Flush nach dessen Eintreffen.
   - en: app-2 is still running. Stop it.
     de: app-2 läuft noch. Stopp sie.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.

@@ -65,8 +65,8 @@ texts:
     fr: Les deux Alertmanagers ont envoyé la première notification. Cliquez sur « Recommencer cette étape ».
   - en: A notification names both apps
     fr: Une notification nomme les deux applications
-  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
-    fr: Elle est arrivée {{elapsed}} après la première. Un groupe qui a déjà notifié ne signale une nouvelle alerte qu'à son prochain flush.
+  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at the next flush after that alert arrives.
+    fr: Elle est arrivée {{elapsed}} après la première. Un groupe qui a déjà notifié ne signale une nouvelle alerte qu'au premier flush après son arrivée.
   - en: app-2 is still running. Stop it.
     fr: app-2 tourne encore. Arrêtez-la.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.

@@ -156,7 +156,7 @@ steps:
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: new_alerts_in_group}
         eventually: {within: 15m}
-        pass: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
+        pass: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at the next flush after that alert arrives.
         fail:
           - when: {node: {name: app-2, state: running}}
             say: app-2 is still running. Stop it.

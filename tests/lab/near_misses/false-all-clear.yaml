@@ -31,3 +31,9 @@
   do: [{restart: prometheus-1}, {wait: 1s}, {stop: prometheus-1}]
   for: 25s
   not: [c5]
+- step: again
+  name: the second server has only just restarted
+  do: [{restart: prometheus-2}, {wait: 1s}, {restart: prometheus-1}]
+  for: 3s
+  not: [c5]
+  says: The alert of prometheus-2 was not firing all the time

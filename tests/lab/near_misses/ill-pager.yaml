@@ -36,3 +36,14 @@
   for: 3s
   not: [c4]
   says: A changed flag needs “Restart”
+- step: repair
+  name: the Alertmanager at position 0 waits for minutes
+  do:
+    - args.set: {node: alertmanager-1, args: {cluster.peer-timeout: 5m}}
+    - restart: alertmanager-1
+    - wait: 5s
+    - args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 4s}}
+    - restart: alertmanager-2
+  for: 10s
+  not: [c4]
+  says: A peer timeout this long
