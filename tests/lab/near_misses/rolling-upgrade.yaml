@@ -92,4 +92,5 @@
     - args.set: {node: alertmanager-1, args: {dispatch.start-delay: 2s}}
     - restart: alertmanager-1
   for: 5s
+  not: [still-survives]
   says: Without a delay that is long enough
