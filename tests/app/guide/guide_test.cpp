@@ -1,9 +1,8 @@
 // Tests GuidePanel in isolation with synthetic states: finished steps, feedback on answers, and confirmation before
 // points are lost. Also saves screenshots for review.
 
+#include "app/guide/sample_guide.h"
 #include "app/painted_texts.h"
-#include "app/sample_snapshot.h"
-#include "app/screenshots.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/choice_button.h"
@@ -18,7 +17,6 @@
 #include "support/registry.h"
 
 #include <QApplication>
-#include <QCursor>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
@@ -28,193 +26,11 @@
 
 using namespace halab;
 using namespace halab::app;
+using namespace halab::test::guide;
 using namespace std::chrono_literals;
 
 class GuideTest : public QObject {
     Q_OBJECT
-
-    static lab::CheckView makeCheck(
-        const char* title, lab::ExerciseVerdict verdict, double elapsed, int points, const char* text)
-    {
-        lab::CheckView out;
-        out.id = out.title = title;
-        out.verdict = verdict;
-        out.elapsed = Duration(std::int64_t(elapsed * 1e9));
-        out.windowTo = 10s;
-        out.points = points;
-        out.earned = verdict == lab::ExerciseVerdict::Pass ? points : 0;
-        out.text = text;
-        return out;
-    }
-
-    static lab::StepView makeStep(
-        const char* id, const char* title, const char* kind, lab::StepState state, std::vector<lab::CheckView> checks)
-    {
-        lab::StepView out;
-        out.id = id;
-        out.title = title;
-        out.kind = lab::stepKindNamed(kind);
-        out.state = state;
-        out.text = "Two Alertmanagers had the alert, both were ready to send, one message came.";
-        out.checks = std::move(checks);
-        for (const auto& checkView : out.checks) {
-            out.points += checkView.points;
-            out.earned += checkView.earned;
-        }
-        return out;
-    }
-
-    static lab::StepView makePassedPredictionStep()
-    {
-        auto count = makeCheck("Notifications about it", lab::ExerciseVerdict::Pass, 0, 5, "Noted.");
-        count.questions.push_back({.id = "n",
-            .prompt = "How many?",
-            .choices = {},
-            .min = 0,
-            .max = 10,
-            .answer = "1",
-            .name = "Notifications about the stopped server",
-            .actualAnswer = "1"});
-        auto time = makeCheck("Seconds", lab::ExerciseVerdict::Pass, 0, 5, "Noted.");
-        const auto part = [](const char* text, const char* meaning, int tenths) {
-            return lab::LatencyPart{.text = text,
-                .colorRole = meaning,
-                .duration = tenths * 100ms,
-                .from = 1,
-                .to = 2,
-                .boundsText = "prometheus-2 has stopped → prometheus-1 finds it down"};
-        };
-        time.questions.push_back({.id = "s",
-            .prompt = "After how many seconds?",
-            .choices = {},
-            .min = 0,
-            .max = 600,
-            .answer = "3",
-            .name = "Seconds until the first",
-            .actualAnswer = "6.7",
-            .isTime = true,
-            .latencyParts = {part("scrape fails", "scrape", 5), part("rules look", "pending", 2),
-                part("the rule holds", "alert", 40), part("the group waits", "notification", 20)}});
-        return makeStep("predict", "Predict", "predict", lab::StepState::Passed, {count, time});
-    }
-
-    static lab::StepView makePassedStopStep()
-    {
-        using lab::ExerciseVerdict;
-        auto out = makeStep("stop", "Stop one Prometheus", "do", lab::StepState::Passed,
-            {makeCheck("The survivor sees it down", ExerciseVerdict::Pass, 0.48, 5,
-                 "up went to 0 after 480 ms, on prometheus-1."),
-                makeCheck("The alert fires", ExerciseVerdict::Pass, 4.7, 15, "It fires 4.7 s after the stop."),
-                makeCheck("One notification arrives", ExerciseVerdict::Pass, 6.7, 20,
-                    "One notification, 6.7 s after the stop, sent by alertmanager-1.")});
-        out.mistakes = {
-            {.answer = {}, .message = "This exercise is about Prometheus. Please let both Alertmanagers run."}};
-        return out;
-    }
-
-    /// Returns a current step whose question was answered with `answer`. Non-empty `feedback` marks the answer as
-    /// wrong.
-    static lab::StepView makeQuestionStep(const char* answer, const char* feedback)
-    {
-        auto why = makeCheck("Why it kept quiet",
-            *feedback ? lab::ExerciseVerdict::Fail : lab::ExerciseVerdict::Unknown, 0, 5, feedback);
-        why.windowTo = {};
-        why.questions.push_back({.id = "why",
-            .prompt = "Why did the other Alertmanager not send?",
-            .choices = {"it never got the alert", "its peer's log entry said it was done",
-                "it could not reach the webhook", "the alert was silenced"},
-            .answer = answer,
-            .name = "Why it kept quiet",
-            .feedback = feedback});
-        auto guard =
-            makeCheck("It sent nothing, and no second one follows", lab::ExerciseVerdict::Unknown, 4.3, 10, "");
-        guard.running = guard.mustHoldThroughout = true;
-        guard.windowTo = 5s;
-        guard.remaining = 700ms;
-        guard.progress = 0.86;
-        auto out = makeStep("one", "Exactly one, and why", "explain", lab::StepState::Current,
-            {makeCheck("The other decided not to send", lab::ExerciseVerdict::Pass, 3, 5, ""), why, guard});
-        out.hints = {{.text = "The quiet one is alertmanager-2.", .cost = 5, .available = true, .shown = false},
-            {.text = "Read its last decision.", .cost = 5, .available = true, .shown = false}};
-        return out;
-    }
-
-    static lab::GuideView makeGuide(std::vector<lab::StepView> steps, int current)
-    {
-        lab::GuideView out;
-        out.labId = "made-up";
-        out.steps = std::move(steps);
-        out.currentStep = current;
-        out.ready = true;
-        for (const auto& stepView : out.steps)
-            out.score += stepView.earned;
-        return out;
-    }
-    // Returns a four-step guide at its third step, which is makeQuestionStep(answer, feedback).
-    static lab::GuideView guideAtQuestion(const char* answer = "", const char* feedback = "")
-    {
-        return makeGuide({makePassedPredictionStep(), makePassedStopStep(), makeQuestionStep(answer, feedback),
-                             makeStep("back", "Bring it back", "do", lab::StepState::Waiting,
-                                 {makeCheck("One resolved message", lab::ExerciseVerdict::Unknown, 0, 5, "")})},
-            2);
-    }
-
-    /// Returns the sample guide with the step at index `current` active. 4 means finished.
-    static lab::GuideView guideAtStep(int current)
-    {
-        auto out = guideAtQuestion();
-        for (int i = 0; i < int(out.steps.size()); ++i)
-            out.steps[std::size_t(i)].state = i < current ? lab::StepState::Passed
-                : i == current                            ? lab::StepState::Current
-                                                          : lab::StepState::Waiting;
-        out.finished = current == int(out.steps.size());
-        out.currentStep = out.finished ? -1 : current;
-        return out;
-    }
-
-    /// A GuidePanel shown as the active window.
-    struct PanelFixture {
-        explicit PanelFixture(QSize size = {316, 760})
-        {
-            Theme::instance().apply(Theme::Mode::Light);
-            panel.resize(size);
-            panel.QWidget::show();
-            [this] { QVERIFY(QTest::qWaitForWindowActive(&panel)); }();
-        }
-        void show(const lab::GuideView& guide)
-        {
-            panel.show(guide);
-            test::waitForStableLayout();
-        }
-        /// Returns the first visible child with this object name, or nullptr.
-        template <class T> T* find(const char* name) const
-        {
-            const auto candidates = panel.findChildren<T*>(QLatin1String(name));
-            for (auto* widget : candidates)
-                if (widget->isVisible())
-                    return widget;
-            return nullptr;
-        }
-        /// Saves screenshots of the panel in the light and dark themes.
-        void saveScreenshots(const char* name)
-        {
-            for (const auto mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
-                Theme::instance().apply(mode);
-                test::saveScreenshot(panel,
-                    QStringLiteral("guide-%1-%2")
-                        .arg(QLatin1String(name),
-                            mode == Theme::Mode::Light ? QStringLiteral("light") : QStringLiteral("dark")));
-            }
-            Theme::instance().apply(Theme::Mode::Light);
-        }
-        bool isInView(QWidget* widget) const
-        {
-            const auto* view = panel.findChild<QScrollArea*>()->viewport();
-            return view->rect().contains(QRect(widget->mapTo(view, QPoint()), widget->size()));
-        }
-
-        GuidePanel panel;
-    };
 
 private Q_SLOTS:
     void messageOfPassedCheckReplacesBareTime()
@@ -253,6 +69,7 @@ private Q_SLOTS:
         QTest::newRow("an older lab") << ""
                                       << "Stop one Prometheus";
     }
+
     void finishedStepLeadsWithItsLesson()
     {
         QFETCH(QString, takeaway);
@@ -298,6 +115,7 @@ private Q_SLOTS:
         QTest::newRow("the student has an hour") << 3600 << false;
         QTest::newRow("no time limit") << 0 << false;
     }
+
     void hourglassMeansWaitingForServers()
     {
         QFETCH(const int, windowSeconds);
@@ -307,23 +125,6 @@ private Q_SLOTS:
         CheckRow row(nullptr);
         row.show(check);
         QTEST(row.findChild<RowMark*>()->mark() == CardRow::Mark::Current, "hasHourglass");
-    }
-
-    void resultHasLessonsThenScoreThenOneButton()
-    {
-        PanelFixture window({316, 860});
-        auto done = guideAtStep(4);
-        done.finishText = "The two Prometheus servers share nothing.";
-        window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
-        window.show(done);
-        QList<int> tops;
-        for (const char* name : {"finishHeading", "finishScore", "finishNext", "finishHome"})
-            tops << window.find<QWidget>(name)->mapTo(&window.panel, QPoint()).y();
-        QVERIFY(std::ranges::is_sorted(tops));
-        for (const auto* button : window.panel.findChildren<QPushButton*>())
-            if (button->isVisible())
-                QCOMPARE(
-                    button->property("kind").toString(), button->objectName() == u"finishNext" ? "primary" : "link");
     }
 
     void reopensFinishedSteps()
@@ -491,65 +292,6 @@ private Q_SLOTS:
         QCOMPARE(test::findTextPaintProblems(view), QStringList());
     }
 
-    void resultListsLostPoints()
-    {
-        PanelFixture window({316, 860});
-        auto done = guideAtQuestion();
-        done.steps[2].state = done.steps[3].state = lab::StepState::Passed;
-        done.steps[2].checks[1].verdict = done.steps[2].checks[2].verdict = lab::ExerciseVerdict::Pass;
-        done.steps[2].checks[1].earned = 2;
-        done.steps[2].checks[1].wrongAnswers = 1;
-        done.steps[2].checks[2].earned = 10;
-        done.steps[2].earned = 17;
-        done.steps[3].solved = true;
-        done.steps[3].title = "Does it come back?";
-        done.steps[3].commands = {"Started prometheus-2."};
-        done.currentStep = -1;
-        done.hintCost = 5;
-        done.finished = true;
-        done.verdict = lab::ExerciseVerdict::Pass;
-        done.score = 82;
-        done.finishText = "The two Prometheus servers share nothing: each saw for itself, and the survivor told.";
-        window.show(done);
-        QVERIFY(!window.find<QPushButton>("finishNext"));
-        window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
-        QSignalSpy next(&window.panel, &GuidePanel::nextExerciseRequested);
-        QVERIFY(window.find<QPushButton>("finishNext"));
-        QCOMPARE(window.find<WrapLabel>("losses")->text(),
-            QStringLiteral(
-                "−3  Why it kept quiet: right on the second try\n−5  Does it come back? (solved by the lab)\n"
-                "−5  hints"));
-        const auto* predictions = window.find<QWidget>("predictions");
-        QVERIFY(predictions && predictions->findChild<DurationBreakdownBar*>());
-        window.saveScreenshots("finish");
-        window.find<QPushButton>("finishNext")->click();
-        QCOMPARE(next.size(), 1);
-        Q_EMIT window.panel.stepBar()->stepClicked(3);
-        window.saveScreenshots("done-by-the-lab");
-    }
-
-    /// A finished step stays on screen until the student continues, even if later steps pass
-    /// meanwhile.
-    void defersResultUntilStepsAreRead()
-    {
-        PanelFixture window;
-        window.show(guideAtStep(1));
-        window.show(guideAtStep(2));
-        window.show(guideAtStep(4));
-        QVERIFY(window.find<StepCard>("step:stop") && !window.find<QPushButton>("finishHome"));
-        auto* next = window.find<QPushButton>("nextStep");
-        QVERIFY(next);
-        for (const char* step : {"step:one", "step:back"}) {
-            QCOMPARE(next->text(), QStringLiteral("Next step"));
-            next->click();
-            QVERIFY(window.find<StepCard>(step) && !window.find<QPushButton>("finishHome"));
-        }
-        QCOMPARE(next->text(), QStringLiteral("Show the result"));
-        next->click();
-        QTRY_VERIFY_WITH_TIMEOUT(window.find<QPushButton>("finishHome"), test::waitTimeoutMs);
-        QVERIFY(!window.find<StepCard>("step:back") && !next->isVisible());
-    }
-
     /// If two steps pass at once, the guide still shows each step in turn. This happens when the student does
     /// the next step's work before answering a question.
     void showsStepThatPassedImmediately()
@@ -665,47 +407,6 @@ private Q_SLOTS:
         guide.steps[3].mistakes = {{.answer = {}, .message = "This step needs it."}};
         window.show(guide);
         QVERIFY(window.find<StepCard>("step:back") && !window.find<StepCard>("step:one"));
-    }
-
-    void whatIfButtonKeepsHeightAfterThemeChange()
-    {
-        PanelFixture window({316, 860});
-        auto done = guideAtStep(4);
-        done.forks = {{.title = "The first Alertmanager crashes before it sends the notification",
-            .description = {},
-            .stepId = "stop"}};
-        window.show(done);
-        auto* fork = window.find<QPushButton>("fork:0");
-        QVERIFY(fork);
-        const auto hasFullHeight = [&] { return fork->height() >= fork->sizeHint().height(); };
-        QTRY_VERIFY_WITH_TIMEOUT(hasFullHeight(), test::waitTimeoutMs);
-        Theme::instance().apply(Theme::Mode::Dark);
-        test::waitForStableLayout();
-        QVERIFY(hasFullHeight());
-        Theme::instance().apply(Theme::Mode::Light);
-    }
-
-    /// The "next exercise" button ignores clicks for a moment if it appears under the pointer. That can happen just
-    /// after the student has clicked an answer.
-    void resultIgnoresClickRightAfterAppearing()
-    {
-        PanelFixture window({316, 860});
-        window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
-        window.show(guideAtStep(4));
-        auto* next = window.find<QPushButton>("finishNext");
-        QVERIFY(next);
-        QWidget* result = next->parentWidget()->parentWidget();
-        QCursor::setPos(next->mapToGlobal(next->rect().center()));
-        result->hide();
-        result->show();
-        QSignalSpy nextSpy(&window.panel, &GuidePanel::nextExerciseRequested);
-        QTest::mouseClick(next, Qt::LeftButton);
-        QCOMPARE(nextSpy.size(), 0);
-        const auto clickIsAccepted = [&] {
-            QTest::mouseClick(next, Qt::LeftButton);
-            return !nextSpy.isEmpty();
-        };
-        QVERIFY(test::waitFor(clickIsAccepted));
     }
 };
 
