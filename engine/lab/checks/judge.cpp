@@ -437,7 +437,10 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
         }
         if (!entry.when && sayWhoIsAway(evidence))
             return;
-        const bool applies = entry.when ? entry.when->evaluate(scope, evidence).truth == Truth::True : m_verdict == ExerciseVerdict::Fail;
+        bool applies = entry.when ? entry.when->evaluate(scope, evidence).truth == Truth::True : m_verdict == ExerciseVerdict::Fail;
+        // Before the step's event, the check has not counted or timed anything that the feedback could quote.
+        if (applies && entry.when && !m_anchor.set)
+            applies = fillPlaceholders(entry.say, m_facts, evidence).isComplete;
         if (applies && isKept(scope, evidence))
             return; // nothing has gone wrong that it could explain
         if (applies) {
@@ -463,7 +466,8 @@ CheckMessage Judge::textNow(Evidence& evidence) const
         m_check->predicate->evaluate(judge_detail::scopeOf(m_check->temporal, m_anchor), evidence).truth != Truth::True)
         return m_text;
     return kind == T::Always ? CheckMessage(I18n::tr("This is true again, but it was not true all the time. Press “Try this step again”."), true)
-                             : CheckMessage(I18n::tr("This is true now, but it came too late. Press “Try this step again”."), true);
+                             : CheckMessage(formatText(I18n::tr("This is true now, but it came too late. It was expected within %1. Press “Try this step again”."),
+                                   {formatHumanDuration(m_check->temporal.to + m_check->temporal.tolerance)}), true);
 }
 
 bool Judge::sayGeneralCause(const Evidence& evidence)
