@@ -5,6 +5,7 @@
 #include "common/lab_time.h"
 #include "common/node_state/event_fields.h"
 #include "common/plain_text.h"
+#include "explain/history/group_history.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -18,11 +19,30 @@ constexpr std::size_t alertsPerNodeMax = 200, statesPerAlertMax = 500, trackedGr
 
 Time expiryOf(const Event& event) { return event.at + boundedDuration(event, "valid_for"); }
 
+model::Labels labelsOf(const Event& event)
+{
+    const auto values = explain::parseGroupKey(':' + event.fieldText("labels")).values;
+    return model::Labels::from({values.begin(), values.end()});
+}
+
 } // namespace
 
 AlertHistory::State AlertHistory::State::asOf(Time moment) const
 {
     return moment < expiresAt ? *this : State{.at = expiresAt, .phase = Phase::Received, .isResolved = true};
+}
+
+AlertHistory::State AlertHistory::State::after(const std::optional<MuteChange>& change) const
+{
+    using enum Phase;
+    // A flush that is under way has already passed its silence stage.
+    const bool isBetweenFlushes = phase == Received || phase >= Sent;
+    if (!change || change->at <= at || isResolved || !isBetweenFlushes || change->isMuted == (phase == Silenced))
+        return *this;
+    State out = *this;
+    out.at = change->at;
+    out.phase = change->isMuted ? Silenced : Received;
+    return out;
 }
 
 void AlertHistory::append(Alert& alert, State state, Time at)
@@ -60,9 +80,7 @@ void AlertHistory::addAlertEvent(const Event& event)
     m_isComplete = m_alerts[event.node].size() <= alertsPerNodeMax &&
         (event.kind != kind::alertReceived || event.field("valid_for"));
     if (alert.states.empty()) {
-        alert = {.title = sanitizeLine(alertTitle(event)),
-            .labels = sanitizeLine(event.fieldText("labels")).remove(u'{').remove(u'}').split(QStringLiteral(", ")),
-            .states = {State{}}};
+        alert = {.title = sanitizeLine(alertTitle(event)), .labels = labelsOf(event), .states = {State{}}};
     }
     if (event.kind != kind::alertReceived) {
         const auto phase = event.kind == kind::alertPending ? Phase::Pending
@@ -89,7 +107,7 @@ void AlertHistory::extendValidity(const Event& event)
     const auto alert = node->second.find(event.fieldText("fingerprint"));
     if (alert == node->second.end())
         return;
-    if (auto& state = alert->second.states.back(); state.phase != Phase::Gone && !state.isResolved)
+    if (auto& state = alert->second.states.back(); state.phase != Phase::Gone && !state.asOf(event.at).isResolved)
         state.expiresAt = expiryOf(event);
 }
 
@@ -246,7 +264,8 @@ CardToken AlertHistory::describe(const State& state, Time moment)
     return idle();
 }
 
-std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment, Time stepStart, Time knownUntil) const
+std::vector<CardToken> AlertHistory::tokens(
+    const std::string& node, Time moment, Time stepStart, Time knownUntil, const FindMuteChange& findMuteChange) const
 {
     if (!m_alerts.contains(node))
         return {};
@@ -263,7 +282,7 @@ std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment
             auto& onset = onsets.try_emplace({alert.title, state.isResolved}, state.since).first->second;
             onset = std::min(onset, state.since);
             if (holder == node)
-                held.emplace_back(state, &alert);
+                held.emplace_back(findMuteChange ? state.after(findMuteChange(alert.labels)) : state, &alert);
         }
     const bool hasNewAlert = std::ranges::any_of(onsets, [&](const auto& entry) { return entry.second > stepStart; });
     const auto isOld = [&](const State& state, const Alert& alert) {
@@ -282,9 +301,11 @@ std::vector<CardToken> AlertHistory::tokens(const std::string& node, Time moment
         auto& token = out.emplace_back(describe(state, moment));
         token.title = alert->title;
         for (const auto& [otherState, other] : held) // show the label that tells two namesakes apart
-            for (const auto& label : other->title == alert->title ? alert->labels : QStringList())
-                if (!other->labels.contains(label))
-                    token.title = alert->title.section(QStringLiteral(" · "), 0, 0) + QStringLiteral(" · ") + label;
+            for (const auto& [name, value] : other->title == alert->title ? alert->labels : model::Labels())
+                if (other->labels.get(name) != value)
+                    token.title = QStringLiteral("%1 · %2=\"%3\"")
+                                      .arg(alert->title.section(QStringLiteral(" · "), 0, 0), sanitizeLine(name),
+                                          sanitizeLine(value));
     }
     return out;
 }

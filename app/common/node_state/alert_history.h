@@ -2,10 +2,12 @@
 
 #include "common/node_state/topology_state.h"
 #include "exercise/snapshot.h"
+#include "model/labels.h"
 
 #include <QCoreApplication>
 
 #include <deque>
+#include <functional>
 #include <map>
 
 namespace halab::app {
@@ -16,14 +18,17 @@ class AlertHistory {
     Q_DECLARE_TR_FUNCTIONS(AlertHistory)
 
 public:
+    /// A callback that returns how the node's silences last changed for an alert with these labels, if they did.
+    using FindMuteChange = std::function<std::optional<MuteChange>(const model::Labels&)>;
+
     void add(const Event& event);
     /// Returns false if the trace cannot tell: it is from release 1.1, or has more alerts than its events list.
     bool isComplete() const { return m_isComplete; }
     /// Returns the alerts of `node` at `moment`, most recent first. Resolved alerts are listed until the step ends in
     /// which they resolved. `stepStart` is the start of the current step. No alert expires after `knownUntil`, because
     /// the event that renews it may still come.
-    std::vector<CardToken> tokens(
-        const std::string& node, Time moment, Time stepStart, Time knownUntil = Time::max()) const;
+    std::vector<CardToken> tokens(const std::string& node, Time moment, Time stepStart, Time knownUntil = Time::max(),
+        const FindMuteChange& findMuteChange = {}) const;
 
 private:
     enum class Phase {
@@ -56,11 +61,13 @@ private:
 
         /// Returns the state at the later time `moment`, which differs if the alert has expired by then.
         State asOf(Time moment) const;
+        /// Returns the state after `change`, which differs if a silence has begun or ended since the last flush.
+        State after(const std::optional<MuteChange>& change) const;
         bool operator==(const State&) const = default;
     };
     struct Alert {
         QString title;
-        QStringList labels;
+        model::Labels labels;
         std::deque<State> states;
     };
     /// The alerts that a flush or a notification included.

@@ -1,5 +1,6 @@
 #include "common/node_state/gossip_history.h"
 
+#include "alertmanager/config/matcher_parser.h"
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
@@ -108,7 +109,9 @@ void GossipHistory::addSilence(const Event& event)
                 .peer = event.fieldText("from"),
                 .at = event.at},
             .starts = event.fieldText("state") == "pending" ? parseTimeField(event, "starts", zeroTime) : zeroTime,
-            .ends = isExpired ? event.at : parseTimeField(event, "ends", Time::max())});
+            .ends = isExpired ? event.at : parseTimeField(event, "ends", Time::max()),
+            .matchers =
+                alertmanager::parseMatchers(event.fieldText("matchers")).value_or(std::vector<model::Matcher>())});
 }
 
 /// Records UDP gossip that a cut link drops. TCP traffic is delayed rather than lost.
@@ -183,6 +186,26 @@ StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) co
     if (moment - changes.front()->at >= recentHighlightDuration) // before that, the node's own count may be stale
         count = std::max(count, node.silencesActive);
     return {.newest = record, .otherCount = active == changes.end() ? count : count - 1, .isComplete = isResponding};
+}
+
+std::optional<MuteChange> GossipHistory::lastMuteChange(
+    const std::string& node, const model::Labels& labels, Time moment) const
+{
+    const auto member = m_members.find(node);
+    if (member == m_members.end())
+        return std::nullopt;
+    std::optional<Time> firstStart, lastEnd;
+    for (const auto* silence : latestChanges(member->second, member->second.silences, moment)) {
+        if (silence->starts > moment || silence->matchers.empty() || !model::matchesAll(silence->matchers, labels))
+            continue;
+        if (moment < silence->ends)
+            firstStart = std::min(firstStart.value_or(Time::max()), std::max(silence->starts, silence->at));
+        else
+            lastEnd = std::max(lastEnd.value_or(zeroTime), silence->ends);
+    }
+    if (firstStart)
+        return MuteChange{.at = *firstStart, .isMuted = true};
+    return lastEnd ? std::optional(MuteChange{.at = *lastEnd, .isMuted = false}) : std::nullopt;
 }
 
 std::optional<StoredRecord> GossipHistory::recentArrival(const std::string& node, bool isSilence, Time moment) const

@@ -6,6 +6,7 @@
 
 #include "common/node_state/topology_state.h"
 #include "exercise/cluster_view.h"
+#include "model/matcher.h"
 
 #include <deque>
 #include <map>
@@ -27,6 +28,9 @@ public:
     /// Summarizes a node's silences at the time `moment`: one silence to display, and the number of other active
     /// silences. The trace doesn't show every silence, so that number also takes `node.silencesActive` into account.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
+    /// Returns when the known silences of `node` that match `labels` last began or stopped to mute, up to `moment`.
+    /// Returns std::nullopt if no such silence has begun.
+    std::optional<MuteChange> lastMuteChange(const std::string& node, const model::Labels& labels, Time moment) const;
     /// Returns the latest silence or log entry of `node`, if it arrived by gossip less than gossipNoteDuration ago.
     std::optional<StoredRecord> recentArrival(const std::string& node, bool isSilence, Time moment) const;
     /// Returns one entry for each link direction that is cut at `moment` and has dropped gossip. The entry describes
@@ -43,6 +47,7 @@ private:
         StoredRecord record = {};
         /// The start and end of the period in which a silence is active. Unused for notification log entries.
         Time starts = zeroTime, ends = Time::max();
+        std::vector<model::Matcher> matchers = {}; ///< Of a silence. Empty if they cannot be parsed.
     };
     struct NodeStart {
         Time at = zeroTime;

@@ -144,8 +144,12 @@ void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) 
     const bool showsWrites =
         out.parts.evidence == lab::StepEvidence::Samples || out.parts.evidence == lab::StepEvidence::Charts;
     for (const auto& node : snapshot.nodes) {
-        auto tokens = knowsAlerts ? m_alerts.tokens(node.name, snapshot.now, out.stepStart, snapshot.eventsKnownUntil)
-                                  : std::vector<CardToken>();
+        const auto findMuteChange = [&](const model::Labels& labels) {
+            return m_gossip.lastMuteChange(node.name, labels, snapshot.now);
+        };
+        auto tokens = knowsAlerts
+            ? m_alerts.tokens(node.name, snapshot.now, out.stepStart, snapshot.eventsKnownUntil, findMuteChange)
+            : std::vector<CardToken>();
         // A request on a cut link gets no answer for a while, so the last answer would stay on the card.
         const bool isCutOff = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
             return link.layer == lab::LinkLayer::Write && link.from == node.name && link.cut;

@@ -90,7 +90,10 @@ QString StateText::recordSummary(const StoredRecords& records, bool isLog)
 
 QString StateText::logHeading() { return tr("Notification log"); }
 
-QString StateText::groupKeysHeading() { return tr("Group keys in its log"); }
+QString StateText::groupKeysHeading(const StoredRecords& log)
+{
+    return log.otherCount > 1 ? tr("Last 2 group keys, own in bold") : tr("Logged group keys, own in bold");
+}
 
 QString StateText::silencesHeading() { return tr("Silences"); }
 
@@ -228,7 +231,7 @@ QString StateText::accessibleDescription(const TopologyState& state, const lab::
         out << describeRecords(logHeading(), *card->log, noEntry(*card->log), state.labStartTime);
     if (card->log && card->log->newest && state.parts.groupKeys && !isProcessDown(node))
         out << QStringLiteral("%1: %2 %3")
-                   .arg(groupKeysHeading(), sanitizeLine(card->log->newest->groupKey),
+                   .arg(groupKeysHeading(*card->log), sanitizeLine(card->log->newest->groupKey),
                        sanitizeLine(card->log->previous.value_or(StoredRecord()).groupKey));
     if (card->copies)
         out << QStringLiteral("%1: %2").arg(silencesHeading(), silenceCopies(*card->copies).join(QStringLiteral(", ")));

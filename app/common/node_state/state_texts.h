@@ -24,7 +24,7 @@ public:
     static QString scrapesBy(const ScrapeCount& count);
 
     static QString logHeading();
-    static QString groupKeysHeading();
+    static QString groupKeysHeading(const StoredRecords& log);
     static QString silencesHeading();
     /// Returns the two rows that compare memory and disk, such as "1 in memory" and "0 in the snapshot on disk".
     static QStringList silenceCopies(const SilenceCopies& copies);

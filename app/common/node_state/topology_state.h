@@ -121,6 +121,12 @@ struct CardToken {
     bool operator==(const CardToken&) const = default;
 };
 
+/// The moment at which silences began or stopped to mute an alert.
+struct MuteChange {
+    Time at = zeroTime;
+    bool isMuted = false;
+};
+
 /// The number of an Alertmanager's active silences in its two places. A count may be NodeView::unknown.
 struct SilenceCopies {
     int inMemory = 0, onDisk = 0;

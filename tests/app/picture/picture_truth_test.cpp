@@ -90,7 +90,7 @@ class PictureTruthTest : public QObject {
         {"silence-sync", "^alertmanager-2 to alertmanager-1: silence for InstanceDown"},
         {"silence-sync", "^alertmanager-1 to alertmanager-2: end of the silence for InstanceDown"},
         {"name-each-other", "^alertmanager-3 to alertmanager-1: 3 joins failed"},
-        {"half-a-reload", "^alertmanager-2: .*Group keys in its log: .*job=.*\\{alertname=.AppDown.\\}"},
+        {"half-a-reload", "^alertmanager-2: .*group keys, own in bold: .*job=.*\\{alertname=.AppDown.\\}"},
         {"lost-silences", "^alertmanager-1: .*1 in memory, 0 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: .*0 in memory, 1 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: disk wiped$"},
@@ -144,6 +144,7 @@ private Q_SLOTS:
             for (int seed = first; seed < first + count; ++seed)
                 QTest::addRow("%s with mistakes %d", qPrintable(name), seed) << name << seed;
         }
+        QTest::newRow("feedback that counts, before the count begins") << "ill-pager" << 17;
     }
 
     void pictureMatchesTheNodes()
@@ -212,7 +213,10 @@ private Q_SLOTS:
         };
         test::CaptionClaims captions;
         QStringList problems;
+        bool hasAsked = false;
         test::playLab(name, onSnapshot, {}, askNodes, [&](lab::Session& session) {
+            if (!std::exchange(hasAsked, true)) // mistakes may end a challenge before its first event
+                askNodes(session);
             for (const auto& problem : captions.findProblems(session))
                 if (problems.filter(problem).isEmpty())
                     problems

@@ -208,12 +208,57 @@ private Q_SLOTS:
         QVERIFY(history.tokens("a", timeAt(61), timeAt(0)).at(0).isResolved);
     }
 
+    void lateMergeDoesNotReviveExpiredAlert()
+    {
+        const auto history =
+            buildHistory<AlertHistory>({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0),
+                withField(alertEvent(10, "a", kind::alertMerged), "valid_for", 0.0)});
+        QVERIFY(history.tokens("a", timeAt(9), timeAt(0)).at(0).isResolved);
+    }
+
     void alertDoesNotExpireWhileEventsAreHeldBack()
     {
         const auto history =
             buildHistory<AlertHistory>({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0)});
         QVERIFY(!history.tokens("a", timeAt(20), timeAt(0), timeAt(2)).at(0).isResolved);
         QVERIFY(history.tokens("a", timeAt(20), timeAt(0), timeAt(9)).at(0).isResolved);
+    }
+
+    void alertFollowsSilencesBetweenFlushes_data()
+    {
+        QTest::addColumn<QString>("matchers");
+        QTest::addColumn<int>("silencedAt"); // the silence lasts until second 20, and the group is flushed at 10
+        QTest::addColumn<QString>("decision");
+        QTest::addColumn<int>("moment");
+        QTest::addColumn<QString>("status");
+        const QString down = R"({alertname=~"Do.*"})";
+        QTest::newRow("before the silence") << down << 15 << reason::deduplicated << 14 << "stays quiet";
+        QTest::newRow("new silence") << down << 15 << reason::deduplicated << 16 << "silenced";
+        QTest::newRow("other alert") << R"({alertname="Up"})" << 15 << reason::deduplicated << 16 << "stays quiet";
+        QTest::newRow("decided after the silence") << down << 5 << reason::deduplicated << 16 << "stays quiet";
+        QTest::newRow("silence lasts") << down << 5 << reason::silenced << 19 << "silenced";
+        QTest::newRow("silence has ended") << down << 5 << reason::silenced << 21 << "waits for the next flush";
+    }
+    void alertFollowsSilencesBetweenFlushes()
+    {
+        QFETCH(const QString, matchers);
+        QFETCH(const int, silencedAt);
+        QFETCH(const QString, decision);
+        QFETCH(const int, moment);
+        const char* node = "alertmanager-1";
+        auto decided = groupEvent(10, node, kind::decision);
+        decided.reason = decision.toStdString();
+        StateHistory history;
+        history.add({withField(withField(alertEvent(0, node, kind::alertReceived), "valid_for", 60.0), "labels",
+                         std::string(R"({alertname="Down"})")),
+            makeEvent(silencedAt, node, kind::silenceCreated,
+                {{"id", "1"}, {"matchers", matchers.toStdString()}, {"state", "active"},
+                    {"ends", formatRfc3339Milli(timeAt(20))}}),
+            withField(groupEvent(10, node, kind::groupFlush), "fingerprints", std::string("1")), decided});
+        auto snapshot = *test::sampleSnapshot();
+        snapshot.runtime = "simulated";
+        snapshot.now = timeAt(moment);
+        QTEST(history.at(snapshot, {.phone = true}).tokens[node].at(0).status, "status");
     }
 
     void mergesConsecutiveDeliveryFailures()

@@ -160,7 +160,7 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
     const qreal recordsHeight = m.lineHeight + 2 + m.recordHeight;
     if (card.log && !isProcessDown(node) && card.log->newest && m_state.parts.groupKeys) {
         const auto previous = card.log->previous.value_or(StoredRecord());
-        paintTwoRows(takeRow(recordsHeight), StateText::groupKeysHeading(),
+        paintTwoRows(takeRow(recordsHeight), StateText::groupKeysHeading(*card.log),
             {sanitizeLine(card.log->newest->groupKey), sanitizeLine(previous.groupKey)},
             {card.log->newest->isLocal, previous.isLocal});
     } else if (card.log && !isProcessDown(node)) {
