@@ -63,6 +63,14 @@ bool changesCluster(const Event& event)
     return std::ranges::find(kinds, event.kind) != kinds.end();
 }
 
+/// Returns true if `event` reports that the student took down the node that `earlier` was about.
+bool takesDownNode(const Event& event, const Event& earlier)
+{
+    const bool goesDown =
+        event.kind == kind::nodeStopping || event.kind == kind::nodeKilled || event.kind == kind::nodePaused;
+    return goesDown && event.node == earlier.node && event.fieldText("by") == "student";
+}
+
 /// Returns true if a caption that began with `earlier` must end at `event`.
 bool outdatesCaption(const Event& event, const Event& earlier)
 {
@@ -71,7 +79,7 @@ bool outdatesCaption(const Event& event, const Event& earlier)
     // A step often passes because of the narrated event, which the student has not read about yet.
     constexpr std::chrono::milliseconds sameStepWindow{1500};
     const auto age = event.at - earlier.at;
-    return undoesCommand(event, earlier) || endsReportedState(event, earlier) ||
+    return undoesCommand(event, earlier) || endsReportedState(event, earlier) || takesDownNode(event, earlier) ||
         (changesCluster(event) && age > sameCommandWindow) || (event.kind == kind::stepStarted && age > sameStepWindow);
 }
 

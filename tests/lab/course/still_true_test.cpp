@@ -98,6 +98,17 @@ private Q_SLOTS:
         }
     }
 
+    /// While the lab is paused, a student can act at the very moment of the narrated event.
+    static void captionEndsWhenStudentKillsItsNodeAtOnce()
+    {
+        const auto session = openCourseLab("silence-sync");
+        QVERIFY(session && lt::advanceToStep(*session, "expire") && session->solveStep());
+        const auto isNarrated = [&] { return session->runner().view().narration.starts_with("alertmanager-2 knows"); };
+        QVERIFY(session->world().runUntil(isNarrated, 10s));
+        QVERIFY(lt::act(*session, "kill", "alertmanager-2"));
+        QVERIFY(!isNarrated());
+    }
+
     static void playButtonCompletesPartlyDoneStep()
     {
         const auto session = openCourseLab("three-ways-to-leave");
