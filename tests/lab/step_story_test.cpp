@@ -514,6 +514,14 @@ private Q_SLOTS:
             .reason = {},
             .text = {}});
         QCOMPARE(reader.blocks().back().text, std::string("start delay"));
+        reader.onEvent({.id = 2,
+            .at = halab::zeroTime + 5s,
+            .node = "am-1",
+            .kind = halab::kind::nodeKilled,
+            .fields = {},
+            .reason = {},
+            .text = {}});
+        QCOMPARE(reader.blocks().front().text, std::string("start delay"));
     }
 
     /// The app is not labelled as down while another of its ports responds.

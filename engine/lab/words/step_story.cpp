@@ -203,7 +203,8 @@ bool StoryBuilder::closeNodeBlocks(const Event& event)
         closeBlock(block, event.at);
         if (block->kind != StoryBlock::Kind::GroupWait)
             continue;
-        block->text = I18n::tr("group waited", "and how long");
+        if (!block->isStartDelay)
+            block->text = I18n::tr("group waited", "and how long");
         block->showsDuration = wasWaiting = true;
     }
     return wasWaiting;

@@ -60,7 +60,8 @@ void StoryBuilder::onGroupCreated(const Event& event)
     auto& block = openBlock(event, StoryBlock::Kind::GroupWait);
     block.subjectKey = groupReceiverKey(event);
     block.brief = I18n::tr("waits", "and how long");
-    if (event.field("start_delay"))
+    block.isStartDelay = event.field("start_delay") != nullptr;
+    if (block.isStartDelay)
         block.text = I18n::tr("start delay");
 }
 
@@ -70,8 +71,8 @@ void StoryBuilder::onGroupFlush(const Event& event)
     const auto about = groupReceiverKey(event);
     if (auto* wait = findOpenBlockStartedBy(group.created)) {
         closeBlock(wait, event.at);
-        wait->text =
-            group.created->field("start_delay") ? I18n::tr("start delay") : I18n::tr("group waits", "and how long");
+        if (!wait->isStartDelay)
+            wait->text = I18n::tr("group waits", "and how long");
         wait->showsDuration = true;
         wait->isShown = wait->to - wait->from >= shownGroupWaitMin;
     }

@@ -70,6 +70,7 @@ struct StoryBlock {
     /// or contradicts an earlier notification.
     Time originalAt = zeroTime;
     bool showsDuration = false; ///< True if the block's duration is appended to its text.
+    bool isStartDelay = false; ///< True for a GroupWait that --dispatch.start-delay has prolonged.
     bool isFailed = false; ///< True if this timeline entry shows a failed notification, a failed scrape or lost gossip.
     bool isResolved = false; ///< True for a resolved notification.
     bool isReminder = false; ///< True for a notification caused by repeat_interval, or a heartbeat.

@@ -83,6 +83,13 @@ class LaneLayoutTest : public QObject {
     }
 
 private Q_SLOTS:
+    void foldedAxisNamesEachTimeOnce()
+    {
+        TimeScale scale{.from = start, .to = start + 1s, .left = 0, .right = 400};
+        scale.points = {{.at = start, .x = 0}, {.at = start + 1ms, .x = 200}, {.at = scale.to, .x = 400}};
+        QCOMPARE(computeRulerMarks(scale, start, 50).size(), std::size_t{2});
+    }
+
     void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
 
     void prefersShortLabelToOneThatStartsBeforeItsMark()

@@ -71,9 +71,11 @@ QString laneTimeText(Time at, Time labStart)
 std::vector<RulerMark> computeRulerMarks(const TimeScale& scale, Time start, qreal distance)
 {
     std::vector<RulerMark> out;
-    for (const auto& point : scale.points)
-        if (out.empty() || point.x - out.back().x >= distance)
-            out.push_back({.x = point.x, .text = laneTimeText(point.at, start)});
+    for (const auto& point : scale.points) {
+        const auto text = laneTimeText(point.at, start);
+        if (out.empty() || (point.x - out.back().x >= distance && text != out.back().text))
+            out.push_back({.x = point.x, .text = text});
+    }
     if (!scale.points.empty() || isZero(start))
         return out;
     const double length = seconds(scale.to - scale.from);
