@@ -185,6 +185,20 @@ private Q_SLOTS:
         window.saveScreenshots("wrong-answer");
     }
 
+    void showsPraiseBelowRightAnswer()
+    {
+        PanelFixture window;
+        auto guide = guideAtQuestion("its peer's log entry said it was done");
+        auto& check = guide.steps[2].checks[1];
+        check.verdict = lab::ExerciseVerdict::Pass;
+        check.text = "Yes.";
+        window.show(guide);
+        const auto* message = window.find<WrapLabel>("told");
+        QVERIFY(message);
+        QVERIFY(window.find<ChoiceButton>("choice:its peer's log entry said it was done")->y() < message->y());
+        QVERIFY(message->y() < window.find<ChoiceButton>("choice:it could not reach the webhook")->y());
+    }
+
     void hintIsNotHighlightedWhileOnlyTimePasses()
     {
         PanelFixture window;

@@ -258,20 +258,39 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
     setLook(entry.message, "role", isGood ? QStringLiteral("muted") : QStringLiteral("error"));
     if (text.isEmpty())
         return;
-    if (entry.number)
+    if (entry.number) {
         Q_EMIT told(entry.message);
-    else // scrolling to it would move the choices
-        entry.message->setContentsMargins(feedbackIndent, 0, 0, feedbackBottomMargin);
+        return;
+    }
+    // The guide does not scroll to this message, because that would move the choices.
+    entry.message->setContentsMargins(feedbackIndent, 0, 0, feedbackBottomMargin);
+    if (isRight && !m_isPrediction && !question.requiresAllCorrect)
+        placeBelowChoice(entry, question.answer, entry.message);
+}
+
+/// Moves `label` directly below the button of `choice`. Does nothing if the question has no such choice.
+void QuestionBox::placeBelowChoice(const Entry& entry, const std::string& choice, QWidget* label)
+{
+    if (auto* button = entry.findButton(choice)) {
+        m_column->removeWidget(label);
+        m_column->insertWidget(m_column->indexOf(button) + 1, label);
+    }
+}
+
+ChoiceButton* QuestionBox::Entry::findButton(const std::string& choice) const
+{
+    const auto found = std::ranges::find(choices, choice, &std::pair<std::string, ChoiceButton*>::first);
+    return found == choices.end() ? nullptr : found->second;
 }
 
 /// Shows `text` directly below the wrong `choice`. It stays there, because removing it would move the choice that the
 /// student clicks next. Returns false if the question has no such choice.
 bool QuestionBox::showObjection(Entry& entry, const std::string& choice, const QString& text)
 {
-    const auto chosen = std::ranges::find(entry.choices, choice, &std::pair<std::string, ChoiceButton*>::first);
-    if (chosen == entry.choices.end() || text.isEmpty())
+    const auto* chosen = entry.findButton(choice);
+    if (!chosen || text.isEmpty())
         return false;
-    if (auto* shown = entry.objections.value(chosen->second)) {
+    if (auto* shown = entry.objections.value(chosen)) {
         shown->setText(text);
         return true;
     }
@@ -279,9 +298,9 @@ bool QuestionBox::showObjection(Entry& entry, const std::string& choice, const Q
     label->setProperty("role", "error");
     label->setContentsMargins(feedbackIndent, 0, 0, feedbackBottomMargin);
     label->setText(text);
-    m_column->insertWidget(m_column->indexOf(chosen->second) + 1, label);
+    placeBelowChoice(entry, choice, label);
     label->show();
-    entry.objections.insert(chosen->second, label);
+    entry.objections.insert(chosen, label);
     Q_EMIT told(label);
     return true;
 }

@@ -15,7 +15,7 @@ class ChoiceButton;
 class NumberField;
 class WrapLabel;
 
-/// The questions of a step. A choice is answered by choosing; numbers by "Answer" or Enter. The feedback on a wrong
+/// The questions of a step. A choice is answered by choosing; numbers by "Answer" or Enter. The feedback on a graded
 /// choice opens below that choice. Other feedback has its place below the question. A clicked choice never moves.
 class QuestionBox : public QWidget {
     Q_OBJECT
@@ -40,6 +40,9 @@ private:
         NumberField* number = nullptr;
         WrapLabel* message = nullptr;
         QHash<const ChoiceButton*, WrapLabel*> objections; ///< The feedback on each wrong choice so far.
+
+        /// Returns the button of `choice`, or nullptr if the question has no such choice.
+        ChoiceButton* findButton(const std::string& choice) const;
     };
 
     void separateFromNextQuestion(const Entry& entry);
@@ -49,6 +52,7 @@ private:
     void addMessage();
     void showMessage(Entry& entry, const lab::CheckView& check, const lab::GuideQuestionView& question);
     bool showObjection(Entry& entry, const std::string& choice, const QString& text);
+    void placeBelowChoice(const Entry& entry, const std::string& choice, QWidget* label);
     void answerNumbers();
 
     QVBoxLayout* m_column = nullptr;
