@@ -670,10 +670,6 @@
         <translation>ersetzt %1</translation>
     </message>
     <message>
-        <source>%1 of %2 peers · position %3</source>
-        <translation>%1 von %2 Peers · Position %3</translation>
-    </message>
-    <message>
         <source>nothing new</source>
         <translation>nichts Neues</translation>
     </message>
@@ -697,6 +693,14 @@
     <message>
         <source>did not start</source>
         <translation>nicht gestartet</translation>
+    </message>
+    <message>
+        <source>sees no peer · position %1</source>
+        <translation>sieht keinen Peer · Position %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 members · position %3</source>
+        <translation>%1 von %2 Mitgliedern · Position %3</translation>
     </message>
 </context>
 <context>
@@ -6569,10 +6573,6 @@
         <translation>Das stimmt jetzt wieder, aber es stimmte nicht die ganze Zeit. Klick auf „Schritt wiederholen“.</translation>
     </message>
     <message>
-        <source>This is true now, but it came too late. Press “Try this step again”.</source>
-        <translation>Das stimmt jetzt, aber es kam zu spät. Klick auf „Schritt wiederholen“.</translation>
-    </message>
-    <message>
         <source>%1 did not start</source>
         <translation>%1 ist nicht gestartet</translation>
     </message>
@@ -10617,6 +10617,10 @@
         <source>rest of the group wait</source>
         <translation>restliche Wartezeit der Gruppe</translation>
     </message>
+    <message>
+        <source>This is true now, but it came too late. It was expected within %1. Press “Try this step again”.</source>
+        <translation>Das stimmt jetzt, aber es kam zu spät. Erwartet war es innerhalb von %1. Klick auf „Schritt wiederholen“.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11640,10 +11644,6 @@
         <translation>Position %1 im Cluster</translation>
     </message>
     <message>
-        <source>sees %1 of %2 peers</source>
-        <translation>sieht %1 von %2 Peers</translation>
-    </message>
-    <message>
         <source>1 alert firing</source>
         <translation>1 Alarm firing</translation>
     </message>
@@ -11698,6 +11698,10 @@
     <message>
         <source>Configuration: %1</source>
         <translation>Konfiguration: %1</translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 members</source>
+        <translation>sieht %1 von %2 Mitgliedern</translation>
     </message>
 </context>
 <context>
@@ -12701,10 +12705,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>letzter Scrape gescheitert</translation>
     </message>
     <message>
-        <source>Group keys in its log</source>
-        <translation>Gruppenschlüssel im Protokoll</translation>
-    </message>
-    <message>
         <source>%1 in memory</source>
         <comment>a number of silences</comment>
         <translation>%1 im Speicher</translation>
@@ -12763,6 +12763,14 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>%1 on disk</source>
         <comment>a number of silences</comment>
         <translation>%1 auf Platte</translation>
+    </message>
+    <message>
+        <source>Last 2 group keys, own in bold</source>
+        <translation>Letzte 2 Schlüssel, eigene fett</translation>
+    </message>
+    <message>
+        <source>Logged group keys, own in bold</source>
+        <translation>Gruppenschlüssel, eigene fett</translation>
     </message>
 </context>
 <context>

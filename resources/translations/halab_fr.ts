@@ -670,10 +670,6 @@
         <translation>remplace %1</translation>
     </message>
     <message>
-        <source>%1 of %2 peers · position %3</source>
-        <translation>%1 pairs sur %2 · position %3</translation>
-    </message>
-    <message>
         <source>nothing new</source>
         <translation>rien de nouveau</translation>
     </message>
@@ -697,6 +693,14 @@
     <message>
         <source>did not start</source>
         <translation>n&apos;a pas démarré</translation>
+    </message>
+    <message>
+        <source>sees no peer · position %1</source>
+        <translation>ne voit aucun pair · position %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 members · position %3</source>
+        <translation>%1 membres sur %2 · position %3</translation>
     </message>
 </context>
 <context>
@@ -6569,10 +6573,6 @@
         <translation>C&apos;est de nouveau vrai, mais cela ne l&apos;était pas tout le temps. Cliquez sur « Recommencer cette étape ».</translation>
     </message>
     <message>
-        <source>This is true now, but it came too late. Press “Try this step again”.</source>
-        <translation>C&apos;est vrai maintenant, mais c&apos;est arrivé trop tard. Cliquez sur « Recommencer cette étape ».</translation>
-    </message>
-    <message>
         <source>%1 did not start</source>
         <translation>%1 n&apos;a pas démarré</translation>
     </message>
@@ -10617,6 +10617,10 @@
         <source>rest of the group wait</source>
         <translation>reste de l&apos;attente du groupe</translation>
     </message>
+    <message>
+        <source>This is true now, but it came too late. It was expected within %1. Press “Try this step again”.</source>
+        <translation>C&apos;est vrai maintenant, mais c&apos;est arrivé trop tard. Le délai était de %1. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -11640,10 +11644,6 @@
         <translation>position %1 dans le cluster</translation>
     </message>
     <message>
-        <source>sees %1 of %2 peers</source>
-        <translation>voit %1 pairs sur %2</translation>
-    </message>
-    <message>
         <source>1 alert firing</source>
         <translation>1 alerte firing</translation>
     </message>
@@ -11698,6 +11698,10 @@
     <message>
         <source>Configuration: %1</source>
         <translation>Configuration : %1</translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 members</source>
+        <translation>membres vus : %1 sur %2</translation>
     </message>
 </context>
 <context>
@@ -12701,10 +12705,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>dernière collecte échouée</translation>
     </message>
     <message>
-        <source>Group keys in its log</source>
-        <translation>Clés de groupe du journal</translation>
-    </message>
-    <message>
         <source>%1 in memory</source>
         <comment>a number of silences</comment>
         <translation>%1 en mémoire</translation>
@@ -12763,6 +12763,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>%1 on disk</source>
         <comment>a number of silences</comment>
         <translation>%1 sur disque</translation>
+    </message>
+    <message>
+        <source>Last 2 group keys, own in bold</source>
+        <translation>2 dernières clés, les siennes en gras</translation>
+    </message>
+    <message>
+        <source>Logged group keys, own in bold</source>
+        <translation>Clés de groupe, les siennes en gras</translation>
     </message>
 </context>
 <context>

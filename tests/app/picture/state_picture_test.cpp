@@ -6,6 +6,7 @@
 #include "app/sample_snapshot.h"
 #include "common/node_state/state_history.h"
 #include "gui/views/topology/link_label_placer.h"
+#include "gui/views/topology/node_texts.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "support/registry.h"
@@ -188,6 +189,47 @@ private Q_SLOTS:
                         .has_value());
                 QVERIFY(session.world().runUntil([&] { return longestWait() == 40; }, std::chrono::minutes{1}));
             });
+    }
+
+    void messagesPassBehindTheNoteOnTheirLink()
+    {
+        TopologyView view;
+        view.resize(1080, 700);
+        const auto snapshot = test::sampleSnapshot();
+        auto state = StateHistory().at(*snapshot, {.notificationLog = true});
+        state.linkNotes.push_back(
+            {.kind = LinkNote::Kind::LogEntry, .from = "alertmanager-1", .to = "alertmanager-2", .texts = {"entry"}});
+        view.showSnapshot(snapshot, state);
+        view.grab(); // places the notes
+        QVERIFY(!view.linkNotes().empty());
+        const auto noteBox = view.linkNotes().front().box;
+        MessageLayer layer(view);
+        int visibleCount = 0;
+        for (int percent = 0; percent <= 100; percent += 5) {
+            MovingGlyph glyph;
+            glyph.from = "alertmanager-1";
+            glyph.to = "alertmanager-2";
+            glyph.layer = lab::LinkLayer::Gossip;
+            glyph.label = "log entry";
+            glyph.progress = percent / 100.0;
+            layer.setMessages({glyph});
+            for (const auto& message : layer.visibleMessages()) {
+                ++visibleCount;
+                QVERIFY(!noteBox.contains(message.at) && !noteBox.intersects(message.labelBox));
+            }
+        }
+        QVERIFY(visibleCount > 0);
+    }
+
+    void loneAlertmanagerDoesNotCountItselfAsPeer()
+    {
+        auto node = test::sampleNode("a", lab::NodeKind::Alertmanager, lab::NodeState::Running, "");
+        node.position = 0;
+        node.membersExpected = 3;
+        node.members = 1;
+        QCOMPARE(cardTexts(node).role, "sees no peer · position 0");
+        node.members = 2;
+        QCOMPARE(cardTexts(node).role, "2 of 3 members · position 0");
     }
 
     void doesNotRepaintWhenOnlyTimeAdvances()

@@ -110,7 +110,7 @@ QStringList nodeStateLines(const lab::NodeView& node)
     if (node.kind == lab::NodeKind::Alertmanager) {
         lines << (node.position < 0 ? PairText::tr("no position in the cluster yet")
                                     : PairText::tr("position %1 in the cluster").arg(node.position));
-        lines << PairText::tr("sees %1 of %2 peers").arg(node.members).arg(node.membersExpected);
+        lines << PairText::tr("sees %1 of %2 members").arg(node.members).arg(node.membersExpected);
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert firing"),
             QT_TRANSLATE_NOOP("ProjectorContent", "%1 alerts firing"), node.alertsFiring);
         lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 active silence"),

@@ -33,6 +33,8 @@ void MessageLayer::placeMessages()
     std::vector<QRectF> occupied;
     for (const auto& label : m_topology.linkLabels())
         occupied.insert(occupied.end(), {label.placement.marker, label.placement.textBox});
+    for (const auto& note : m_topology.linkNotes())
+        occupied.push_back(note.box);
     auto currentFocus = m_glyphs.empty() ? lab::picture::DiagramFocus() : m_topology.focus();
     currentFocus.selected.clear();
     for (const auto& glyph : m_glyphs) {
@@ -48,6 +50,7 @@ void MessageLayer::placeMessages()
         if (m_topology.isLayerVisible(glyph.layer) && !isHidden && !m_topology.routeOf(line).empty())
             m_placedMessages.push_back(placeMessage(glyph, occupied));
     }
+    std::erase_if(m_placedMessages, [this](const PlacedMessage& message) { return isBehindNote(message); });
     for (auto& message : m_placedMessages) { // hide a label that would cover another message
         const auto isUnderLabel = [&](const PlacedMessage& other) {
             constexpr qreal half = 6;
@@ -58,6 +61,16 @@ void MessageLayer::placeMessages()
             std::ranges::any_of(m_placedMessages, isUnderLabel))
             message.labelBox = {};
     }
+}
+
+/// Returns true if `message` would cover the note on a link, such as "silence for InstanceDown".
+bool MessageLayer::isBehindNote(const PlacedMessage& message) const
+{
+    constexpr qreal glyphRadius = 6;
+    return std::ranges::any_of(m_topology.linkNotes(), [&](const PlacedLinkNote& placed) {
+        return placed.note.kind != LinkNote::Kind::Name &&
+            placed.box.adjusted(-glyphRadius, -glyphRadius, glyphRadius, glyphRadius).contains(message.at);
+    });
 }
 
 /// Returns true if the animated `message` carries state that the node cards currently display: a notification log entry

@@ -34,6 +34,7 @@ public:
 
 private:
     bool carriesDisplayedState(const MovingGlyph& message) const;
+    bool isBehindNote(const PlacedMessage& message) const;
     bool isLostAtCut(const MovingGlyph& message) const;
     PlacedMessage placeMessage(const MovingGlyph& message, std::vector<QRectF>& occupied) const;
 

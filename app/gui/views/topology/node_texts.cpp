@@ -22,8 +22,10 @@ struct CardText {
 
 QString clusterPositionText(const lab::NodeView& node)
 {
+    if (node.members == 1 && node.membersExpected > 1) // the only member is the node itself
+        return CardText::tr("sees no peer · position %1").arg(node.position);
     if (node.members < node.membersExpected)
-        return CardText::tr("%1 of %2 peers · position %3")
+        return CardText::tr("%1 of %2 members · position %3")
             .arg(node.members)
             .arg(node.membersExpected)
             .arg(node.position);
