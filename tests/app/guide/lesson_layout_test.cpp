@@ -284,6 +284,32 @@ private Q_SLOTS:
         QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("verb:Start") != nullptr; }));
     }
 
+    void actionsCoverNoCardBesideTheEditor()
+    {
+        Fixture fixture({1366, 768}, "half-a-reload", "half");
+        fixture.student.clickNode("alertmanager-2"); // opens the editor, and the cards lose their footers
+        fixture.student.rest();
+        fixture.lab.pictures("layout-actions-in-header");
+        const auto* actions = fixture.student.find("nodeActions");
+        QVERIFY(actions && actions->visibleRegion().boundingRect() == actions->rect());
+        QVERIFY(!rectInWindow(actions).intersects(rectInWindow(fixture.canvas())));
+        fixture.student.click(fixture.student.find("verb:Stop")); // returns to the story
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("verb:Start") != nullptr; }));
+        fixture.student.rest();
+        const auto* topology = fixture.page().topology();
+        const auto card = topology->cardRect("alertmanager-2").toRect().translated(rectInWindow(topology).topLeft());
+        QVERIFY(card.contains(rectInWindow(actions)));
+    }
+
+    void replayIsOfferedOnlyAfterAnAction()
+    {
+        Fixture fixture;
+        fixture.answerPredictions();
+        QVERIFY(fixture.student.find("legend") && !fixture.student.find("replaySeconds"));
+        fixture.lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
+        QVERIFY(fixture.student.waitFor([&] { return fixture.student.find("replaySeconds") != nullptr; }));
+    }
+
     void detailsChangeNeitherStepNorClockNorButtons_data()
     {
         addWindowSizeRows();

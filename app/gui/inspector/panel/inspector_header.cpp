@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QToolButton>
@@ -95,6 +96,22 @@ void InspectorHeader::showAsOf(const QString& text)
 {
     m_asOfLabel->setText(text);
     updateVisibility();
+}
+
+QRect InspectorHeader::freeArea() const
+{
+    if (!isVisible() || m_layout->direction() != QBoxLayout::TopToBottom)
+        return {};
+    return rect().marginsRemoved(m_layout->contentsMargins()).intersected({0, sizeHint().height(), width(), height()});
+}
+
+bool InspectorHeader::event(QEvent* event)
+{
+    const bool isHandled = QWidget::event(event);
+    const auto type = event->type();
+    if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::Resize || type == QEvent::LayoutRequest)
+        Q_EMIT freeAreaChanged();
+    return isHandled;
 }
 
 void InspectorHeader::updateVisibility()

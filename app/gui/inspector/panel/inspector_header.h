@@ -31,10 +31,16 @@ public:
     /// Hides the node actions, for a run that has ended.
     void setReadOnly() { m_isReadOnly = true; }
     void showAsOf(const QString& text); ///< Shows which past moment is displayed. Pass an empty text for the present.
+    /// Returns the free area at the bottom of the sidebar, or a null rectangle if no sidebar is visible.
+    QRect freeArea() const;
 
 Q_SIGNALS:
     void menuRequested(const QPoint& globalPosition);
     void closeRequested();
+    void freeAreaChanged();
+
+protected:
+    bool event(QEvent* event) override;
 
 private:
     void updateVisibility();

@@ -52,6 +52,7 @@ public:
     void setReadOnly();
     /// Returns the tabs of the pages. The owner places them in a layout.
     TabStrip* tabs() const { return m_tabs; }
+    InspectorHeader* header() const { return m_header; }
     CardList* cards() const; ///< Returns the current page's card list, or nullptr if it has none.
     QueryPage* queryPage() const;
     ConfigurationPage* configurationPage() const;

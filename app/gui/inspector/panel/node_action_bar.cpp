@@ -101,6 +101,14 @@ void NodeActionBar::setInspectVisible(bool isVisible)
     placeButtons();
 }
 
+void NodeActionBar::setMenuVisible(bool isVisible)
+{
+    if (m_menuButton->isHidden() != isVisible)
+        return;
+    m_menuButton->setVisible(isVisible);
+    placeButtons();
+}
+
 void NodeActionBar::setCompact(bool isCompact)
 {
     if (std::exchange(m_isCompact, isCompact) != isCompact)
@@ -121,7 +129,12 @@ int NodeActionBar::labelledWidth(const ActionSlot& slot) const
 
 int NodeActionBar::buttonHeight() const { return m_isCompact ? height() : Theme::target(Theme::letter() * 7 / 3); }
 
-int NodeActionBar::menuButtonWidth() const { return m_isCompact ? Theme::letter() * 3 / 2 : buttonHeight(); }
+int NodeActionBar::menuButtonWidth() const
+{
+    if (m_menuButton->isHidden())
+        return 0;
+    return m_isCompact ? Theme::letter() * 3 / 2 : buttonHeight();
+}
 
 QSize NodeActionBar::sizeHint() const
 {
@@ -149,7 +162,7 @@ void NodeActionBar::placeButtons()
                 excess -= std::exchange(widths[i], width) - width;
     };
     for (const bool areNeeded : {false, true}) {
-        // The icon of Pause is the best known. Kill keeps its short label, because its cross would read as "close".
+        // Pause loses its label first, because its icon is well known. Kill never does: a cross would read as "close".
         shrink({pause, restart}, areNeeded, side);
         shrink({restart, pause, kill}, areNeeded, -actionButtonGap);
     }
@@ -199,7 +212,7 @@ void NodeActionBar::setPast(bool isPast)
 }
 
 /// Updates each button's action for the node's state. If the focused button changes its action or is disabled, the
-/// focus moves to the menu button, so that a second key press cannot trigger another action by accident.
+/// focus leaves it, so that a second key press cannot trigger another action by accident.
 void NodeActionBar::updateButtons()
 {
     for (auto& slot : m_slots) {
@@ -209,7 +222,7 @@ void NodeActionBar::updateButtons()
             m_rules, {.fault = std::string(fault->keyword), .node = m_node.toStdString(), .otherNode = {}});
         const bool isPossible = !m_isPast && isAllowed && fault->isPossibleIn(m_state);
         if (window()->focusWidget() == slot.button && (fault != slot.current || !isPossible))
-            m_menuButton->setFocus(Qt::OtherFocusReason);
+            (m_menuButton->isHidden() ? static_cast<QWidget*>(this) : m_menuButton)->setFocus(Qt::OtherFocusReason);
         slot.current = fault;
         slot.button->setObjectName(QStringLiteral("verb:") + sanitizeText(fault->label));
         slot.button->setEnabled(isPossible);

@@ -37,6 +37,7 @@ public:
     void setNeededFaults(const std::set<std::string>& faults);
     /// Shows or hides the Inspect button, which is needed if the node's pages are behind a tab.
     void setInspectVisible(bool isVisible);
+    void setMenuVisible(bool isVisible);
     /// Uses the small buttons that fit into the footer of a card.
     void setCompact(bool isCompact);
     QSize sizeHint() const override;

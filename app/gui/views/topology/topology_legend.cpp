@@ -27,6 +27,10 @@ TopologyLegend::TopologyLegend(const TopologyView& topologyView, QWidget* parent
     m_replayButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_replayButton->setProperty("kind", "bare");
     m_replayButton->setFocusPolicy(Qt::StrongFocus);
+    auto policy = m_replayButton->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_replayButton->setSizePolicy(policy);
+    m_replayButton->hide();
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 8, 2);
     row->addStretch(1);
@@ -46,6 +50,8 @@ void TopologyLegend::setVisibleIfFits(bool visible)
     setVisible(visible && parentWidget()->height() >= parentHeightMin * Theme::letter() &&
         parentWidget()->width() >= sizeHint().width());
 }
+
+void TopologyLegend::setReplayOffered(bool isOffered) { m_replayButton->setVisible(isOffered); }
 
 bool TopologyLegend::eventFilter(QObject* watched, QEvent* event)
 {

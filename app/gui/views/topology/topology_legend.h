@@ -1,6 +1,6 @@
 #pragma once
 
-// The row below a lesson's topology view: a legend of its symbols and a button that replays the last seconds.
+// The row below a lesson's topology view: a legend of its symbols and a button that replays the last action.
 
 #include "gui/kit/theme/shapes.h"
 
@@ -23,6 +23,8 @@ public:
 
     /// Shows or hides the legend. It stays hidden regardless while the parent is too small.
     void setVisibleIfFits(bool visible);
+    /// Shows or hides the replay button. The row keeps its size.
+    void setReplayOffered(bool isOffered);
 
 Q_SIGNALS:
     void replayRequested();

@@ -1,5 +1,6 @@
 #include "gui/workspace/panes/node_actions.h"
 
+#include "gui/inspector/panel/inspector_header.h"
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/topology/topology_view.h"
@@ -14,9 +15,11 @@
 
 namespace halab::app {
 
-NodeActions::NodeActions(TopologyView& topology, QWidget* parent)
+NodeActions::NodeActions(TopologyView& topology, InspectorHeader& header, QWidget* parent)
     : QFrame(parent)
     , m_topology(topology)
+    , m_header(header)
+    , m_pane(*parent)
     , m_actionBar(new NodeActionBar(this))
 {
     setObjectName(QStringLiteral("nodeActions"));
@@ -25,8 +28,10 @@ NodeActions::NodeActions(TopologyView& topology, QWidget* parent)
     connect(
         &m_doubleClickTimer, &QTimer::timeout, this, [this] { setAttribute(Qt::WA_TransparentForMouseEvents, false); });
     connect(&topology, &TopologyView::contentChanged, this, &NodeActions::refresh);
+    // Queued, because the header also reports while it is hidden on its way to destruction.
+    connect(&header, &InspectorHeader::freeAreaChanged, this, &NodeActions::refresh, Qt::QueuedConnection);
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget* /*old*/, const QWidget* now) {
-        if (now && now->window() == window() && now != &m_topology && !isAncestorOf(now) && footer().isNull())
+        if (now && now->window() == window() && now != &m_topology && !isAncestorOf(now) && m_isFloating)
             hide();
     });
 }
@@ -49,7 +54,16 @@ QRect NodeActions::footer() const
     constexpr qreal heightMinEm = 1.3; // the picture may be zoomed out
     const QRect box = m_topology.footerRect(m_node).toRect();
     const bool isUsable = m_topology.rect().contains(box) && box.height() >= heightMinEm * Theme::letter();
-    return isUsable ? box.translated(m_topology.mapTo(parentWidget(), QPoint())) : QRect();
+    return isUsable ? box.translated(m_topology.mapTo(&m_pane, QPoint())) : QRect();
+}
+
+QRect NodeActions::sidebarSlot() const
+{
+    const QRect area = m_header.freeArea();
+    const int height = Theme::target(2 * Theme::letter());
+    return area.height() >= height && m_topology.isVisible() && !Theme::instance().accessibility().largeTargets
+        ? QRect(area.topLeft(), QSize(area.width(), height))
+        : QRect();
 }
 
 void NodeActions::refresh()
@@ -66,12 +80,20 @@ void NodeActions::refresh()
     if (const int step = snapshot->guide.currentStep; step >= 0)
         m_actionBar->setNeededFaults(snapshot->guide.steps[std::size_t(step)].stage.faults);
     m_actionBar->showNode(m_node, node->state, node->pod.has_value());
-    const QRect box = footer();
-    setLook(this, "card", box.isNull() ? QStringLiteral("current") : QStringLiteral("footer"));
-    m_actionBar->setCompact(!box.isNull());
+    const bool isInSidebar = footer().isNull() && !sidebarSlot().isNull();
+    if (auto* host = isInSidebar ? &m_header : &m_pane; host != parentWidget()) {
+        setParent(host);
+        m_cardRect = {};
+        show();
+    }
+    const QRect box = isInSidebar ? sidebarSlot() : footer();
+    m_isFloating = box.isNull();
+    setLook(this, "card", m_isFloating ? QStringLiteral("current") : QStringLiteral("footer"));
+    m_actionBar->setMenuVisible(!isInSidebar); // the sidebar has its own
+    m_actionBar->setCompact(!m_isFloating);
     const auto card = m_topology.cardRect(m_node);
     const bool hasMoved = std::exchange(m_cardRect, card) != card;
-    if (!box.isNull()) {
+    if (!m_isFloating) {
         setGeometry(box);
         m_actionBar->setGeometry(rect());
     } else if (hasMoved || !underMouse()) { // never move a button away from under the pointer without need
@@ -123,7 +145,7 @@ void NodeActions::keyPressEvent(QKeyEvent* event)
     if (event->key() != Qt::Key_Escape)
         return QFrame::keyPressEvent(event);
     m_topology.setFocus(Qt::OtherFocusReason);
-    setVisible(!footer().isNull());
+    setVisible(!m_isFloating);
 }
 
 } // namespace halab::app

@@ -5,18 +5,20 @@
 
 namespace halab::app {
 
+class InspectorHeader;
 class NodeActionBar;
 class TopologyView;
 
 /// Shows the actions of the clicked node, until the selection changes. They sit in the footer of the node's card. If
-/// the card has no footer, as on a phone, they float beside it, and close on Esc or when the focus leaves the pane.
+/// the card has no footer, as above the editor, they sit in the inspector's sidebar. Without either, as on a phone,
+/// they float beside the card, and close on Esc or when the focus leaves the pane.
 class NodeActions : public QFrame {
     Q_OBJECT
 
 public:
     /// Creates the widget, initially hidden. `parent` must be a widget that contains `topology`. The actions are not a
     /// child of `topology` itself, because that view exposes only its nodes to screen readers.
-    NodeActions(TopologyView& topology, QWidget* parent);
+    NodeActions(TopologyView& topology, InspectorHeader& header, QWidget* parent);
 
     /// Shows the actions of the selected node. They stay hidden if the lab does not control that node.
     void open();
@@ -28,13 +30,18 @@ protected:
 
 private:
     void refresh();
-    /// Returns the footer of the node's card in the parent's coordinates, or a null rectangle if it is not in view.
+    /// Returns the footer of the node's card in m_pane's coordinates, or a null rectangle if it is not in view.
     QRect footer() const;
+    /// Returns the place in the inspector's sidebar, in its coordinates, or a null rectangle if there is no room.
+    QRect sidebarSlot() const;
     void placeBesideCard();
 
     TopologyView& m_topology;
+    InspectorHeader& m_header;
+    QWidget& m_pane; ///< Contains the topology view. It is the parent unless the actions are in the sidebar.
     NodeActionBar* m_actionBar;
     QString m_node;
+    bool m_isFloating = false;
     QRectF m_cardRect; ///< The position of the node's card at the last update.
     /// Runs while the actions ignore the mouse. They may appear under the pointer, in the middle of a double click.
     QTimer m_doubleClickTimer;

@@ -61,6 +61,7 @@ void RewindController::clear()
     m_history.clear();
     m_stateHistory.clear();
     m_lastActionAt = zeroTime;
+    Q_EMIT hasActionChanged(false);
     m_evidence->clear();
     m_reviewedStep = -1;
     m_playhead.clear();
@@ -111,8 +112,9 @@ void RewindController::setReviewedStep(int step)
 void RewindController::addEvents(const lab::EventBatch& events)
 {
     for (const auto& event : *events)
-        if (event.kind != kind::answerGiven && lab::formatEventAsCommand(event))
-            m_lastActionAt = event.at;
+        if (event.kind != kind::answerGiven && lab::formatEventAsCommand(event) &&
+            isZero(std::exchange(m_lastActionAt, event.at)))
+            Q_EMIT hasActionChanged(true);
     m_stateHistory.add(*events);
     m_evidence->addEvents(events);
     m_timeLine->addEvents(events);

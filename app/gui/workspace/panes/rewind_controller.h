@@ -75,6 +75,8 @@ public:
 Q_SIGNALS:
     /// Emitted when the playhead has moved.
     void moved();
+    /// Emitted when the run gets an action that replayLastAction() can show, and when it is cleared.
+    void hasActionChanged(bool hasAction);
     void nodeSelected(const QString& node);
 
 private:

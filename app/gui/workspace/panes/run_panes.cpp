@@ -75,7 +75,7 @@ void RunPanes::makeCanvas(QWidget* page)
     m_canvasColumn->addWidget(m_canvas, 1);
     m_legend = new TopologyLegend(*m_topology, box);
     m_canvasColumn->addWidget(m_legend);
-    m_actions = new NodeActions(*m_topology, box);
+    m_actions = new NodeActions(*m_topology, *m_inspector->header(), box);
 }
 
 /// Shows the tab with the step's evidence chart under `title`, or hides the tab if `title` is empty. Switches to the
@@ -98,6 +98,7 @@ void RunPanes::connectPanes()
     connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::onNodePressed);
     connect(m_topology, &TopologyView::clusterSelected, this, [this] { selectNode({}); });
     connect(m_legend, &TopologyLegend::replayRequested, m_rewind, &RewindController::replayLastAction);
+    connect(m_rewind, &RewindController::hasActionChanged, m_legend, &TopologyLegend::setReplayOffered);
     connect(m_table, &NodeTable::nodeSelected, this, &RunPanes::selectNode);
     connect(m_table, &NodeTable::clusterSelected, this, [this] { selectNode({}); });
     connect(m_table, &NodeTable::activated, this, [this] { m_panes->showPage(QStringLiteral("node")); });
