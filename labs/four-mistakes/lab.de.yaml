@@ -33,8 +33,8 @@ texts:
     de: Zwei laufende Alertmanager beweisen nicht, dass ein Paar einen Ausfall übersteht.
   - en: How often the webhook is notified about the app
     de: Wie oft der Webhook über die App benachrichtigt wird
-  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
-    de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen. Die Benachrichtigung auf dem Telefon ist eine ältere.
+  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification at the webhook is an older one.
+    de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen. Die Benachrichtigung beim Webhook ist eine ältere.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
     de: alertmanager-1 läuft, also hat er benachrichtigt. Drücke „Schritt wiederholen“, und stoppe alertmanager-1, bevor du app stoppst.
   - en: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.

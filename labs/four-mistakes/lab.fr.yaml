@@ -33,8 +33,8 @@ texts:
     fr: Deux Alertmanagers en marche ne prouvent pas qu'une paire survit à une panne.
   - en: How often the webhook is notified about the app
     fr: Combien de fois le webhook est notifié pour l'app
-  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
-    fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte. La notification sur le téléphone est plus ancienne.
+  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification at the webhook is an older one.
+    fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte. La notification du webhook est plus ancienne.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
     fr: alertmanager-1 tourne, il a donc notifié. Cliquez sur « Recommencer cette étape » et arrêtez alertmanager-1 avant d'arrêter app.
   - en: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.

@@ -115,7 +115,7 @@ steps:
         points: 5
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 0, max: 0, window: {workshop: [0s, 100s], classroom: [0s, 14s]}}
-        pass: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
+        pass: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification at the webhook is an older one.
         fail:
           - when: {all: [{node: {name: alertmanager-1, state: running}}, {notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}}]}
             say: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.

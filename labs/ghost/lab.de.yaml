@@ -137,8 +137,8 @@ texts:
     de: Alle drei haben sichere Einstellungen
   - en: On all three, the wait for the others now ends before the next flush.
     de: Bei allen dreien endet das Warten auf die anderen jetzt vor dem nächsten Flush.
-  - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.
-    de: Das Telefon nennt den Absender jeder Benachrichtigung. Sieh im Verlauf nach, wo das Warten dieses Absenders beginnt.
+  - en: The card of the webhook names the sender of each notification. In the story, look where that sender's wait begins.
+    de: Die Karte des Webhooks nennt den Absender jeder Benachrichtigung. Sieh im Verlauf nach, wo das Warten dieses Absenders beginnt.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     de: Bei drei Alertmanagern wartet der letzte zwei Peer-Timeouts. Womit hast du diese Zeit verglichen?
   - en: Which group interval prevents the ghost?
@@ -146,11 +146,11 @@ texts:
   - en: How many notifications will arrive, “firing” and “resolved” together?
     de: Wie viele Benachrichtigungen kommen an, „firing“ und „resolved“ zusammen?
   - en: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Its card marks it “out of date”. We call it a ghost, and the test alert is named after it.
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     de: |-
-      Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Das Telefon markiert sie als „veraltet“. Wir nennen sie einen Geist, und der Testalarm ist danach benannt.
+      Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Seine Karte markiert sie als „veraltet“. Wir nennen sie einen Geist, und der Testalarm ist danach benannt.
 
       Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.
   - en: An Alertmanager reports what it knew when it started to wait.

@@ -137,8 +137,8 @@ texts:
     fr: Les trois ont des réglages sûrs
   - en: On all three, the wait for the others now ends before the next flush.
     fr: Sur les trois, l'attente des autres se termine maintenant avant le flush suivant.
-  - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.
-    fr: Le téléphone nomme l'expéditeur de chaque notification. Dans le récit, regardez où commence l'attente de cet expéditeur.
+  - en: The card of the webhook names the sender of each notification. In the story, look where that sender's wait begins.
+    fr: La carte du webhook nomme l'expéditeur de chaque notification. Dans le récit, regardez où commence l'attente de cet expéditeur.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     fr: Avec trois Alertmanagers, le dernier attend deux peer timeouts. À quoi avez-vous comparé ce temps ?
   - en: Which group interval prevents the ghost?
@@ -146,11 +146,11 @@ texts:
   - en: How many notifications will arrive, “firing” and “resolved” together?
     fr: Combien de notifications vont arriver, « firing » et « resolved » ensemble ?
   - en: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Its card marks it “out of date”. We call it a ghost, and the test alert is named after it.
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     fr: |-
-      Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Le téléphone la marque « périmée ». Nous l'appelons un fantôme, d'où le nom de l'alerte de test.
+      Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Sa carte la marque « périmée ». Nous l'appelons un fantôme, d'où le nom de l'alerte de test.
 
       Cliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé.
   - en: An Alertmanager reports what it knew when it started to wait.

@@ -121,7 +121,7 @@ steps:
   - id: who
     title: Where did it come from?
     text: |-
-      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. The phone marks it “out of date”. We call it a ghost, and the test alert is named after it.
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. Its card marks it “out of date”. We call it a ghost, and the test alert is named after it.
 
       Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     takeaway: An Alertmanager reports what it knew when it started to wait.
@@ -165,7 +165,7 @@ steps:
           was: {what was true when its wait began: before, what was true when it sent: now, what the first member told it: peer}
         pass: Right. It started to wait while the alert was firing. The notification log then said “resolved”, so it took its old “firing” for news.
     hints:
-      - {after: 30s, say: "The phone names the sender of each notification. In the story, look where that sender's wait begins."}
+      - {after: 30s, say: "The card of the webhook names the sender of each notification. In the story, look where that sender's wait begins."}
 
   - id: repair
     title: Fix the settings

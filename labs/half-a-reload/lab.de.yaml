@@ -11,8 +11,8 @@ texts:
     de: beide Alertmanager sehen einander und sind bereit
   - en: prometheus-1 scrapes the app and both Alertmanagers
     de: prometheus-1 scrapt die App und beide Alertmanager
-  - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-    de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte sie und stelle die Verbindung wieder her.
+  - en: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
+    de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte jeden, der gestoppt ist, und stelle die Verbindung wieder her, falls sie getrennt ist.
   - en: alertmanager-2 uses the new file. alertmanager-1 does not know about it, because configuration is not gossiped.
     de: alertmanager-2 benutzt die neue Datei. alertmanager-1 weiß davon nichts, denn Konfigurationen reisen nicht per Gossip.
   - en: alertmanager-1 uses the new file.

@@ -11,8 +11,8 @@ texts:
     fr: les deux Alertmanagers se voient et sont prêts
   - en: prometheus-1 scrapes the app and both Alertmanagers
     fr: prometheus-1 collecte les métriques de l'app et des deux Alertmanagers
-  - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-    fr: Cet exercice a besoin des deux Alertmanagers et du lien entre eux. Démarrez-les et rétablissez le lien.
+  - en: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
+    fr: Cet exercice a besoin des deux Alertmanagers et du lien entre eux. Démarrez ceux qui sont arrêtés, et rétablissez le lien s'il est coupé.
   - en: alertmanager-2 uses the new file. alertmanager-1 does not know about it, because configuration is not gossiped.
     fr: alertmanager-2 utilise le nouveau fichier. alertmanager-1 n'en sait rien, car la configuration ne passe pas par gossip.
   - en: alertmanager-1 uses the new file.

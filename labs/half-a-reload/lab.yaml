@@ -63,7 +63,7 @@ ready:
 invariants:
   - id: i1
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
-    say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
+    say: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
 
 demo:
   intro: Each Alertmanager of a pair has its own configuration file. What if only one of them is changed?

@@ -125,8 +125,8 @@ texts:
     de: Im Betrieb kannst du einen Empfänger oft nicht schneller machen. Setz answer.delay des Webhooks auf {{slow}} und ändere stattdessen die Alertmanager.
   - en: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
     de: Du hast „Neu laden“ gedrückt. Das liest Dateien, aber keine Flags. Ein geändertes Flag braucht „Neu starten“.
-  - en: A peer timeout this long delays every notification after a crash. Try {{enough}} on both, and press “Restart”.
-    de: Ein so langer Peer-Timeout verzögert nach einem Absturz jede Benachrichtigung. Probiere {{enough}} auf beiden und klick auf „Neu starten“.
+  - en: If position 0 crashes, a peer timeout this long can delay a notification by a minute or more. Try {{enough}} on both, and press “Restart”.
+    de: Wenn Position 0 abstürzt, kann ein so langer Peer-Timeout eine Benachrichtigung um eine Minute oder mehr verzögern. Probiere {{enough}} auf beiden und klick auf „Neu starten“.
   - en: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
     de: alertmanager-2 wartet weiterhin nur {{turn_time}}. Von ihm kam das Duplikat, also ändere ihn auch.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.

@@ -125,8 +125,8 @@ texts:
     fr: En production, il est souvent impossible d'accélérer un destinataire. Mettez answer.delay du webhook à {{slow}}, et modifiez plutôt les Alertmanagers.
   - en: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
     fr: Vous avez cliqué sur « Recharger », qui lit les fichiers mais pas les options. Une option modifiée demande « Redémarrer ».
-  - en: A peer timeout this long delays every notification after a crash. Try {{enough}} on both, and press “Restart”.
-    fr: Un « peer timeout » aussi long retarde chaque notification après un plantage. Essayez {{enough}} sur les deux, et cliquez sur « Redémarrer ».
+  - en: If position 0 crashes, a peer timeout this long can delay a notification by a minute or more. Try {{enough}} on both, and press “Restart”.
+    fr: Un « peer timeout » aussi long peut retarder une notification d'une minute ou plus si la position 0 plante. Essayez {{enough}} sur les deux, et cliquez sur « Redémarrer ».
   - en: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
     fr: alertmanager-2 n'attend toujours que {{turn_time}}. C'est lui qui a envoyé le doublon, modifiez-le donc aussi.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.

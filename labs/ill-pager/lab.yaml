@@ -288,7 +288,7 @@ steps:
                 - all: [{event: {kind: config.reloaded, at: alertmanager-2}}, {not: {event: {kind: node.started, at: alertmanager-2}}}]
             say: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
           - when: *tooLong
-            say: A peer timeout this long delays every notification after a crash. Try {{enough}} on both, and press “Restart”.
+            say: If position 0 crashes, a peer timeout this long can delay a notification by a minute or more. Try {{enough}} on both, and press “Restart”.
           - when: {all: [{event: {kind: flags.changed, at: alertmanager-1}}, {config: {at: alertmanager-2, flag: cluster.peer-timeout, has: "={{turn}}"}}]}
             say: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
             progress: true

@@ -15,8 +15,8 @@ texts:
     de: kein Alarm ist firing
   - en: both Alertmanagers are ready
     de: beide Alertmanager sind bereit
-  - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-    de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte sie und stelle die Verbindung wieder her.
+  - en: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
+    de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte jeden, der gestoppt ist, und stelle die Verbindung wieder her, falls sie getrennt ist.
   - en: A scrape has failed, so Prometheus sets “up” to 0. It has not sent an alert yet.
     de: Ein Scrape ist fehlgeschlagen, also setzt Prometheus „up“ auf 0. Einen Alarm hat er noch nicht geschickt.
   - en: The alert is pending. It fires if the target stays down for {{hold}}.

@@ -15,8 +15,8 @@ texts:
     fr: aucune alerte ne soit firing
   - en: both Alertmanagers are ready
     fr: les deux Alertmanagers soient prêts
-  - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-    fr: Cet exercice a besoin des deux Alertmanagers et de la liaison entre eux. Démarrez-les et rétablissez la liaison.
+  - en: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
+    fr: Cet exercice a besoin des deux Alertmanagers et de la liaison entre eux. Démarrez ceux qui sont arrêtés, et rétablissez la liaison si elle est coupée.
   - en: A scrape has failed, so Prometheus sets “up” to 0. It has not sent an alert yet.
     fr: Une collecte a échoué, Prometheus met donc « up » à 0. Il n'a pas encore envoyé d'alerte.
   - en: The alert is pending. It fires if the target stays down for {{hold}}.

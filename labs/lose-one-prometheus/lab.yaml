@@ -84,7 +84,7 @@ ready:
 invariants:
   - id: i1
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
-    say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
+    say: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
 
 demo:
   intro: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.

@@ -101,8 +101,8 @@ texts:
       Gestern hat ein Kollege die Dateien beider Server geändert, damit sie ihre Messwerte an **store** schicken. Du darfst sie zuerst lesen, unter *Konfiguration*.
 
       Gleich fällt die App aus. Was wird passieren?
-  - en: Click **app**, then **Stop**. Watch the phone of the person on call.
-    de: Klick auf **app** und dann auf **Stoppen**. Beobachte das Telefon der Bereitschaft.
+  - en: Click **app**, then **Stop**. Watch **webhook**, the phone of the person on call.
+    de: Klick auf **app** und dann auf **Stoppen**. Beobachte **webhook**, das Telefon der Bereitschaft.
   - en: Two Prometheus servers can turn one failure into two notifications.
     de: Zwei Prometheus-Server können aus einem Ausfall zwei Benachrichtigungen machen.
   - en: One app has failed, and each Alertmanager has two alerts about it.

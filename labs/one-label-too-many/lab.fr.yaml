@@ -101,8 +101,8 @@ texts:
       Hier, un collègue a modifié les fichiers des deux serveurs, pour qu'ils envoient leurs échantillons à **store**. Vous pouvez d'abord les lire, sous *Configuration*.
 
       L'application va bientôt tomber en panne. Que va-t-il se passer ?
-  - en: Click **app**, then **Stop**. Watch the phone of the person on call.
-    fr: Cliquez sur **app**, puis sur **Arrêter**. Observez le téléphone de la personne d'astreinte.
+  - en: Click **app**, then **Stop**. Watch **webhook**, the phone of the person on call.
+    fr: Cliquez sur **app**, puis sur **Arrêter**. Observez **webhook**, le téléphone de la personne d'astreinte.
   - en: Two Prometheus servers can turn one failure into two notifications.
     fr: Deux serveurs Prometheus peuvent produire deux notifications pour une seule panne.
   - en: One app has failed, and each Alertmanager has two alerts about it.

@@ -125,7 +125,7 @@ steps:
 
   - id: break
     title: Stop the app
-    text: Click **app**, then **Stop**. Watch the phone of the person on call.
+    text: Click **app**, then **Stop**. Watch **webhook**, the phone of the person on call.
     takeaway: Two Prometheus servers can turn one failure into two notifications.
     kind: do
     production: systemctl stop app

@@ -178,13 +178,13 @@ texts:
   - en: alertmanager-1 runs with the flag, but its last restart does not count for this step. Restart it once more.
     de: alertmanager-1 läuft mit dem Flag, aber sein letzter Neustart zählt für diesen Schritt nicht. Starte ihn noch einmal neu.
   - en: |-
-      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and both see 2 of 2 peers.
+      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and the two see each other again.
 
       1. Open *Configuration* of **alertmanager-1**.
       2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
       3. Press *Restart*.
     de: |-
-      Starte **alertmanager-1** erst neu, wenn die Startverzögerung von **alertmanager-2** vorbei ist und beide 2 von 2 Peers sehen.
+      Starte **alertmanager-1** erst neu, wenn die Startverzögerung von **alertmanager-2** vorbei ist und die beiden einander wieder sehen.
 
       1. Öffne *Konfiguration* von **alertmanager-1**.
       2. Füge das Flag `--dispatch.start-delay` mit dem Wert `{{delay}}` hinzu.

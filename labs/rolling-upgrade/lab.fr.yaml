@@ -178,13 +178,13 @@ texts:
   - en: alertmanager-1 runs with the flag, but its last restart does not count for this step. Restart it once more.
     fr: alertmanager-1 tourne avec l'option, mais son dernier redémarrage ne compte pas pour cette étape. Redémarrez-le encore une fois.
   - en: |-
-      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and both see 2 of 2 peers.
+      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and the two see each other again.
 
       1. Open *Configuration* of **alertmanager-1**.
       2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.
       3. Press *Restart*.
     fr: |-
-      Ne redémarrez **alertmanager-1** que lorsque le délai de démarrage d'**alertmanager-2** est écoulé et que les deux voient 2 pairs sur 2.
+      Ne redémarrez **alertmanager-1** que lorsque le délai de démarrage d'**alertmanager-2** est écoulé et que les deux se voient de nouveau.
 
       1. Ouvrez *Configuration* d'**alertmanager-1**.
       2. Ajoutez l'option `--dispatch.start-delay` avec la valeur `{{delay}}`.

@@ -329,7 +329,7 @@ steps:
   - id: upgrade-2
     title: Restart alertmanager-1 safely
     text: |-
-      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and both see 2 of 2 peers.
+      Restart **alertmanager-1** only when the start delay of **alertmanager-2** is over, and the two see each other again.
 
       1. Open *Configuration* of **alertmanager-1**.
       2. Add the flag `--dispatch.start-delay` with the value `{{delay}}`.

@@ -189,8 +189,8 @@ texts:
     de: Die Alertmanager bemerken die Trennung
   - en: The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
     de: Die Verbindung ist noch getrennt, und nur **alertmanager-2** hat die Silence. Als Nächstes fällt die App aus. Beide Alertmanager bekommen den Alarm von **prometheus-1**.
-  - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
-    de: Klick auf **app** und dann auf **Stoppen**. Beobachte beide Alertmanager und das Telefon.
+  - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone, **webhook**.
+    de: Klick auf **app** und dann auf **Stoppen**. Beobachte beide Alertmanager und das Telefon, **webhook**.
   - en: A silence works only on the Alertmanagers that have it.
     de: Eine Silence wirkt nur auf den Alertmanagern, die sie haben.
   - en: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.

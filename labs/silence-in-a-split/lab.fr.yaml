@@ -189,8 +189,8 @@ texts:
     fr: Les Alertmanagers remarquent la coupure
   - en: The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
     fr: Le lien est toujours coupé, et seul **alertmanager-2** a le silence. Ensuite, l'application tombe en panne. Les deux Alertmanagers reçoivent l'alerte de **prometheus-1**.
-  - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
-    fr: Cliquez sur **app**, puis sur **Arrêter**. Observez les deux Alertmanagers et le téléphone.
+  - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone, **webhook**.
+    fr: Cliquez sur **app**, puis sur **Arrêter**. Observez les deux Alertmanagers et le téléphone, **webhook**.
   - en: A silence works only on the Alertmanagers that have it.
     fr: Un silence n'agit que sur les Alertmanagers qui l'ont.
   - en: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.

@@ -151,7 +151,7 @@ steps:
 
   - id: silence
     title: Stop the app
-    text: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
+    text: Click **app**, then **Stop**. Watch both Alertmanagers and the phone, **webhook**.
     takeaway: A silence works only on the Alertmanagers that have it.
     kind: do
     production: amtool --alertmanager.url=http://alertmanager-1:9093 cluster show -o extended

@@ -11,8 +11,8 @@ texts:
     de: alertmanager-1 ist bereit und hat seinen Peer gefunden
   - en: alertmanager-2 is ready and has found its peer
     de: alertmanager-2 ist bereit und hat seinen Peer gefunden
-  - en: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
-    de: Die beiden Alertmanager erreichen einander nicht, und diese Übung braucht beide. Starte sie und stelle die Verbindung zwischen ihnen wieder her.
+  - en: The two Alertmanagers cannot reach each other, and this exercise needs both. Start any that is stopped, and restore the link if it is cut.
+    de: Die beiden Alertmanager erreichen einander nicht, und diese Übung braucht beide. Starte jeden, der gestoppt ist, und stelle die Verbindung wieder her, falls sie getrennt ist.
   - en: alertmanager-1 has the silence now.
     de: alertmanager-1 hat die Silence jetzt auch.
   - en: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.

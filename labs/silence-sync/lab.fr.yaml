@@ -11,8 +11,8 @@ texts:
     fr: alertmanager-1 soit prêt et ait trouvé son pair
   - en: alertmanager-2 is ready and has found its peer
     fr: alertmanager-2 soit prêt et ait trouvé son pair
-  - en: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
-    fr: Les deux Alertmanagers ne peuvent pas se joindre, et cet exercice a besoin des deux. Démarrez-les et rétablissez la liaison entre eux.
+  - en: The two Alertmanagers cannot reach each other, and this exercise needs both. Start any that is stopped, and restore the link if it is cut.
+    fr: Les deux Alertmanagers ne peuvent pas se joindre, et cet exercice a besoin des deux. Démarrez ceux qui sont arrêtés, et rétablissez la liaison si elle est coupée.
   - en: alertmanager-1 has the silence now.
     fr: alertmanager-1 a maintenant le silence.
   - en: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.

@@ -52,7 +52,7 @@ ready:
 invariants:
   - id: i1
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
-    say: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
+    say: The two Alertmanagers cannot reach each other, and this exercise needs both. Start any that is stopped, and restore the link if it is cut.
 
 demo:
   intro: Two Alertmanagers form a cluster. They share their silences by gossip.

@@ -63,8 +63,8 @@ texts:
     de: Gespeichert. Jetzt probiere es aus.
   - en: Restore one link
     de: Eine Verbindung wiederherstellen
-  - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
-    de: Klicke mit rechts auf die Verbindung zwischen **prometheus-1** und **app** und wähle *Verbinden*. Lass die andere getrennt, damit prometheus-2 die App weiter als ausgefallen meldet. Beobachte das Telefon.
+  - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone, **webhook**.
+    de: Klicke mit rechts auf die Verbindung zwischen **prometheus-1** und **app** und wähle *Verbinden*. Lass die andere getrennt, damit prometheus-2 die App weiter als ausgefallen meldet. Beobachte das Telefon, **webhook**.
   - en: “Resolved” came {{elapsed}} after the alert ended on prometheus-1, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
     de: „Resolved“ kam {{elapsed}} nach dem Ende des Alarms auf prometheus-1, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.

@@ -63,8 +63,8 @@ texts:
     fr: Enregistré. Essayez maintenant.
   - en: Restore one link
     fr: Rétablir une liaison
-  - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
-    fr: Faites un clic droit sur la liaison entre **prometheus-1** et **app** et choisissez *Rétablir*. Laissez l'autre coupée, pour que prometheus-2 signale toujours l'app en panne. Observez le téléphone.
+  - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone, **webhook**.
+    fr: Faites un clic droit sur la liaison entre **prometheus-1** et **app** et choisissez *Rétablir*. Laissez l'autre coupée, pour que prometheus-2 signale toujours l'app en panne. Observez le téléphone, **webhook**.
   - en: “Resolved” came {{elapsed}} after the alert ended on prometheus-1, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1.
     fr: « Resolved » est arrivé {{elapsed}} après la fin de l'alerte sur prometheus-1, alors que l'alerte de prometheus-2 est firing. Alertmanager croit le dernier rapport, qui venait de prometheus-1.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.

@@ -189,7 +189,7 @@ steps:
   - id: heal
     evidence: resends
     title: Restore one link
-    text: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone.
+    text: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut, so that prometheus-2 still reports the app as down. Watch the phone, **webhook**.
     takeaway: When two servers disagree, their alert can flap between “firing” and “resolved”.
     kind: do
     # Not the link: with both restored at once the last repair would begin here, too.

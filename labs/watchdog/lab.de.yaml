@@ -84,13 +84,13 @@ texts:
   - en: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      1. Read on the phone how far apart the heartbeats are.
+      1. Read on the phone, **webhook**, how far apart the heartbeats are.
       2. Click an Alertmanager and open *Configuration*.
       3. Find that time in the file.
     de: |-
       Wenn dein Monitoring ausfällt, kann es dir das nicht sagen. Darum schickt es einen *Heartbeat*, solange es läuft: Der Alarm `Watchdog` feuert immer und wird immer wieder gemeldet.
 
-      1. Lies am Telefon ab, wie weit die Heartbeats auseinanderliegen.
+      1. Lies am Telefon, **webhook**, ab, wie weit die Heartbeats auseinanderliegen.
       2. Klick auf einen Alertmanager und öffne *Konfiguration*.
       3. Such diese Zeit in der Datei.
   - en: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.

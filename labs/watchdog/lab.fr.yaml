@@ -84,13 +84,13 @@ texts:
   - en: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      1. Read on the phone how far apart the heartbeats are.
+      1. Read on the phone, **webhook**, how far apart the heartbeats are.
       2. Click an Alertmanager and open *Configuration*.
       3. Find that time in the file.
     fr: |-
       Si votre supervision tombe en panne, elle ne peut pas vous le dire. Elle envoie donc un *signal de vie* tant qu'elle marche : l'alerte `Watchdog` est toujours active, et signalée sans cesse.
 
-      1. Lisez sur le téléphone l'écart entre les signaux.
+      1. Lisez sur le téléphone, **webhook**, l'écart entre les signaux.
       2. Cliquez sur un Alertmanager et ouvrez *Configuration*.
       3. Cherchez cette durée dans le fichier.
   - en: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.

@@ -86,7 +86,7 @@ steps:
     text: |-
       If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      1. Read on the phone how far apart the heartbeats are.
+      1. Read on the phone, **webhook**, how far apart the heartbeats are.
       2. Click an Alertmanager and open *Configuration*.
       3. Find that time in the file.
     takeaway: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.

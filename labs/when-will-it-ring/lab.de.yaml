@@ -11,8 +11,8 @@ texts:
     de: beide Alertmanager sind bereit
   - en: prometheus-1 has scraped both apps
     de: prometheus-1 hat beide Apps gescrapt
-  - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-    de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte sie und stelle die Verbindung wieder her.
+  - en: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
+    de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte jeden, der gestoppt ist, und stelle die Verbindung wieder her, falls sie getrennt ist.
   - en: The alert is pending. It fires when the app has been down for long enough.
     de: Der Alarm ist pending. Er wird firing, wenn die App lang genug weg ist.
   - en: Alertmanager has put the alert into a new group. It waits {{group_wait}} for further alerts before it notifies.
@@ -65,8 +65,8 @@ texts:
     de: Beide Alertmanager haben die erste Benachrichtigung geschickt. Klick auf „Schritt wiederholen“.
   - en: A notification names both apps
     de: Eine Benachrichtigung nennt beide Apps
-  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at the next flush after that alert arrives.
-    de: Sie kam {{elapsed}} nach der ersten an. Eine Gruppe, die schon benachrichtigt hat, meldet einen neuen Alarm erst beim ersten Flush nach dessen Eintreffen.
+  - en: It arrived {{elapsed}} after the first one. A new alert waits for the next flush of its group. If you stopped app-2 too late for one flush, that added {{group_interval}}.
+    de: Sie kam {{elapsed}} nach der ersten an. Ein neuer Alarm wartet auf den nächsten Flush seiner Gruppe. Falls du app-2 für einen Flush zu spät gestoppt hast, kamen {{group_interval}} dazu.
   - en: app-2 is still running. Stop it.
     de: app-2 läuft noch. Stopp sie.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.

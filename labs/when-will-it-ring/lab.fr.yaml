@@ -11,8 +11,8 @@ texts:
     fr: les deux Alertmanagers soient prêts
   - en: prometheus-1 has scraped both apps
     fr: prometheus-1 ait collecté les deux applications
-  - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-    fr: Cet exercice a besoin des deux Alertmanagers et de la liaison entre eux. Démarrez-les et rétablissez la liaison.
+  - en: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
+    fr: Cet exercice a besoin des deux Alertmanagers et de la liaison entre eux. Démarrez ceux qui sont arrêtés, et rétablissez la liaison si elle est coupée.
   - en: The alert is pending. It fires when the app has been down for long enough.
     fr: L'alerte est pending. Elle devient firing quand l'application est absente depuis assez longtemps.
   - en: Alertmanager has put the alert into a new group. It waits {{group_wait}} for further alerts before it notifies.
@@ -65,8 +65,8 @@ texts:
     fr: Les deux Alertmanagers ont envoyé la première notification. Cliquez sur « Recommencer cette étape ».
   - en: A notification names both apps
     fr: Une notification nomme les deux applications
-  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at the next flush after that alert arrives.
-    fr: Elle est arrivée {{elapsed}} après la première. Un groupe qui a déjà notifié ne signale une nouvelle alerte qu'au premier flush après son arrivée.
+  - en: It arrived {{elapsed}} after the first one. A new alert waits for the next flush of its group. If you stopped app-2 too late for one flush, that added {{group_interval}}.
+    fr: Elle est arrivée {{elapsed}} après la première. Une nouvelle alerte attend le prochain flush de son groupe. Si vous avez arrêté app-2 trop tard pour un flush, cela a ajouté {{group_interval}}.
   - en: app-2 is still running. Stop it.
     fr: app-2 tourne encore. Arrêtez-la.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.

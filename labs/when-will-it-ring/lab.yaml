@@ -66,7 +66,7 @@ ready:
 invariants:
   - id: i1
     am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
-    say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
+    say: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
 
 demo:
   intro: Two apps will fail, and their alerts share one group. Three timers decide when the webhook is notified.
@@ -149,14 +149,14 @@ steps:
         pass: The other Alertmanager sent no duplicate.
         fail:
           - when: {not: {node: {name: [alertmanager-1, alertmanager-2], state: running}}}
-            say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
+            say: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
           - say: Both Alertmanagers sent the first notification. Press “Try this step again”.
       - id: c2
         title: A notification names both apps
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: new_alerts_in_group}
         eventually: {within: 15m}
-        pass: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at the next flush after that alert arrives.
+        pass: It arrived {{elapsed}} after the first one. A new alert waits for the next flush of its group. If you stopped app-2 too late for one flush, that added {{group_interval}}.
         fail:
           - when: {node: {name: app-2, state: running}}
             say: app-2 is still running. Stop it.

@@ -46,4 +46,4 @@
     - restart: alertmanager-2
   for: 10s
   not: [c4]
-  says: A peer timeout this long
+  says: a peer timeout this long
