@@ -23,7 +23,7 @@ http::Request convertToLabTime(http::Request request, Time labNow, ClockOffset a
 /// amtool would list a silence that has just expired as active.
 Duration shiftToClientTime(Time timestamp, Time labNow, ClockOffset ahead);
 
-/// Returns what to add to a timestamp.
+/// A callback that returns the duration to add to the given timestamp.
 using TimestampShift = std::function<Duration(Time)>;
 
 /// Returns `json` with the startsAt, endsAt and updatedAt of alerts and silences shifted by `shiftFor`. Labels,

@@ -188,9 +188,9 @@ StepView Runner::stepView(std::size_t index) const
         out.checks.push_back(runner_view_detail::checkView(judge, m_truths, m_evidence));
         out.points += judge.check().points;
         out.checks.back().earned = earned(progress, judge);
-        // The bar is about the first notification, but the text of such a check is about the later ones.
-        const bool countsSeveral = judge.check().temporal.min > 1;
-        if (const auto sum = progress.attempt.timeBreakdowns().find(judge.check().id); sum != progress.attempt.timeBreakdowns().end() && !countsSeveral)
+        // A time breakdown explains the first notification. A check that expects duplicates is about the later ones.
+        const bool expectsDuplicates = judge.check().temporal.min > 1;
+        if (const auto sum = progress.attempt.timeBreakdowns().find(judge.check().id); sum != progress.attempt.timeBreakdowns().end() && !expectsDuplicates)
             out.checks.back().latencyParts = sum->second;
         const bool isPlayed = !progress.step->play.empty() && judge.anchor().event > progress.seenSince;
         const bool isTried = isPlayed || m_diary.hasReloaded() || !isUntouched(progress);

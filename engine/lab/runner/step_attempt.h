@@ -92,8 +92,8 @@ public:
     const std::map<std::string, std::vector<LatencyPart>>& timeBreakdowns() const { return m_timeBreakdowns; }
 
 private:
-    /// Returns true if the attempt was lost and goes on. The next anchor must still replace it: its passed checks would
-    /// describe an earlier restart or reload.
+    /// Returns true if an edit has reopened this failed attempt, and it has not passed since. The next anchor event
+    /// must then start a new attempt, because the checks that have passed describe an earlier restart or reload.
     bool isReopened() const { return m_cause == RestartCause::Reopened && m_phase != Phase::Passed; }
 
     Phase m_phase = Phase::Waiting;

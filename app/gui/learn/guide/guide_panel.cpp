@@ -81,7 +81,8 @@ GuidePanel::GuidePanel(QWidget* parent)
     m_stepBar->hide();
     connect(m_stepBar, &StepBar::stepClicked, this, &GuidePanel::reviewStep);
     outer->addWidget(makeStepsArea(), 1);
-    auto* scrollEdge = makeHairline(this); // or a text that is cut off would run into the one below
+    // While the steps scroll, this line separates their cut-off text from the cards below.
+    auto* scrollEdge = makeHairline(this);
     scrollEdge->hide();
     connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, scrollEdge,
         [scrollEdge](int /*min*/, int max) { scrollEdge->setVisible(max > 0); });
