@@ -83,14 +83,25 @@ class LaneLayoutTest : public QObject {
     }
 
 private Q_SLOTS:
+    void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
+
+    /// "notifies" on the bar of a killed node would say that the dead node notifies.
+    void labelStaysOffBarThatBeginsAfterItsMark()
+    {
+        Lanes lanes{.labStart = start, .from = start, .to = start + 30s};
+        lanes.rows.resize(1, {.cells = {"node"}});
+        lanes.rows[0].items = {{.shape = Shape::Mark, .from = start + 5s, .to = start + 5s, .labels = {"notifies"}},
+            {.shape = Shape::Bar, .from = start + 5500ms, .to = start + 30s, .icon = Symbol::Cross}};
+        for (const auto& placed : layOutLanes(lanes, {1000, 300}, LaneSizes(Theme::font())).items)
+            QVERIFY(!placed.backgroundBar);
+    }
+
     void foldedAxisNamesEachTimeOnce()
     {
         TimeScale scale{.from = start, .to = start + 1s, .left = 0, .right = 400};
         scale.points = {{.at = start, .x = 0}, {.at = start + 1ms, .x = 200}, {.at = scale.to, .x = 400}};
         QCOMPARE(computeRulerMarks(scale, start, 50).size(), std::size_t{2});
     }
-
-    void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
 
     void prefersShortLabelToOneThatStartsBeforeItsMark()
     {

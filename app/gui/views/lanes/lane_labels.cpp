@@ -94,11 +94,12 @@ private:
     }
 
     /// Returns true if `placed` may put its label into `box`. A mark's label may lie on a bar with an icon, which shows
-    /// a lasting state. The other bars are waits, whose own label gives way only to a decisive mark.
+    /// a lasting state, if that state had begun by then. The other bars are waits, whose own label gives way only to a
+    /// decisive mark.
     bool isFree(const QRectF& box, const PlacedLaneItem& placed) const
     {
         const auto blocks = [&](const PlacedLaneItem* bar) {
-            const bool isBackground = placed.shape == LaneItem::Shape::Mark &&
+            const bool isBackground = placed.shape == LaneItem::Shape::Mark && bar->item().from <= placed.item().from &&
                 (bar->item().icon != RunMark::Icon() || placed.item().isDecisive) && bar->box.contains(box);
             return bar != &placed && bar->box.intersects(box) && !isBackground;
         };
