@@ -216,6 +216,13 @@ std::optional<StoredRecord> GossipHistory::recentArrival(const std::string& node
     const auto* last = lastAtOrBefore(isSilence ? member->second.silences : member->second.log, moment);
     if (!last || last->record.isLocal || moment - last->at >= gossipNoteDuration)
         return std::nullopt;
+    // A full exchange brings all silences at once. The expired ones among them are no news.
+    constexpr std::chrono::milliseconds exchangeDuration{50};
+    const Time exchangeStart = last->at - exchangeDuration;
+    if (isSilence && last->ends <= last->at)
+        for (const auto* change : latestChanges(member->second, member->second.silences, moment))
+            if (change->at >= exchangeStart && !change->record.isLocal && change->ends > change->at)
+                last = change;
     auto record = last->record;
     if (last->ends <= last->at)
         record.state = StoredRecord::State::Expired;

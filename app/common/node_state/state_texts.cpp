@@ -92,8 +92,10 @@ QString StateText::logHeading() { return tr("Notification log"); }
 
 QString StateText::groupKeysHeading(const StoredRecords& log)
 {
-    return log.otherCount > 1 ? tr("Last 2 group keys, own in bold") : tr("Logged group keys, own in bold");
+    return log.otherCount > 1 ? tr("Last 2 keys · bold: written here") : tr("Group keys · bold: written here");
 }
+
+QString StateText::copiesHeading() { return tr("Active silences"); }
 
 QString StateText::silencesHeading() { return tr("Silences"); }
 
@@ -234,7 +236,7 @@ QString StateText::accessibleDescription(const TopologyState& state, const lab::
                    .arg(groupKeysHeading(*card->log), sanitizeLine(card->log->newest->groupKey),
                        sanitizeLine(card->log->previous.value_or(StoredRecord()).groupKey));
     if (card->copies)
-        out << QStringLiteral("%1: %2").arg(silencesHeading(), silenceCopies(*card->copies).join(QStringLiteral(", ")));
+        out << QStringLiteral("%1: %2").arg(copiesHeading(), silenceCopies(*card->copies).join(QStringLiteral(", ")));
     if (card->silences && !isProcessDown(node))
         out << describeRecords(silencesHeading(), *card->silences, noSilence(*card->silences), state.labStartTime);
     for (const auto& gossip : state.lostGossip)

@@ -90,7 +90,7 @@ class PictureTruthTest : public QObject {
         {"silence-sync", "^alertmanager-2 to alertmanager-1: silence for InstanceDown"},
         {"silence-sync", "^alertmanager-1 to alertmanager-2: end of the silence for InstanceDown"},
         {"name-each-other", "^alertmanager-3 to alertmanager-1: 3 joins failed"},
-        {"half-a-reload", "^alertmanager-2: .*group keys, own in bold: .*job=.*\\{alertname=.AppDown.\\}"},
+        {"half-a-reload", "^alertmanager-2: .*keys · bold: written here: .*job=.*\\{alertname=.AppDown.\\}"},
         {"lost-silences", "^alertmanager-1: .*1 in memory, 0 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: .*0 in memory, 1 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: disk wiped$"},

@@ -348,6 +348,15 @@ private Q_SLOTS:
         QCOMPARE(StateText::noSilence(history.silences(node, timeAt(21))), QStringLiteral("2 active"));
     }
 
+    void linkNamesActiveSilenceOfAFullExchange()
+    {
+        const auto merged = [](const char* id, const char* state) {
+            return makeEvent(1, "a", kind::silenceMerged, {{"id", id}, {"state", state}, {"from", "b"}});
+        };
+        const auto history = buildHistory<GossipHistory>({merged("1", "active"), merged("2", "expired")});
+        QCOMPARE(history.recentArrival("a", true, timeAt(2)).value().state, StoredRecord::State::Active);
+    }
+
     void marksOnlyUpdatesSentOverCutLinkAsLost()
     {
         const auto link = [](double second, bool isCut) {

@@ -6,6 +6,7 @@
 #include "app/sample_snapshot.h"
 #include "common/node_state/state_history.h"
 #include "gui/views/topology/link_label_placer.h"
+#include "gui/views/topology/node_painter.h"
 #include "gui/views/topology/node_texts.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
@@ -219,6 +220,25 @@ private Q_SLOTS:
             }
         }
         QVERIFY(visibleCount > 0);
+    }
+
+    void linkNotesAvoidTheTagsOfCards()
+    {
+        const auto snapshot = test::sampleSnapshot();
+        TopologyState state;
+        state.linkNotes.push_back(
+            {.kind = LinkNote::Kind::LogEntry, .from = "alertmanager-1", .to = "alertmanager-2", .texts = {"entry"}});
+        state.actions["alertmanager-2"] = "disk wiped, restarted after a kill";
+        for (int height = 150; height <= 450; height += 20) {
+            TopologyView view;
+            view.resize(1007, height);
+            view.showSnapshot(snapshot, state);
+            view.grab(); // places the notes
+            for (const auto& note : view.linkNotes())
+                for (const auto& node : view.plan().nodes)
+                    QVERIFY2(
+                        !note.box.intersects(NodePainter(view).chipBox(node)), qPrintable(QString::number(height)));
+        }
     }
 
     void loneAlertmanagerDoesNotCountItselfAsPeer()

@@ -5,6 +5,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/node_painter.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QPainter>
@@ -60,6 +61,16 @@ static std::vector<QPointF> linePoints(const lab::picture::Figures& figures)
     return points;
 }
 
+static std::vector<QRectF> chipBoxes(const TopologyView& topology)
+{
+    const NodePainter painter(topology);
+    std::vector<QRectF> out;
+    for (const auto& node : topology.plan().nodes)
+        if (const auto box = painter.chipBox(node); !box.isNull())
+            out.push_back(box);
+    return out;
+}
+
 /// Places the labels of faulty links. A fault affects all traffic between two nodes, so each pair gets one label. A cut
 /// takes precedence over other faults.
 void LinkLabels::placeFaultLabels(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks)
@@ -81,8 +92,7 @@ void LinkLabels::placeFaultLabels(const lab::picture::Figures& figures, const st
     if (faults.empty())
         return;
     const auto& layout = m_topology.scene().layout;
-    std::vector<QRectF> occupied;
-    occupied.reserve(layout.cards.size() + layout.frames.size());
+    auto occupied = chipBoxes(m_topology);
     for (const auto& [name, placement] : layout.cards)
         occupied.push_back(toQRectF(placement.card.expanded(cardClearance)));
     for (const auto& frame : layout.frames)
@@ -173,7 +183,7 @@ void LinkLabels::paintFaultLabel(QPainter& painter, const LinkLabel& label) cons
 void LinkLabels::place(const lab::picture::Figures& figures, const std::vector<lab::LinkView>& missingLinks)
 {
     placeFaultLabels(figures, missingLinks);
-    std::vector<QRectF> occupied;
+    auto occupied = chipBoxes(m_topology);
     for (const auto& label : m_linkLabels)
         occupied.insert(occupied.end(), {label.placement.marker, label.placement.textBox});
     m_notes = placeLinkNotes(m_topology, std::move(occupied));

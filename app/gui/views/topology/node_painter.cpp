@@ -216,7 +216,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
         StatePainter(painter, m_cardStyle, m_state).paintTokens(pill, tokens->second);
     else if (hasPill)
         paintPill(painter, pill, view);
-    paintChip(painter, box, view);
+    paintChip(painter, view);
 }
 
 QRectF NodePainter::paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const
@@ -235,7 +235,7 @@ void NodePainter::paintPhone(QPainter& painter, const lab::NodeView& view) const
     const QRectF box = m_topology.boxOf(view);
     paintCardBackground(painter, box, view, StatePainter::phoneRadius(m_cardStyle));
     StatePainter(painter, m_cardStyle, m_state).paintPhone(box, view, m_topology.offersWhy());
-    paintChip(painter, box, view);
+    paintChip(painter, view);
 }
 
 void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const
@@ -285,30 +285,37 @@ void NodePainter::paintJob(QPainter& painter, const lab::NodeView& view) const
     lab::picture::Figures figures;
     addJobCardContent(m_scene, view, m_topology.selectedNode().toStdString(), figures);
     paintFigures(painter, figures, box);
-    paintChip(painter, box, view);
+    paintChip(painter, view);
+}
+
+QRectF NodePainter::chipBox(const lab::NodeView& view) const
+{
+    const auto text = tagsOf(view, m_state);
+    if (const auto shape = shapeOf(view);
+        text.isEmpty() || (shape != Shape::Card && shape != Shape::Phone && shape != Shape::Job))
+        return {};
+    const QRectF card = m_topology.boxOf(view);
+    const QFontMetricsF metrics(m_cardStyle.chipFont());
+    const qreal width = metrics.horizontalAdvance(text) + 12, height = metrics.height() + 2;
+    return {card.right() - width - 8, std::max(0.0, card.top() - 0.65 * height), width, height};
 }
 
 /// Paints a small tag on the upper edge of a node's card. The tag lists special properties of the node, such as "no
 /// volume".
-void NodePainter::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
+void NodePainter::paintChip(QPainter& painter, const lab::NodeView& view) const
 {
-    const auto text = tagsOf(view, m_state);
-    if (text.isEmpty())
+    const QRectF chip = chipBox(view);
+    if (chip.isNull())
         return;
     const auto& colors = Theme::instance().colors();
-    const QFont font = m_cardStyle.chipFont();
-    const QFontMetricsF metrics(font);
-    const qreal labelWidth = metrics.horizontalAdvance(text) + 12, contentHeight = metrics.height() + 2;
-    const QRectF chip(
-        box.right() - labelWidth - 8, std::max(0.0, box.top() - 0.65 * contentHeight), labelWidth, contentHeight);
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.canvas);
     painter.drawRoundedRect(chip, 5, 5);
-    painter.setFont(font);
+    painter.setFont(m_cardStyle.chipFont());
     const bool isNotable = !view.hasVolume || view.mayShareMachine || view.clockSkew != Duration::zero() ||
         m_state.actions.contains(view.name);
     painter.setPen(isNotable ? colors.pending : colors.muted);
-    painter.drawText(chip, Qt::AlignCenter, text);
+    painter.drawText(chip, Qt::AlignCenter, tagsOf(view, m_state));
 }
 
 void NodePainter::paintTarget(QPainter& painter, const lab::NodeView& view) const

@@ -17,6 +17,8 @@ public:
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     /// Returns the bounds of the address in the card's footer. They are empty if it does not fit.
     QRectF addressBox(const lab::NodeView& view) const;
+    /// Returns the bounds of the tag on the card's upper edge, or a null rectangle if the node has none.
+    QRectF chipBox(const lab::NodeView& view) const;
     /// Returns the part of an ordinary card that shows the node's NodeCardState. It is empty for other kinds of cards.
     QRectF stateBox(const lab::NodeView& view) const;
     /// Returns true if `area` lies completely inside the node's opaque card, so that nothing below it needs painting.
@@ -40,7 +42,7 @@ private:
     void paintAddress(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
     void paintJob(QPainter& painter, const lab::NodeView& view) const;
-    void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
+    void paintChip(QPainter& painter, const lab::NodeView& view) const;
     void paintIconCard(QPainter& painter, const lab::NodeView& view) const;
     void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
     void paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const;

@@ -167,7 +167,7 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
         paintRecords(takeRow(recordsHeight), *card.log, true);
     }
     if (card.copies)
-        paintTwoRows(takeRow(recordsHeight), StateText::silencesHeading(), StateText::silenceCopies(*card.copies),
+        paintTwoRows(takeRow(recordsHeight), StateText::copiesHeading(), StateText::silenceCopies(*card.copies),
             {card.copies->inMemory > 0, card.copies->onDisk > 0});
     else if (card.silences && !isProcessDown(node))
         paintRecords(takeRow(recordsHeight), *card.silences, false);
