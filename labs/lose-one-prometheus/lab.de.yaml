@@ -91,16 +91,16 @@ texts:
     de: Ein Alertmanager hat den Alarm nicht bekommen. Klick auf „Schritt wiederholen“.
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it, and its peer did not repeat it, because the two work as one cluster.
-    de: Genau eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. {{from}} schickte sie, und sein Peer wiederholte sie nicht, denn die beiden arbeiten als ein Cluster.
+  - en: One notification arrived, {{elapsed}} after the stop. {{from}} sent it, and no duplicate followed.
+    de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. {{from}} schickte sie, und es folgte kein Duplikat.
   - en: Both Prometheus servers are stopped, so nobody reports the failure. Press “Try this step again” and stop only one.
     de: Beide Prometheus-Server sind gestoppt, also meldet niemand den Ausfall. Klick auf „Schritt wiederholen“ und stopp nur einen.
   - en: The second notification is a reminder, because repeat_interval has passed. Press “Try this step again”.
     de: Die zweite Benachrichtigung ist eine Erinnerung, weil repeat_interval vorbei ist. Klick auf „Schritt wiederholen“.
   - en: The webhook received {{count}} notifications about {{stopped}}. There should be exactly one.
     de: Der Webhook bekam {{count}} Benachrichtigungen über {{stopped}}. Es sollte genau eine sein.
-  - en: '{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?'
-    de: '{{from}} benachrichtigt gerade den Webhook. Der andere Alertmanager hat denselben Alarm. Schickt er auch eine Benachrichtigung?'
+  - en: '{{from}} is notifying the webhook. Will the other Alertmanager send a notification, too?'
+    de: '{{from}} benachrichtigt gerade den Webhook. Schickt der andere Alertmanager auch eine Benachrichtigung?'
   - en: Click a Prometheus in the picture. **Stop** appears in its card.
     de: Klicke im Bild auf einen Prometheus. **Stoppen** erscheint in seiner Karte.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'

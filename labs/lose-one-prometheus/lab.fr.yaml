@@ -91,16 +91,16 @@ texts:
     fr: Un Alertmanager n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape ».
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
-  - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it, and its peer did not repeat it, because the two work as one cluster.
-    fr: Une seule notification est arrivée, {{elapsed}} après l'arrêt. {{from}} l'a envoyée, et son pair ne l'a pas répétée, car les deux forment un cluster.
+  - en: One notification arrived, {{elapsed}} after the stop. {{from}} sent it, and no duplicate followed.
+    fr: Une notification est arrivée, {{elapsed}} après l'arrêt. {{from}} l'a envoyée, et aucun doublon n'a suivi.
   - en: Both Prometheus servers are stopped, so nobody reports the failure. Press “Try this step again” and stop only one.
     fr: Les deux serveurs Prometheus sont arrêtés, personne ne signale donc la panne. Cliquez sur « Recommencer cette étape » et n'en arrêtez qu'un.
   - en: The second notification is a reminder, because repeat_interval has passed. Press “Try this step again”.
     fr: La seconde notification est un rappel, car repeat_interval est écoulé. Cliquez sur « Recommencer cette étape ».
   - en: The webhook received {{count}} notifications about {{stopped}}. There should be exactly one.
     fr: Le webhook a reçu {{count}} notifications sur {{stopped}}. Il en faudrait exactement une.
-  - en: '{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?'
-    fr: '{{from}} est en train de notifier le webhook. L''autre Alertmanager a la même alerte. Enverra-t-il aussi une notification ?'
+  - en: '{{from}} is notifying the webhook. Will the other Alertmanager send a notification, too?'
+    fr: '{{from}} est en train de notifier le webhook. L''autre Alertmanager enverra-t-il aussi une notification ?'
   - en: Click a Prometheus in the picture. **Stop** appears in its card.
     fr: Cliquez sur un Prometheus dans l'image. **Arrêter** apparaît dans sa carte.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'

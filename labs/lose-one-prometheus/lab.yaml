@@ -197,7 +197,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: InstanceDown, instance: "{{stopped.web}}"}}
         count: {min: 1, max: 1, window: {workshop: [70s, 160s], classroom: [6s, 10s]}}
         tolerance: 3s
-        pass: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it, and its peer did not repeat it, because the two work as one cluster.
+        pass: One notification arrived, {{elapsed}} after the stop. {{from}} sent it, and no duplicate followed.
         fail:
           - when: {node: {name: survivor, state: stopped}}
             say: Both Prometheus servers are stopped, so nobody reports the failure. Press “Try this step again” and stop only one.
@@ -207,7 +207,7 @@ steps:
     pauses:
       - on: {kind: notification.send, status: firing}
         when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
-        say: "{{from}} is notifying the webhook. The other Alertmanager has the same alert. Will it send a notification, too?"
+        say: "{{from}} is notifying the webhook. Will the other Alertmanager send a notification, too?"
         demo: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
     hints:
       - {after: 60s, say: "Click a Prometheus in the picture. **Stop** appears in its card."}

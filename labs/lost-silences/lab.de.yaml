@@ -147,8 +147,8 @@ texts:
     de: Der Webhook hat eine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.
   - en: Now start the other Alertmanager, too.
     de: Starte jetzt auch den anderen Alertmanager.
-  - en: You stopped or restarted an Alertmanager, so it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
-    de: Du hast einen Alertmanager gestoppt oder neu gestartet, also hat er einen Snapshot seiner Silences geschrieben. Klick auf „Schritt wiederholen“ und schieß beide nur ab.
+  - en: You stopped or restarted an Alertmanager, in this step or an earlier one. So it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
+    de: Du hast in diesem oder einem früheren Schritt einen Alertmanager gestoppt oder neu gestartet. Also hat er einen Snapshot seiner Silences geschrieben. Klick auf „Schritt wiederholen“ und schieß beide nur ab.
   - en: Both crash without a proper stop
     de: Beide stürzen ohne sauberen Stopp ab
   - en: Both lost what they had in memory. A kill does not damage a disk.

@@ -147,8 +147,8 @@ texts:
     fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».
   - en: Now start the other Alertmanager, too.
     fr: Démarrez maintenant l'autre Alertmanager.
-  - en: You stopped or restarted an Alertmanager, so it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
-    fr: Vous avez arrêté ou redémarré un Alertmanager, il a donc écrit un instantané de ses silences. Cliquez sur « Recommencer cette étape » et tuez seulement les deux.
+  - en: You stopped or restarted an Alertmanager, in this step or an earlier one. So it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
+    fr: Vous avez arrêté ou redémarré un Alertmanager, à cette étape ou plus tôt. Il a donc écrit un instantané de ses silences. Cliquez sur « Recommencer cette étape » et tuez seulement les deux.
   - en: Both crash without a proper stop
     fr: Les deux plantent sans arrêt propre
   - en: Both lost what they had in memory. A kill does not damage a disk.

@@ -266,7 +266,7 @@ steps:
                 - any: *snapshotted
                 - all: [{node: {name: alertmanager-1, state: stopped}}, {not: {node: {name: alertmanager-1, state: killed}}}]
                 - all: [{node: {name: alertmanager-2, state: stopped}}, {not: {node: {name: alertmanager-2, state: killed}}}]
-            say: You stopped or restarted an Alertmanager, so it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
+            say: You stopped or restarted an Alertmanager, in this step or an earlier one. So it wrote a snapshot of its silences. Press “Try this step again”, and only kill both.
           - when: {any: [{node: {name: alertmanager-1, state: killed}}, {node: {name: alertmanager-2, state: killed}}]}
             say: One Alertmanager is still running. Kill it as well.
           - say: Both Alertmanagers are still running.

@@ -21,8 +21,8 @@ texts:
     de: 'Beim Start kennen **alertmanager-2** und **alertmanager-3** nur eine Adresse: **alertmanager-1**. Dessen Maschine wird heute abgebaut. Stoppe **alertmanager-1**, und lass ihn bis zum Ende der Übung gestoppt.'
   - en: The other two are still one cluster
     de: Die anderen zwei sind noch ein Cluster
-  - en: Both see 2 members. Everything looks fine.
-    de: Beide sehen 2 Mitglieder. Alles sieht gut aus.
+  - en: Both see 2 members, so they still work as one cluster.
+    de: Beide sehen 2 Mitglieder, arbeiten also noch als ein Cluster.
   - en: You stopped the wrong Alertmanager. Start it again, then stop alertmanager-1.
     de: Du hast den falschen Alertmanager gestoppt. Starte ihn wieder und stoppe dann alertmanager-1.
   - en: The other two do not see 2 members. Only alertmanager-1 should be stopped.

@@ -21,8 +21,8 @@ texts:
     fr: 'Au démarrage, **alertmanager-2** et **alertmanager-3** ne connaissent qu''une adresse : **alertmanager-1**. Sa machine est retirée aujourd''hui. Arrêtez **alertmanager-1** et laissez-le arrêté jusqu''à la fin de l''exercice.'
   - en: The other two are still one cluster
     fr: Les deux autres forment toujours un cluster
-  - en: Both see 2 members. Everything looks fine.
-    fr: Les deux voient 2 membres. Tout semble aller bien.
+  - en: Both see 2 members, so they still work as one cluster.
+    fr: Les deux voient 2 membres, ils forment donc encore un cluster.
   - en: You stopped the wrong Alertmanager. Start it again, then stop alertmanager-1.
     fr: Vous avez arrêté le mauvais Alertmanager. Redémarrez-le, puis arrêtez alertmanager-1.
   - en: The other two do not see 2 members. Only alertmanager-1 should be stopped.

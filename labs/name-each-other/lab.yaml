@@ -99,7 +99,7 @@ steps:
         points: 5
         am.cluster: {at: [alertmanager-2, alertmanager-3], members: 2}
         eventually: {within: {workshop: 30s, classroom: 15s}}
-        pass: Both see 2 members. Everything looks fine.
+        pass: Both see 2 members, so they still work as one cluster.
         fail:
           - when: {all: [{node: {name: alertmanager-1, state: running}}, {any: [{node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-3, state: stopped}}]}]}
             say: You stopped the wrong Alertmanager. Start it again, then stop alertmanager-1.

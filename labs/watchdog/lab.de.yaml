@@ -207,8 +207,8 @@ texts:
     de: Etwa drei Heartbeat-Abstände
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
     de: Die Grenze muss länger sein als die Lücke nach dem Absturz, und kurz genug, um zu nützen.
-  - en: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
-    de: Ja. In unseren Tests war die längste Lücke nach dem Absturz eines Alertmanagers etwas länger als zwei Abstände. Drei lassen eine Reserve.
+  - en: Yes. After the crash of one Alertmanager, the gap can be a little more than two intervals. Three leave a margin.
+    de: Ja. Nach dem Absturz eines Alertmanagers kann die Lücke etwas länger als zwei Abstände sein. Drei lassen eine Reserve.
   - en: Some more heartbeats, then a “resolved” notification
     de: Noch ein paar Heartbeats, dann eine Benachrichtigung „resolved“
   - en: |-
@@ -231,8 +231,8 @@ texts:
     de: Du hast beide Alertmanager gestoppt, also benachrichtigt niemand. Starte einen von ihnen.
   - en: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
     de: Das halbe Monitoring ist weg, und der Heartbeat kann das nicht zeigen. Er beweist nur, dass von jeder Art ein Server läuft.
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
-    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Version 3.5. Ab 3.12 entfällt diese Wartezeit.
+  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has Prometheus 3.5. From 3.12 on, that wait is gone.
+    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Prometheus 3.5. Ab 3.12 entfällt diese Wartezeit.
   - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing.'
     de: '{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Der Absturz des Absenders kann einen Heartbeat verspäten, denn sein Peer wartet einen Peer-Timeout. Der Absturz des anderen ändert nichts.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.

@@ -207,8 +207,8 @@ texts:
     fr: Environ trois intervalles de signal
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
     fr: La limite doit dépasser l'écart après le plantage, et rester assez courte pour être utile.
-  - en: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
-    fr: Oui. Dans nos essais, le plus long écart après le plantage d'un Alertmanager dépassait un peu deux intervalles. Trois laissent une marge.
+  - en: Yes. After the crash of one Alertmanager, the gap can be a little more than two intervals. Three leave a margin.
+    fr: Oui. Après le plantage d'un Alertmanager, l'écart peut dépasser un peu deux intervalles. Trois laissent une marge.
   - en: Some more heartbeats, then a “resolved” notification
     fr: Encore quelques signaux, puis une notification « resolved »
   - en: |-
@@ -231,8 +231,8 @@ texts:
     fr: Vous avez arrêté les deux Alertmanagers, personne ne notifie donc. Démarrez l'un d'eux.
   - en: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
     fr: La moitié de la supervision est arrêtée, et le signal de vie ne peut pas le montrer. Il prouve seulement qu'un serveur de chaque sorte marche.
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
-    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a la version 3.5. À partir de 3.12, cette attente disparaît.
+  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has Prometheus 3.5. From 3.12 on, that wait is gone.
+    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a Prometheus 3.5. À partir de 3.12, cette attente disparaît.
   - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing.'
     fr: '{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Le plantage de l''expéditeur peut retarder un signal, car son pair attend un peer timeout. Celui de l''autre ne change rien.'
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. Press “Try this step again”, and use “Kill”.

@@ -270,7 +270,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 20s}}
         tolerance: 3s
-        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has release 3.5. From 3.12 on, that wait is gone.
+        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has Prometheus 3.5. From 3.12 on, that wait is gone.
         fail:
           - say: No heartbeat has arrived. Press “Try this step again”.
       - id: c7
@@ -365,7 +365,7 @@ steps:
             beat: Then it raises an alarm whenever a heartbeat arrives a moment late.
             day: Then a whole day can pass without any alerts before somebody notices.
           was: {one beat: beat, four resend delays and two beats: enough, a day: day}
-        pass: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
+        pass: Yes. After the crash of one Alertmanager, the gap can be a little more than two intervals. Three leave a margin.
     hints:
       - {after: 30s, say: "The limit has to be longer than the gap after the crash, and short enough to be of use."}
 

@@ -27,8 +27,8 @@ texts:
     de: Sekunden vom ersten Ausfall bis zur ersten Benachrichtigung
   - en: Noted.
     de: Notiert.
-  - en: The second notification
-    de: Die zweite Benachrichtigung
+  - en: The notification about both apps
+    de: Die Benachrichtigung über beide Apps
   - en: Seconds from the first notification to the one about both apps
     de: Sekunden von der ersten Benachrichtigung bis zu der über beide Apps
   - en: The reminder
@@ -57,16 +57,16 @@ texts:
     de: Klick auf **app-2** und dann auf **Stoppen**. Wann erfährt der Webhook davon?
   - en: A later failure in the same group can wait a whole group_interval.
     de: Ein späterer Ausfall in derselben Gruppe kann ein ganzes group_interval warten.
-  - en: The first notification was the only one
-    de: Die erste Benachrichtigung kam nur einmal
+  - en: The first notification has no duplicate
+    de: Die erste Benachrichtigung hat kein Duplikat
   - en: The other Alertmanager sent no duplicate.
     de: Der andere Alertmanager hat kein Duplikat geschickt.
   - en: Both Alertmanagers sent the first notification. Press “Try this step again”.
     de: Beide Alertmanager haben die erste Benachrichtigung geschickt. Klick auf „Schritt wiederholen“.
   - en: A notification names both apps
     de: Eine Benachrichtigung nennt beide Apps
-  - en: It arrived {{elapsed}} after the first one. A new alert waits for the next flush of its group. If you stopped app-2 too late for one flush, that added {{group_interval}}.
-    de: Sie kam {{elapsed}} nach der ersten an. Ein neuer Alarm wartet auf den nächsten Flush seiner Gruppe. Falls du app-2 für einen Flush zu spät gestoppt hast, kamen {{group_interval}} dazu.
+  - en: The notification about both apps arrived {{elapsed}} after the first one. A new alert waits for the next flush. After a late stop, each missed flush adds {{group_interval}}.
+    de: Die Benachrichtigung über beide Apps kam {{elapsed}} nach der ersten an. Ein neuer Alarm wartet auf den nächsten Flush. Nach einem späten Stopp kostet jeder verpasste Flush {{group_interval}}.
   - en: app-2 is still running. Stop it.
     de: app-2 läuft noch. Stopp sie.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.

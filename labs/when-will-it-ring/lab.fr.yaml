@@ -27,8 +27,8 @@ texts:
     fr: Secondes entre la première panne et la première notification
   - en: Noted.
     fr: Noté.
-  - en: The second notification
-    fr: La deuxième notification
+  - en: The notification about both apps
+    fr: La notification sur les deux apps
   - en: Seconds from the first notification to the one about both apps
     fr: Secondes entre la première notification et celle sur les deux applications
   - en: The reminder
@@ -57,16 +57,16 @@ texts:
     fr: Cliquez sur **app-2**, puis sur **Arrêter**. Quand le webhook l'apprend-il ?
   - en: A later failure in the same group can wait a whole group_interval.
     fr: Une panne ultérieure du même groupe peut attendre tout un group_interval.
-  - en: The first notification was the only one
-    fr: La première notification est unique
+  - en: The first notification has no duplicate
+    fr: La première notification n'a pas de doublon
   - en: The other Alertmanager sent no duplicate.
     fr: L'autre Alertmanager n'a pas envoyé de doublon.
   - en: Both Alertmanagers sent the first notification. Press “Try this step again”.
     fr: Les deux Alertmanagers ont envoyé la première notification. Cliquez sur « Recommencer cette étape ».
   - en: A notification names both apps
     fr: Une notification nomme les deux applications
-  - en: It arrived {{elapsed}} after the first one. A new alert waits for the next flush of its group. If you stopped app-2 too late for one flush, that added {{group_interval}}.
-    fr: Elle est arrivée {{elapsed}} après la première. Une nouvelle alerte attend le prochain flush de son groupe. Si vous avez arrêté app-2 trop tard pour un flush, cela a ajouté {{group_interval}}.
+  - en: The notification about both apps arrived {{elapsed}} after the first one. A new alert waits for the next flush. After a late stop, each missed flush adds {{group_interval}}.
+    fr: La notification sur les deux apps est arrivée {{elapsed}} après la première. Une nouvelle alerte attend le prochain flush. Après un arrêt tardif, chaque flush manqué ajoute {{group_interval}}.
   - en: app-2 is still running. Stop it.
     fr: app-2 tourne encore. Arrêtez-la.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.

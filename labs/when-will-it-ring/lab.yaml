@@ -99,7 +99,7 @@ steps:
       - answer: {id: reminder, value: "{{reminder}}"}
     checks:
       - {id: q1, title: The first notification, points: 5, answer: {id: first, ask: Seconds from the first failure to the first notification, range: [0, 600], truth: {time: c1}}, pass: Noted.}
-      - {id: q2, title: The second notification, points: 5, answer: {id: second, ask: Seconds from the first notification to the one about both apps, range: [0, 600], truth: {time: c2}}, pass: Noted.}
+      - {id: q2, title: The notification about both apps, points: 5, answer: {id: second, ask: Seconds from the first notification to the one about both apps, range: [0, 600], truth: {time: c2}}, pass: Noted.}
       - {id: q3, title: The reminder, points: 5, answer: {id: reminder, ask: Seconds from the notification about both apps to the reminder, range: [0, 600], truth: {time: c3}}, pass: Noted.}
 
   - id: first
@@ -139,7 +139,7 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: once
-        title: The first notification was the only one
+        title: The first notification has no duplicate
         points: 0
         any:
           - notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, reason: first_notification}
@@ -156,7 +156,7 @@ steps:
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: new_alerts_in_group}
         eventually: {within: 15m}
-        pass: It arrived {{elapsed}} after the first one. A new alert waits for the next flush of its group. If you stopped app-2 too late for one flush, that added {{group_interval}}.
+        pass: The notification about both apps arrived {{elapsed}} after the first one. A new alert waits for the next flush. After a late stop, each missed flush adds {{group_interval}}.
         fail:
           - when: {node: {name: app-2, state: running}}
             say: app-2 is still running. Stop it.

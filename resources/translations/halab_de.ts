@@ -5304,10 +5304,6 @@
         <translation>Was zu tun ist: %1</translation>
     </message>
     <message>
-        <source>An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it had lost the latest entries.</source>
-        <translation>Ein Alertmanager speichert sein Benachrichtigungs-Log nur alle 15 Minuten und wenn er gestoppt wird. Die letzten Einträge waren deshalb verloren.</translation>
-    </message>
-    <message>
         <source>Find out what ended %1, such as the memory limit of its container. In a cluster, the other Alertmanagers keep the notification log.</source>
         <translation>Finde heraus, was %1 beendet hat, zum Beispiel das Speicherlimit seines Containers. In einem Cluster behalten die anderen Alertmanager das Benachrichtigungs-Log.</translation>
     </message>
@@ -9534,10 +9530,6 @@
         <translation>Bevor du anfingst, hatte das Lab %1.</translation>
     </message>
     <message>
-        <source>port %1 for other nodes</source>
-        <translation>Port %1 für andere Knoten</translation>
-    </message>
-    <message>
         <source>cut</source>
         <comment>a link</comment>
         <translation>getrennt</translation>
@@ -10620,6 +10612,18 @@
     <message>
         <source>This is true now, but it came too late. It was expected within %1. Press “Try this step again”.</source>
         <translation>Das stimmt jetzt, aber es kam zu spät. Erwartet war es innerhalb von %1. Klick auf „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager saves its notification log only when it is stopped, and by default every 15 minutes. So it had lost the latest entries.</source>
+        <translation>Ein Alertmanager speichert sein Benachrichtigungs-Log nur, wenn er gestoppt wird, und standardmäßig alle 15 Minuten. Die letzten Einträge waren deshalb verloren.</translation>
+    </message>
+    <message>
+        <source>other nodes: web port %1</source>
+        <translation>andere Knoten: Web-Port %1</translation>
+    </message>
+    <message>
+        <source>finding its targets</source>
+        <translation>sucht seine Ziele</translation>
     </message>
 </context>
 <context>
@@ -12765,12 +12769,16 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>%1 auf Platte</translation>
     </message>
     <message>
-        <source>Last 2 group keys, own in bold</source>
-        <translation>Letzte 2 Schlüssel, eigene fett</translation>
+        <source>Last 2 keys · bold: written here</source>
+        <translation>Letzte 2 Schlüssel · fett: von hier</translation>
     </message>
     <message>
-        <source>Logged group keys, own in bold</source>
-        <translation>Gruppenschlüssel, eigene fett</translation>
+        <source>Group keys · bold: written here</source>
+        <translation>Gruppenschlüssel · fett: von hier</translation>
+    </message>
+    <message>
+        <source>Active silences</source>
+        <translation>Aktive Silences</translation>
     </message>
 </context>
 <context>

@@ -5304,10 +5304,6 @@
         <translation>Que faire : %1</translation>
     </message>
     <message>
-        <source>An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it had lost the latest entries.</source>
-        <translation>Un Alertmanager n’enregistre son journal de notifications que toutes les 15 minutes et lorsqu’on l’arrête. Il avait donc perdu les dernières entrées.</translation>
-    </message>
-    <message>
         <source>Find out what ended %1, such as the memory limit of its container. In a cluster, the other Alertmanagers keep the notification log.</source>
         <translation>Cherchez ce qui a mis fin à %1, par exemple la limite de mémoire de son conteneur. Dans un cluster, les autres Alertmanagers conservent le journal de notifications.</translation>
     </message>
@@ -9534,10 +9530,6 @@
         <translation>Avant que vous commenciez, le lab avait %1.</translation>
     </message>
     <message>
-        <source>port %1 for other nodes</source>
-        <translation>port %1 pour les autres nœuds</translation>
-    </message>
-    <message>
         <source>cut</source>
         <comment>a link</comment>
         <translation>coupée</translation>
@@ -10620,6 +10612,18 @@
     <message>
         <source>This is true now, but it came too late. It was expected within %1. Press “Try this step again”.</source>
         <translation>C&apos;est vrai maintenant, mais c&apos;est arrivé trop tard. Le délai était de %1. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>An Alertmanager saves its notification log only when it is stopped, and by default every 15 minutes. So it had lost the latest entries.</source>
+        <translation>Un Alertmanager n’enregistre son journal de notifications que lorsqu’on l’arrête, et par défaut toutes les 15 minutes. Il avait donc perdu les dernières entrées.</translation>
+    </message>
+    <message>
+        <source>other nodes: web port %1</source>
+        <translation>autres nœuds : port web %1</translation>
+    </message>
+    <message>
+        <source>finding its targets</source>
+        <translation>cherche ses cibles</translation>
     </message>
 </context>
 <context>
@@ -12765,12 +12769,16 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>%1 sur disque</translation>
     </message>
     <message>
-        <source>Last 2 group keys, own in bold</source>
-        <translation>2 dernières clés, les siennes en gras</translation>
+        <source>Last 2 keys · bold: written here</source>
+        <translation>2 dernières clés · gras : écrite ici</translation>
     </message>
     <message>
-        <source>Logged group keys, own in bold</source>
-        <translation>Clés de groupe, les siennes en gras</translation>
+        <source>Group keys · bold: written here</source>
+        <translation>Clés de groupe · gras : écrite ici</translation>
+    </message>
+    <message>
+        <source>Active silences</source>
+        <translation>Silences actifs</translation>
     </message>
 </context>
 <context>

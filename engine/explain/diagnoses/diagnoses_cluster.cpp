@@ -39,8 +39,8 @@ bool hasCrashed(const RepeatedNotification& repeat, const HistoryEvent& start)
 
 std::string crashExplanation()
 {
-    return I18n::tr("An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it "
-                    "had lost the latest entries.");
+    return I18n::tr("An Alertmanager saves its notification log only when it is stopped, and by default every 15 "
+                    "minutes. So it had lost the latest entries.");
 }
 
 std::string restartAdvice(const RepeatedNotification& repeat, const HistoryEvent& start)

@@ -378,7 +378,7 @@ void SessionView::fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const
         out.address = port.published != 0 ? "127.0.0.1:" + std::to_string(port.published) : port.actual.toString();
         const bool isRemapped = port.published != 0 && port.published != port.port; // it may look like the gossip port
         out.addressNote = port.note.empty() && isRemapped
-            ? formatText(I18n::tr("port %1 for other nodes"), {std::to_string(port.port)})
+            ? formatText(I18n::tr("other nodes: web port %1"), {std::to_string(port.port)})
             : port.note;
         if (m_fleet.isUp(slot.spec->name))
             out.webUrl = (servesTls(*slot.spec) ? "https://" : "http://") + out.address + webPathOf(*slot.spec) + "/";
@@ -598,8 +598,11 @@ void SessionView::fillPrometheusView(const Fleet::NodeSlot& slot, NodeView& out)
         }
         out.targetsUp = up.count;
     }
+    // Prometheus applies its discovery after 5 s, and the first scrape may be on screen before the next poll.
+    constexpr std::chrono::seconds discoveryTimeMax{7};
+    const bool isDiscovering = m_world.now() - slot.stateSince < discoveryTimeMax;
     out.stateText = out.targetsTotal == 0
-        ? I18n::tr("no targets known")
+        ? (isDiscovering ? I18n::tr("finding its targets") : I18n::tr("no targets known"))
         : formatText(I18n::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal),
               {std::to_string(out.targetsUp)});
     latestResponse(name, "/api/v1/rules"); // polled only so that snapshots store the response

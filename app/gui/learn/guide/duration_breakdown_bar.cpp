@@ -93,7 +93,7 @@ QString DurationBreakdownBar::overflowLabels() const
     QStringList out;
     for (std::size_t i = 0; i < m_parts.size(); ++i)
         if (!labelFits(i))
-            out << partText(i);
+            out << partText(i).replace(u' ', QChar::Nbsp); // a line may break only between two parts
     return out.join(QStringLiteral(" · "));
 }
 
