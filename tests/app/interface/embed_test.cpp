@@ -133,6 +133,7 @@ private Q_SLOTS:
             for (bool isEnd = false; !stops.contains(QApplication::focusWidget());) {
                 QVERIFY2(!isEnd, "the end came before the last stop");
                 stops << QApplication::focusWidget();
+                lab.page().updateTabOrder(); // as on each Tab key; selecting a node has rebuilt the tabs
                 isEnd = isAtEndOfTabChain(lab.window(), isForward);
                 student.key(isForward ? Qt::Key_Tab : Qt::Key_Backtab);
                 QCOMPARE(QApplication::focusWidget() == stops.first(), isEnd);
