@@ -147,8 +147,8 @@ texts:
     de: alertmanager-2 hat nicht rechtzeitig benachrichtigt. Klick auf „Schritt wiederholen“.
   - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
     de: "Du hast auf einem Alertmanager eine Silence angelegt und sie auf dem anderen beendet. Beide Änderungen kamen per Gossip an. Darum kannst du jeden Alertmanager eines Clusters benutzen.\n\nIst die Verbindung zwischen ihnen unterbrochen, führt jede Seite ihre eigene Liste. Sobald die Verbindung wieder steht, gleicht der nächste volle Austausch die Listen an. Standardmäßig gibt es alle 60 Sekunden einen."
-  - en: "Create a silence on one Alertmanager, and both have it."
-    de: "Lege eine Silence auf einem Alertmanager an, und beide haben sie."
+  - en: "A silence is created on one Alertmanager, and both have it."
+    de: "Eine Silence wird auf einem Alertmanager angelegt, und beide haben sie."
   - en: "Alertmanagers copy every silence to each other by gossip."
     de: "Alertmanager kopieren jede Silence per Gossip zueinander."
   - en: "Any Alertmanager can change a silence. The newest change wins."

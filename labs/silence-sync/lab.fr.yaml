@@ -147,8 +147,8 @@ texts:
     fr: alertmanager-2 n'a pas notifié à temps. Cliquez sur « Recommencer cette étape ».
   - en: "You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.\n\nWhen the link between them is cut, each side keeps its own list. Once the link is restored, the next full exchange makes them equal again. By default, there is one every 60 seconds."
     fr: "Vous avez créé un silence sur un Alertmanager et l'avez terminé sur l'autre. Le gossip a transmis les deux modifications. Vous pouvez donc utiliser n'importe quel Alertmanager d'un cluster.\n\nSi la liaison entre eux est coupée, chaque côté garde sa propre liste. Une fois la liaison rétablie, le prochain échange complet les rend identiques. Par défaut, il a lieu toutes les 60 secondes."
-  - en: "Create a silence on one Alertmanager, and both have it."
-    fr: "Créez un silence sur un Alertmanager, et les deux l'ont."
+  - en: "A silence is created on one Alertmanager, and both have it."
+    fr: "Un silence est créé sur un Alertmanager, et les deux l'ont."
   - en: "Alertmanagers copy every silence to each other by gossip."
     fr: "Les Alertmanagers se copient chaque silence par gossip."
   - en: "Any Alertmanager can change a silence. The newest change wins."

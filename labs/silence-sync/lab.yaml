@@ -84,7 +84,7 @@ steps:
       1. Click **alertmanager-2** in the picture.
       2. Open *Silences* and click *New silence…*
       3. Click *Create*, then watch **alertmanager-1**.
-    takeaway: Create a silence on one Alertmanager, and both have it.
+    takeaway: A silence is created on one Alertmanager, and both have it.
     try: curl -sS http://127.0.0.1:9093/api/v2/silences
     kind: do
     production: >-
