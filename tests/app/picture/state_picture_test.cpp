@@ -206,12 +206,12 @@ private Q_SLOTS:
         const auto noteBox = view.linkNotes().front().box;
         MessageLayer layer(view);
         int visibleCount = 0;
+        MovingGlyph glyph;
+        glyph.from = "alertmanager-1";
+        glyph.to = "alertmanager-2";
+        glyph.layer = lab::LinkLayer::Gossip;
+        glyph.label = "log entry";
         for (int percent = 0; percent <= 100; percent += 5) {
-            MovingGlyph glyph;
-            glyph.from = "alertmanager-1";
-            glyph.to = "alertmanager-2";
-            glyph.layer = lab::LinkLayer::Gossip;
-            glyph.label = "log entry";
             glyph.progress = percent / 100.0;
             layer.setMessages({glyph});
             for (const auto& message : layer.visibleMessages()) {
@@ -220,6 +220,10 @@ private Q_SLOTS:
             }
         }
         QVERIFY(visibleCount > 0);
+        glyph.progress = 0.5;
+        glyph.isHeld = true; // a pause may ask the student to look at it
+        layer.setMessages({glyph});
+        QCOMPARE(layer.visibleMessages().size(), std::size_t{1});
     }
 
     void linkNotesAvoidTheTagsOfCards()

@@ -109,6 +109,16 @@ private Q_SLOTS:
         QVERIFY(!isNarrated());
     }
 
+    static void newPrometheusIsNotSaidToLackTargets()
+    {
+        const auto session = openCourseLab("lose-one-prometheus");
+        QVERIFY(session);
+        session->world().runUntil([] { return false; }, 3s);
+        const auto snapshot = session->snapshot();
+        const auto node = std::ranges::find(snapshot.nodes, "prometheus-1", &halab::lab::NodeView::name);
+        QCOMPARE(node->stateText, std::string("finding its targets"));
+    }
+
     static void playButtonCompletesPartlyDoneStep()
     {
         const auto session = openCourseLab("three-ways-to-leave");

@@ -162,7 +162,8 @@ void NodeActionBar::placeButtons()
                 excess -= std::exchange(widths[i], width) - width;
     };
     for (const bool areNeeded : {false, true}) {
-        // Pause loses its label first, because its icon is well known. Kill never does: a cross would read as "close".
+        // Pause is the first to become an icon, because that icon is well known. Kill is hidden instead, because its
+        // cross would read as "close".
         shrink({pause, restart}, areNeeded, side);
         shrink({restart, pause, kill}, areNeeded, -actionButtonGap);
     }

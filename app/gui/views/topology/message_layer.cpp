@@ -50,7 +50,8 @@ void MessageLayer::placeMessages()
         if (m_topology.isLayerVisible(glyph.layer) && !isHidden && !m_topology.routeOf(line).empty())
             m_placedMessages.push_back(placeMessage(glyph, occupied));
     }
-    std::erase_if(m_placedMessages, [this](const PlacedMessage& message) { return isBehindNote(message); });
+    std::erase_if(m_placedMessages,
+        [this](const PlacedMessage& message) { return !message.glyph.isHeld && isBehindNote(message); });
     for (auto& message : m_placedMessages) { // hide a label that would cover another message
         const auto isUnderLabel = [&](const PlacedMessage& other) {
             constexpr qreal half = 6;
