@@ -1,5 +1,6 @@
 #include "lab/runner/narrator.h"
 
+#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
 #include "lab/runner/expected_commands.h"
