@@ -41,6 +41,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.filePath("settings"));
+        qputenv("VISUAL", "true"); // a bare system has no editor
     }
 
     static void answersEachLine_data()
