@@ -187,6 +187,28 @@ private Q_SLOTS:
         QCOMPARE(shown, 1);
     }
 
+    void messagesInOneDatagramAllArrive()
+    {
+        SequenceItems sequence(isNotGossipOrScrape);
+        SplitBrainTrace trace;
+        const auto send = [&](const char* message) {
+            return trace.addEvent(
+                40s, "alertmanager-2", kind::gossipSend, {{"to", Text("alertmanager-1")}, {"message", Text(message)}});
+        };
+        send("silence");
+        const auto datagram = send("nflog");
+        for (const char* message : {"silence", "nflog"})
+            trace.addEvent(40001ms, "alertmanager-1", kind::gossipReceive,
+                {{"from", Text("alertmanager-2")}, {"message", Text(message)}}, datagram);
+        for (const auto& event : trace.events)
+            sequence.add(event);
+        sequence.markLostGossip(traceStart + 60s);
+        int arrived = 0;
+        for (const auto& item : sequence.items())
+            arrived += item.node == "alertmanager-2" && item.peer == "alertmanager-1" && !item.isLost;
+        QCOMPARE(arrived, 2);
+    }
+
     void hiddenScrapesEvictNoItems()
     {
         SequenceItems sequence(isNotGossipOrScrape);

@@ -262,7 +262,10 @@ void SequenceItems::addGossip(const Event& event)
 void SequenceItems::addGossipArrival(const Event& event)
 {
     auto* sent = message(event.cause);
-    if (!sent) // stream connections don't carry the ID of the cause
+    // A datagram carries the ID of only one of its messages, and a stream connection carries none.
+    if (sent && (!isZero(sent->to) || sent->topic != event.fieldText("message")))
+        sent = nullptr;
+    if (!sent)
         for (auto it = m_gossipInFlight.rbegin(); it != m_gossipInFlight.rend() && !sent; ++it) {
             auto* item = itemAt(*it);
             if (item && item->node == event.fieldText("from") && item->peer == event.node &&
