@@ -233,14 +233,14 @@ texts:
       Ce stockage imite Thanos, sans lui avoir été comparé.
   - en: A copy of your cluster survives failures
     fr: Une copie de votre cluster résiste aux pannes
-  - en: prometheus-1 is killed
-    fr: prometheus-1 est tué
+  - en: prometheus-1 is killed (only up is read)
+    fr: prometheus-1 est tué (seul up est lu)
   - en: Then app failed, and the store did not learn of it. Each server has to send its samples.
     fr: Puis app est tombée en panne, et le stockage ne l'a pas appris. Chaque serveur doit envoyer ses échantillons.
-  - en: prometheus-2 is killed
-    fr: prometheus-2 est tué
-  - en: The store kept receiving samples, whichever server was killed.
-    fr: Le stockage a continué à recevoir des échantillons, quel que soit le serveur tué.
+  - en: prometheus-2 is killed (only up is read)
+    fr: prometheus-2 est tué (seul up est lu)
+  - en: The store kept receiving `up`, whichever server was killed. The trial reads no rates, so it cannot show a wrong clock.
+    fr: Le stockage a continué à recevoir `up`, quel que soit le serveur tué. L'essai ne lit aucun taux et ne peut donc pas montrer une horloge déréglée.
   - en: Even a merged series can have a gap during a rolling restart.
     fr: Même une série fusionnée peut avoir un trou lors de redémarrages successifs.
   - en: The merge can skip stored samples when it switches to the other replica.

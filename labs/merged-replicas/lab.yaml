@@ -348,7 +348,7 @@ steps:
         points: 0
         drill:
           trials:
-            - title: prometheus-1 is killed
+            - title: prometheus-1 is killed (only up is read)
               do:
                 - kill: prometheus-1
                 - wait: 20s
@@ -359,7 +359,7 @@ steps:
                   prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
                   eventually: {within: 20s}
                   fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
-            - title: prometheus-2 is killed
+            - title: prometheus-2 is killed (only up is read)
               do:
                 - kill: prometheus-2
                 - wait: 20s
@@ -370,7 +370,7 @@ steps:
                   prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
                   eventually: {within: 20s}
                   fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
-        pass: The store kept receiving samples, whichever server was killed.
+        pass: The store kept receiving `up`, whichever server was killed. The trial reads no rates, so it cannot show a wrong clock.
     hints:
       - {after: 60s, say: "The store removes samples only within a series. What makes two series of the two servers' samples?"}
       - {after: 120s, say: "{{do edit prometheus-2}}. Give `replica` the value that **prometheus-1** has. Then {{do reload prometheus-2}}."}

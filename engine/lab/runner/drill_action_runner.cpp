@@ -8,6 +8,7 @@
 #include "exercise/substitute.h"
 #include "exercise/vocabulary.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::lab {
@@ -205,7 +206,11 @@ void DrillActionRunner::advanceScriptedTrial()
     const auto result = m_scriptedRun->advance();
     if (!result)
         return;
-    const auto& title = copy->shown(copy->steps.front().title);
+    const Step& trial = copy->steps.front();
+    const bool bypassesPrometheus = std::ranges::count(trial.solve, Action::Kind::AlertPost, &Action::kind) > 0;
+    const std::string title = bypassesPrometheus
+        ? formatText(I18n::tr("%1 (Alertmanagers only)"), {copy->shown(trial.title)})
+        : copy->shown(trial.title);
     addTrial(title, result->finding, {.finding = describeScriptedRun(title, *result), .scriptedLab = copy});
     ++m_runsDone;
     m_scriptedRun.reset();
