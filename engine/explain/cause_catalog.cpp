@@ -56,6 +56,7 @@ std::span<const CauseInfo> causeCatalog()
         {"gossip-lost", "The Alertmanagers saw each other, but their gossip did not arrive in time."},
         {"peer-timeout-too-short", "An Alertmanager stopped waiting before it had heard of its peer's notification.",
             "peer-timeout-short", "short-turn"},
+        {"flush-before-last-in-line", "An Alertmanager waited so long that its turn met the next turn of a peer."},
         {"forgetful", "A server restarted without its data.", "no-volume", "forgotten"},
         {"save-failed", "An Alertmanager could not write its silences or its notification log."},
         {"replica-label-in-alerts",

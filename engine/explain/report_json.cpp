@@ -86,6 +86,7 @@ void writeReportFields(json::Writer& out, const DiagnosisReport& report, const s
         out.beginObject()
             .field("text", warning.text)
             .field("advice", warning.advice)
+            .field("fatal", warning.isFatal)
             .field("source", warning.file + ":" + std::to_string(warning.line))
             .endObject();
     out.endArray().key("problems").beginArray();

@@ -214,18 +214,30 @@ void addBriefStory(const NotificationStory& story, TextLines& lines)
 void addWarnings(const DiagnosisReport& report, TextLines& lines)
 {
     constexpr std::size_t shownMax = 10;
-    if (report.warnings.empty())
+    std::vector<QuotedWarning> warnings;
+    for (const QuotedWarning& warning : report.warnings) {
+        if (!warning.isFatal) {
+            warnings.push_back(warning);
+            continue;
+        }
+        lines.insert(lines.end(),
+            {"", formatText(I18n::tr("Alertmanager exited: %1"), {warning.text}),
+                "  " + formatText(I18n::tr("Logged in %1"), {warning.file + ":" + std::to_string(warning.line)})});
+        if (!warning.advice.empty())
+            lines.push_back("  " + formatText(I18n::tr("What to do: %1"), {warning.advice}));
+    }
+    if (warnings.empty())
         return;
     lines.insert(lines.end(), {"", I18n::tr("Other warnings and errors, each at its first line:")});
-    for (const QuotedWarning& warning : std::span(report.warnings).first(std::min(report.warnings.size(), shownMax))) {
+    for (const QuotedWarning& warning : std::span(warnings).first(std::min(warnings.size(), shownMax))) {
         lines.push_back("  " + warning.file + ":" + std::to_string(warning.line) + ": " + warning.text);
         if (!warning.advice.empty())
             lines.push_back("    " + warning.advice);
     }
-    if (report.warnings.size() > shownMax)
+    if (warnings.size() > shownMax)
         lines.push_back("  " +
             formatText(I18n::tr("%1 more are not shown. `halab explain --format=json` lists all."),
-                {std::to_string(report.warnings.size() - shownMax)}));
+                {std::to_string(warnings.size() - shownMax)}));
 }
 
 /// If nothing unexpected was found, but a notification came from an Alertmanager without a log, asks for that log.
@@ -241,6 +253,12 @@ void addMissingLogsHint(const DiagnosisReport& report, TextLines& lines)
             {"",
                 I18n::tr("These lines show no duplicate, but another Alertmanager sent some of the notifications. Add "
                          "the log of each one from that time, with --log.level=debug.")});
+}
+
+/// Returns true if the logs show only that a server exited, which more details would not explain better.
+bool showsOnlyExit(const DiagnosisReport& report)
+{
+    return report.stories.empty() && std::ranges::any_of(report.warnings, &QuotedWarning::isFatal);
 }
 
 void addMembers(const DiagnosisReport& report, TextLines& lines)
@@ -268,7 +286,7 @@ void addMembers(const DiagnosisReport& report, TextLines& lines)
                 formatHumanDuration(std::chrono::abs(member.clockOffset)) +
                 (member.clockOffset > Duration{} ? " ahead" : " behind") +
                 ", according to the gossip in both logs. Its times are corrected here.");
-        if (member.hasLog && !member.hasDebugLog)
+        if (member.hasLog && !member.hasDebugLog && !showsOnlyExit(report))
             lines.push_back("The log of " + name + " has few details. Start it with --log.level=debug next time.");
     }
 }
@@ -359,6 +377,8 @@ std::vector<std::string> writeText(const DiagnosisReport& report)
         addMissingLogsHint(report, lines);
         return lines;
     }
+    if (showsOnlyExit(report))
+        return lines;
     if (!report.problems.empty() || !report.warnings.empty())
         lines.emplace_back();
     if (report.members.empty() && !report.prometheusServers.empty())

@@ -8,11 +8,14 @@
 #include "explain/diagnoses/missing_notification.h"
 #include "explain/history/correlate.h"
 #include "explain/history/related_groups.h"
+#include "explain/logs/log_events.h"
+#include "explain/shared_advice.h"
 #include "explain/timeline_builder.h"
 
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -205,6 +208,27 @@ void foldSimilarStories(std::vector<NotificationStory>& stories)
     stories = std::move(out);
 }
 
+/// Points out each receiver of which several integrations of one kind have notified about the same group. Logs do not
+/// say where an integration sends, so this is no anomaly.
+void noteRepeatedIntegrations(std::vector<NotificationStory>& stories)
+{
+    std::map<NotificationTarget, std::vector<NotificationStory*>> storiesByKind;
+    for (NotificationStory& story : stories)
+        if (const auto& [group, receiver, integration] = story.target; !story.notifications.empty())
+            storiesByKind[{group, receiver, integrationKind(integration)}].push_back(&story);
+    std::set<std::pair<std::string, std::string>> noted;
+    for (const auto& [target, alike] : storiesByKind)
+        if (alike.size() > 1 && noted.emplace(target.receiver, target.integration).second)
+            alike.front()->explanations.push_back({.cause = "two-integrations",
+                .diagnosis = {.applies = Certainty::Yes,
+                    .summary = formatText(I18n::tr("The receiver %1 has %2 integrations of the kind %3, so it got this "
+                                                   "notification %2 times."),
+                        {target.receiver, std::to_string(alike.size()), target.integration}),
+                    .details = I18n::tr("Each integration of a receiver sends its own notification."),
+                    .advice = I18n::tr(advice::mergeIntegrations),
+                    .isExpected = true}});
+}
+
 } // namespace
 
 bool NotificationStory::hasAnomaly() const
@@ -268,6 +292,7 @@ DiagnosisReport explain(ClusterHistory clusterHistory)
         });
     if (!out.files.empty()) {
         foldSimilarStories(out.stories);
+        noteRepeatedIntegrations(out.stories);
         out.problems = findLoggedProblems(analysis->clusterHistory);
     }
     for (const auto& [name, events] : analysis->clusterHistory.prometheusEvents)

@@ -451,6 +451,18 @@ private Q_SLOTS:
 
     /// The clock of member B is one minute ahead. B's notification log entry therefore seems to reach member A before
     /// it was written. A's entry seems to reach B one minute late.
+    static void leadsWithTheReasonOfAnExit()
+    {
+        const auto log = AlertmanagerLogBuilder().start(1, "").line(2,
+            "level=error msg=\"unable to initialize gossip mesh\" err=\"listen tcp :9094: bind: address already in "
+            "use\"");
+        const std::string text = halab::joined(history::writeText(diagnose({{"a.log", log.text()}})), "\n");
+        QVERIFY2(text.find("Alertmanager exited") != std::string::npos &&
+                text.find("Another process has this port") != std::string::npos &&
+                text.find("log.level") == std::string::npos,
+            text.c_str());
+    }
+
     static void correctsClockSkew()
     {
         const auto report =

@@ -35,6 +35,7 @@ constexpr std::array sameGroupCauses{
     RepeatCause{"not-connected", diagnoses::checkNotConnected},
     RepeatCause{"udp-blocked", diagnoses::checkUdpBlocked},
     RepeatCause{"gossip-lost", diagnoses::checkGossipLost},
+    RepeatCause{"flush-before-last-in-line", diagnoses::checkWaitOutlastsInterval},
     RepeatCause{"short-turn", diagnoses::checkPeerWaitTooShort},
     RepeatCause{"slept", diagnoses::checkSenderPaused},
 };

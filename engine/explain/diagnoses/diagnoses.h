@@ -45,6 +45,8 @@ Diagnosis checkNflogLost(const RepeatedNotification& repeat);
 Diagnosis checkNotConnected(const RepeatedNotification& repeat);
 Diagnosis checkUdpBlocked(const RepeatedNotification& repeat);
 Diagnosis checkGossipLost(const RepeatedNotification& repeat);
+/// Checks whether one member's peer wait was so long that it ended together with the next flush of another member.
+Diagnosis checkWaitOutlastsInterval(const RepeatedNotification& repeat);
 Diagnosis checkPeerWaitTooShort(const RepeatedNotification& repeat);
 Diagnosis checkSenderPaused(const RepeatedNotification& repeat);
 

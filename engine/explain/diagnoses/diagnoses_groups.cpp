@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "explain/diagnoses/diagnoses.h"
 #include "explain/formatting.h"
+#include "explain/shared_advice.h"
 
 #include <algorithm>
 
@@ -70,8 +71,7 @@ Diagnosis checkTwoIntegrations(const RepeatedNotification& repeat)
                 {second.receiver, repeat.current.receiverNode, std::min(first.integration, second.integration),
                     std::max(first.integration, second.integration)}),
         .details = I18n::tr("Each integration of a receiver sends its own notification."),
-        .advice = formatText(
-            I18n::tr("If both reach the same people, remove one of them from the receiver %1."), {second.receiver})};
+        .advice = I18n::tr(advice::mergeIntegrations)};
 }
 
 /// Checks whether a notification was repeated because the two sending Alertmanagers have different configurations. The

@@ -6,6 +6,7 @@
 #include "explain/diagnoses/diagnoses.h"
 #include "explain/diagnoses/peer_wait.h"
 #include "explain/formatting.h"
+#include "explain/shared_advice.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -77,22 +78,6 @@ bool isResolvedFlush(const HistoryEvent& flush)
         !flush.alerts.empty() && std::ranges::none_of(flush.alerts, &AlertRef::isFiring));
 }
 
-/// Returns the previous flush of the same alert group on the same Alertmanager as `flush`. Used to estimate
-/// group_interval. Returns nullptr if there is no earlier flush, or if the group's timer was reset in between.
-const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const HistoryEvent& flush)
-{
-    const auto& events = repeat.history.events;
-    const auto found = std::find_if(std::make_reverse_iterator(std::ranges::lower_bound(events, &flush)), events.rend(),
-        [&](const HistoryEvent* event) {
-            return event->kind == HistoryEventKind::Flushed && event->member == flush.member;
-        });
-    // A group's timer restarts after a reload, and after all its alerts were resolved.
-    const auto* loaded = repeat.cluster.lastStartOrReload(flush.member, flush.at);
-    return found == events.rend() || isResolvedFlush(**found) || (loaded != nullptr && loaded->at > (*found)->at)
-        ? nullptr
-        : *found;
-}
-
 /// Looks for an Alertmanager start or configuration reload that reset the alert group's timer shortly before a flush.
 /// Checks the senders of both notifications in `repeat`. Returns the latest such event, or nullptr.
 const HistoryEvent* findGroupTimerReset(const RepeatedNotification& repeat)
@@ -120,8 +105,7 @@ void explainFlushDuringWait(const RepeatedNotification& repeat, Duration wait, D
         diagnosis.details = formatText(I18n::tr("%1 waited %2 for its turn, but %3 flushed the group again after %4."),
             {current.member, formatHumanDuration(wait), previous.member,
                 formatHumanDuration(*previous.flushedAt - last->at)});
-        diagnosis.advice = I18n::tr("Make group_interval longer than the last Alertmanager waits. It waits one "
-                                    "--cluster.peer-timeout for each Alertmanager before it.");
+        diagnosis.advice = I18n::tr(advice::lengthenGroupInterval);
         diagnosis.events = {last};
         return;
     }

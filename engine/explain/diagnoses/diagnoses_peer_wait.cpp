@@ -6,6 +6,7 @@
 #include "explain/diagnoses/diagnoses.h"
 #include "explain/diagnoses/peer_wait.h"
 #include "explain/formatting.h"
+#include "explain/shared_advice.h"
 
 #include <algorithm>
 #include <chrono>
@@ -112,6 +113,34 @@ std::string peerTimeoutAdvice(const SenderOrder& order, const PeerWaitEstimate& 
 }
 
 } // namespace
+
+Diagnosis checkWaitOutlastsInterval(const RepeatedNotification& repeat)
+{
+    if (hasSameSender(repeat) || repeat.current.at - repeat.previous.at > flushRoundMax)
+        return ruledOut();
+    const auto order = orderSenders(repeat);
+    // The member that flushed earlier is the one that waited.
+    const bool isInOrder = order.second.flushedAt < order.first.flushedAt;
+    const auto& waiting = isInOrder ? order.second : order.first;
+    const auto& other = isInOrder ? order.first : order.second;
+    const HistoryEvent* lastFlush = other.flush != nullptr ? findPreviousFlush(repeat, *other.flush) : nullptr;
+    if (lastFlush == nullptr || !waiting.flushedAt || !other.flushedAt || waiting.member.empty())
+        return ruledOut();
+    const Duration interval = *other.flushedAt - lastFlush->at;
+    const Duration wait =
+        waiting.logCheckedAt.value_or(waiting.at - waiting.responseTime.value_or(Duration{})) - *waiting.flushedAt;
+    const bool haveCoincided = std::chrono::abs(other.at - waiting.at) <= timingTolerance;
+    if (!haveCoincided || wait + timingTolerance / 2 < interval || *other.flushedAt - *waiting.flushedAt < interval / 2)
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary = formatText(I18n::tr("Two notifications came because %1 waited %2 for its turn, and %3 flushes the "
+                                       "group every %4. So both had their turn at the same moment."),
+            {waiting.member, formatHumanDuration(wait), memberDisplayName(other.member),
+                formatHumanDuration(interval)}),
+        .details = I18n::tr("Neither had the other's log entry yet. A longer peer timeout does not help here."),
+        .advice = I18n::tr(advice::lengthenGroupInterval),
+        .events = {lastFlush}};
+}
 
 Diagnosis checkPeerWaitTooShort(const RepeatedNotification& repeat)
 {

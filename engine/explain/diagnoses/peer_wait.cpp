@@ -63,6 +63,21 @@ SenderOrder orderSenders(const RepeatedNotification& repeat)
         .firstResponseTime = estimateResponseTime(repeat, first)};
 }
 
+const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const HistoryEvent& flush)
+{
+    const auto& events = repeat.history.events;
+    const auto found = std::find_if(std::make_reverse_iterator(std::ranges::lower_bound(events, &flush)), events.rend(),
+        [&](const HistoryEvent* event) {
+            return event->kind == HistoryEventKind::Flushed && event->member == flush.member;
+        });
+    // A group's timer restarts after a reload, and after all its alerts were resolved.
+    const auto* loaded = repeat.cluster.lastStartOrReload(flush.member, flush.at);
+    return found == events.rend() || diagnoses::isResolvedFlush(**found) ||
+            (loaded != nullptr && loaded->at > (*found)->at)
+        ? nullptr
+        : *found;
+}
+
 bool hasSameSender(const RepeatedNotification& repeat)
 {
     return !repeat.previous.member.empty() && repeat.previous.member == repeat.current.member;

@@ -29,6 +29,10 @@ struct SenderOrder {
 };
 SenderOrder orderSenders(const RepeatedNotification& repeat);
 
+/// Returns the previous flush of the same alert group on the same Alertmanager as `flush`. Used to estimate
+/// group_interval. Returns nullptr if there is no earlier flush, or if the group's timer was reset in between.
+const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const HistoryEvent& flush);
+
 bool hasSameSender(const RepeatedNotification& repeat);
 
 /// Returns the longest gossip delay that still counts as normal. The tolerance is larger if `notification` comes from

@@ -198,6 +198,7 @@ struct QuotedWarning {
     std::string advice = {}; ///< Empty unless the message is a known one.
     std::string file = {};
     int line = 0;
+    bool isFatal = false; ///< True if the server exits after this message.
 };
 
 /// The new state of a link between two lab nodes, effective from `at`.

@@ -20,6 +20,8 @@ constexpr std::size_t distinctWarningsMax = 200, warningBytesMax = 400;
 /// Attempts to reconnect to a lost peer are logged only with this text, which memberlist marks as debug output.
 constexpr std::string_view failedJoinText = "memberlist: Failed to join";
 
+constexpr std::string_view fatalGossipText = "unable to initialize gossip mesh";
+
 struct KnownWarning {
     std::string_view substring;
     const char* advice;
@@ -30,12 +32,21 @@ constexpr std::array knownWarnings{
         I18n::trNoop(
             "Alertmanager finds no address to gossip on. Set --cluster.advertise-address, or switch gossip off "
             "with an empty --cluster.listen-address.")},
+    KnownWarning{"address already in use",
+        I18n::trNoop("Another process has this port. Stop it, or choose another port with --cluster.listen-address or "
+                     "--web.listen-address.")},
+    KnownWarning{"advertise address",
+        I18n::trNoop("Set --cluster.advertise-address to an IP address of this machine and the gossip port.")},
+    KnownWarning{fatalGossipText,
+        I18n::trNoop("Set --cluster.listen-address to an address of this machine and a free port, or leave it empty "
+                     "to switch gossip off.")},
     KnownWarning{"Loading configuration file failed",
         I18n::trNoop("Alertmanager refuses this file. After a reload it keeps the old one, and at a start it exits. "
                      "halab check FILE names the line.")},
     KnownWarning{"dropping messages because too many are queued",
-        I18n::trNoop("Gossip does not keep up, so peers may notify twice. Check that the cluster port is open for UDP "
-                     "and TCP, and reduce the number of groups.")},
+        I18n::trNoop(
+            "Without peers, this is harmless: nobody takes the messages. An empty --cluster.listen-address ends "
+            "it. With peers, they may notify twice. Then check that the cluster port is open for UDP and TCP.")},
     KnownWarning{"greater than the data retention period",
         I18n::trNoop("Use a shorter repeat_interval or a longer --data.retention.")},
     KnownWarning{"Conflicting address for",
@@ -87,7 +98,8 @@ void WarningCollector::add(const SavedLine& saved, const std::optional<HistoryEv
     m_warnings[{saved.origin, message}] = {
         .text = text.size() > warningBytesMax ? text.substr(0, text.rfind(' ', warningBytesMax)) + " …" : text,
         .advice = known == knownWarnings.end() ? std::string() : I18n::tr(known->advice),
-        .line = saved.number};
+        .line = saved.number,
+        .isFatal = text.starts_with(fatalGossipText) || text.starts_with("Listen error")};
 }
 
 void WarningCollector::finish(const std::string& file, std::vector<QuotedWarning>& out) const
