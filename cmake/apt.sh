@@ -37,7 +37,7 @@ can_become_root() {
 find_apt_problem() {
     local version
     if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-        echo "This system has no apt."
+        echo "This system has no apt, unlike Debian and Ubuntu."
     elif ! can_become_root; then
         echo "Installing packages with apt needs root, and there is no sudo."
     elif ! apt_offers_qt; then

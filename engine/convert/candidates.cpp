@@ -96,7 +96,7 @@ bool areAlternatives(const DeploymentPart& a, const DeploymentPart& b)
 std::vector<DeploymentCandidate> joinConnectedParts(
     const deploy::DeploymentInput& input, const lint::DeploymentView& view)
 {
-    const lint::AddressBook addresses(input.deployment);
+    const lint::AddressResolver& addresses = view.addresses();
     const auto areConnected = [&](const DeploymentPart& a, const DeploymentPart& b) {
         if (input.individualFiles.contains(a.file) && input.individualFiles.contains(b.file))
             return true;

@@ -15,6 +15,7 @@ struct ClusterNote {
         Broken, ///< Like Unread, for a file that is there but cannot be opened or parsed.
         OtherDeployment, ///< The files describe another deployment too, which was not read. The text has its command.
         OmittedFlag, ///< A flag that decides how alerts are sent or deduplicated was left out.
+        GuessedTarget, ///< A scrape target was taken for a server on a guess.
         AcceptingStandIn, ///< `node` replaces a receiver, and accepts every notification.
     };
 

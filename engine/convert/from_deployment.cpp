@@ -9,6 +9,7 @@
 #include "convert/operated_nodes.h"
 #include "convert/placeholder_values.h"
 #include "convert/reachability.h"
+#include "convert/rejected_settings.h"
 #include "convert/server_node.h"
 #include "convert/spurious_alerts.h"
 #include "convert/translation.h"
@@ -156,6 +157,23 @@ Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment)
     return cluster;
 }
 
+Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deployment)
+{
+    const auto secrets = deploy::findSecrets(deployment);
+    std::vector<std::string> caveats;
+    ClusterNotes notes;
+    if (!deployment.isRunning)
+        for (const deploy::Gap& gap : removeRejectedSettings(deployment, caveats))
+            notes.emplace_back(formatText(I18n::tr("%1: The lab does not show this fault: %2"),
+                {formatFileAndLine(gap.location), redact::redactMessage(gap.text, secrets)}));
+    for (const std::string& caveat : caveats)
+        notes.emplace_back(redact::redactMessage(caveat, secrets));
+    auto out = makeClusterNodes(deployment);
+    if (out)
+        out->notes.insert(out->notes.begin(), notes.begin(), notes.end());
+    return out;
+}
+
 ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
 {
     ClusterNotes notes;
@@ -179,7 +197,7 @@ ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
 
 Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, const std::string& title)
 {
-    auto cluster = makeClusterNodes(deployment);
+    auto cluster = makeNodesWithoutRejectedSettings(deployment);
     HALAB_TRY(cluster);
     if (const auto alerts = findAbsenceAlerts(deployment); !alerts.empty())
         silenceSpuriousAlerts(

@@ -52,7 +52,7 @@ bool hasSameFiles(const deploy::DeployedServer& opened, const deploy::DeployedSe
 
 Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, const deploy::Deployment& cluster)
 {
-    const auto nodes = makeClusterNodes(source);
+    const auto nodes = makeNodesWithoutRejectedSettings(source);
     HALAB_TRY(nodes);
     const auto opened = readLabFiles(toLabFolder(*nodes, "opened").files);
     HALAB_TRY(opened);

@@ -4,6 +4,7 @@
 #include "convert/server_node.h"
 #include "deploy/paths.h"
 #include "lint/server_facts.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 
@@ -38,11 +39,6 @@ std::string shortMachineName(const deploy::ServerPlacement& placement, bool isOn
         return "machine";
     name = std::string(fileNameOf(name.substr(0, name.find(", "))));
     return name.empty() || name == "." || name == "this machine" ? "machine" : name;
-}
-
-bool hasOwnLocalhost(const deploy::DeployedServer& server)
-{
-    return lint::isContainer(server) && !lint::isOnHostNetwork(server);
 }
 
 /// Returns the names and addresses by which others may refer to the server or its machine.
@@ -120,7 +116,7 @@ void MachineMapping::assignPlacement(const deploy::DeployedServer& server, lab::
         return &other != &server && other.kind == server.kind && other.site == server.site;
     };
     node.machine = machineOf(server);
-    node.hasOwnLocalhost = !node.machine.empty() && hasOwnLocalhost(server);
+    node.hasOwnLocalhost = !node.machine.empty() && lint::hasOwnNetwork(server);
     node.mayShareMachine = server.placement.mayShareMachine && std::ranges::any_of(m_deployment.servers, isReplica);
     node.hasVolume = server.storage.outlivesServer != deploy::Tristate::No;
 }
@@ -128,7 +124,7 @@ void MachineMapping::assignPlacement(const deploy::DeployedServer& server, lab::
 std::string MachineMapping::resolveMachine(const deploy::DeployedServer& from, const std::string& host) const
 {
     if (lint::isLoopback(host)) // It is unknown whether running servers share their machine's localhost.
-        return hasOwnLocalhost(from) || m_deployment.isRunning ? std::string() : machineOf(from);
+        return lint::hasOwnNetwork(from) || m_deployment.isRunning ? std::string() : machineOf(from);
     auto found = m_machinesByAddress.find(host);
     // Match "mon1.example.org" to the machine "mon1".
     if (found == m_machinesByAddress.end() && !lint::isIpLiteral(host)) {

@@ -3,6 +3,7 @@
 #include "lint/external_gossip.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 #include <array>
@@ -25,33 +26,16 @@ bool advertisesUnusableAddress(const std::vector<lint::CheckFinding>& findings, 
 
 } // namespace
 
-ServerPortRole portRoleAt(const lint::DeploymentView& view, const deploy::DeployedServer& server,
-    const lint::ResolvedAddress& reach, const std::string& host)
-{
-    const auto gossip = server.kind == deploy::ServerKind::Alertmanager ? lint::gossipPortOf(server) : std::uint16_t{0};
-    const auto leadsToGossip = [&](const deploy::PublishedPort& published) {
-        return published.hostPort == reach.port && published.port == gossip;
-    };
-    if (gossip != 0 && gossip != lint::webPortOf(server) &&
-        (reach.port == gossip || (!reach.isKnown && std::ranges::any_of(server.publishedPorts, leadsToGossip))))
-        return ServerPortRole::Gossip;
-    if (!reach.isKnown || reach.port == 0)
-        return ServerPortRole::Web;
-    const bool isRunning = view.deployment().isRunning; // Running servers have already reported what works.
-    if (reach.port == lint::webPortOf(server))
-        return !isRunning && reach.frontend == nullptr && view.isKnownNotToListen(server, host, reach.port)
-            ? ServerPortRole::Closed
-            : ServerPortRole::Web;
-    if (reach.frontend != nullptr || (isRunning && (reach.port == 80 || reach.port == 443)))
-        return ServerPortRole::Web;
-    return view.isKnownNotToListen(server, host, reach.port) ? ServerPortRole::Closed : ServerPortRole::Other;
-}
-
 std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
     const std::vector<lint::CheckFinding>& findings, const deploy::DeployedServer& from,
     const deploy::DeployedServer& to)
 {
-    if (advertisesUnusableAddress(findings, to))
+    const auto socket = lint::findGossipSocket(to);
+    const bool isBoundToOwnLoopback = socket && lint::isLoopback(socket->host) && !view.deployment().isRunning &&
+        std::ranges::any_of(findings, [&](const lint::CheckFinding& finding) {
+            return finding.rule == lint::clusterNotConnected.id && finding.location == socket->location;
+        });
+    if (isBoundToOwnLoopback || advertisesUnusableAddress(findings, to))
         return lab::Blocked::All;
     const auto outside = lint::externalGossipAccessOf(view, to);
     if (!from.machine.empty() && from.machine == to.machine &&

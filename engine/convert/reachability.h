@@ -6,23 +6,9 @@
 #include "lint/deployment_view.h"
 
 #include <optional>
-#include <string>
 #include <vector>
 
 namespace halab::convert {
-
-/// What listens on a port of a server.
-enum class ServerPortRole {
-    Web,
-    Gossip,
-    Closed, ///< Nothing listens on the port.
-    Other, ///< The port is not the server's, but another program on the same machine or pod may listen on it.
-};
-
-/// Classifies the port that an address reaches on `server`. `reach` is the resolved address, and `host` is the
-/// address's host name. Assumes the web port if the port cannot be determined.
-ServerPortRole portRoleAt(const lint::DeploymentView& view, const deploy::DeployedServer& server,
-    const lint::ResolvedAddress& reach, const std::string& host);
 
 /// Returns which kind of traffic is blocked from the server `from` to the gossip port of `to`, or std::nullopt if
 /// nothing is blocked. `findings` are the deployment's lint findings.

@@ -8,6 +8,7 @@
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
 #include "export/targets/writers.h"
+#include "lint/linter.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
@@ -160,6 +161,21 @@ Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input
             .key = deploy::otherDeploymentKey});
     }
     return out;
+}
+
+void keepFindingsOfSelection(const deploy::DeploymentInput& input, std::vector<lint::CheckFinding>& findings)
+{
+    auto selected = selectDeployment(input);
+    if (!selected || selected->otherNames.empty())
+        return;
+    deploy::DeploymentInput alone = input;
+    alone.deployment = std::move(selected->deployment);
+    std::set<std::pair<std::string, SourceLocation>> own;
+    for (const lint::CheckFinding& finding : lint::checkDeployment(alone))
+        own.emplace(finding.rule, finding.location);
+    std::erase_if(findings, [&](const lint::CheckFinding& finding) {
+        return !own.contains({finding.rule, finding.location});
+    });
 }
 
 std::string commandForDeployment(const deploy::ReadOptions& options, const std::string& name)

@@ -4,6 +4,7 @@
 // export is made of one.
 
 #include "deploy/sources/source.h"
+#include "lint/finding.h"
 
 #include <string>
 #include <vector>
@@ -20,6 +21,9 @@ struct SelectedDeployment {
 /// Returns the deployment that `input.options` names, or else the most complete one, after assumeMissingFiles().
 /// Returns an error with the likely reason if the input has no Prometheus or Alertmanager.
 Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input);
+
+/// Removes the findings of `halab check` that concern only the deployments which selectDeployment() leaves out.
+void keepFindingsOfSelection(const deploy::DeploymentInput& input, std::vector<lint::CheckFinding>& findings);
 
 /// Returns the user's command with the flag that selects the deployment `name`.
 std::string commandForDeployment(const deploy::ReadOptions& options, const std::string& name);

@@ -34,7 +34,7 @@ enum class AddressPurpose { Gossip, Alerts, Scrape };
 
 /// The result of resolving an address within the deployment, ordered from worst to best.
 enum class AddressResolution {
-    PortClosed, ///< A server has the host name but does not listen on the port.
+    PortClosed, ///< The host exists, but the sender reaches no socket there.
     NoSuchHost, ///< No server has the host name.
     Unknown, ///< The address cannot be resolved, but may belong to a server outside the files that were read.
     Found,
@@ -73,6 +73,9 @@ private:
     /// Returns the static target addresses that appear to refer to `configOnlyServer` in the Prometheus configurations.
     /// A config-only server is known only by its configuration file, so its own host names are unknown.
     std::vector<std::string> addressesOf(const deploy::DeployedServer& configOnlyServer) const;
+    /// Returns the Prometheus servers' addresses for the peers of `server`, if it is the only Alertmanager that was
+    /// read and seems to stand for all of them. Otherwise returns an empty list.
+    std::vector<std::string> addressesOfUnreadPeers(const deploy::DeployedServer& server) const;
     /// Adds a copy of `node` for each instance that `server` represents.
     void addInstances(const deploy::DeployedServer& server, const NodeSpec& node);
     void connectAlerts(const deploy::DeployedServer& server);
@@ -89,9 +92,9 @@ private:
     /// Adds a load balancer node if `address` is a single address in front of several Alertmanagers. Returns true if it
     /// added one.
     bool addBalancer(const deploy::DeployedServer& from, const deploy::SourceValue& address);
-    /// Returns the servers of kind `serverKind` that an address refers to, or may refer to.
-    std::vector<const deploy::DeployedServer*> serversAt(
-        const lint::ResolvedAddress& reach, const std::string& host, deploy::ServerKind serverKind) const;
+    /// Adds a note that an address with an unknown destination leads to `servers` in the lab.
+    void addAddressGuess(
+        const std::string& address, const std::vector<const deploy::DeployedServer*>& servers, AddressPurpose purpose);
     /// Resolves an address that the server `from` connects to. If the address belongs to a server of the deployment,
     /// adds it as an alias to the lab nodes that simulate that destination server.
     AddressResolution resolveAddress(const deploy::DeployedServer& from, const deploy::SourceValue& address,

@@ -12,6 +12,7 @@
 #include "convert/translation.h"
 #include "host/kernel/aliases.h"
 #include "lint/rules/web_access.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 
@@ -35,30 +36,16 @@ bool isMachineLocalName(const deploy::Deployment& deployment, const deploy::Depl
         std::ranges::any_of(deployment.servers, hasNameElsewhere);
 }
 
-} // namespace
-
-namespace {
-
-/// Returns true if `host` refers to `server`. It may be the name of the server or its machine, the address of a
-/// published port, or the host in any of the server's flags except --cluster.peer.
-bool claimsHost(const deploy::DeployedServer& server, const std::string& host)
+/// Returns true if an address that may reach `server` has the port of its gossip listener.
+bool hasGossipPort(const lint::ResolvedAddress& resolved, const deploy::DeployedServer& server)
 {
-    const bool isMachine =
-        !server.machine.empty() && (host == server.machine || host.starts_with(server.machine + "."));
-    const auto flagHasHost = [&](const deploy::ServerFlag& flag) {
-        return flag.name != "cluster.peer" && lint::parseHostAndPort(flag.value.value).host == host;
+    const auto socket = lint::findGossipSocket(server);
+    const auto leadsToSocket = [&](const deploy::PublishedPort& published) {
+        return published.hostPort == resolved.port && published.port == socket->port;
     };
-    return isMachine || host == server.name || std::ranges::any_of(server.flags, flagHasHost) ||
-        std::ranges::find(server.publishedPorts, host, &deploy::PublishedPort::address) != server.publishedPorts.end();
-}
-
-/// Returns true if the container `server` publishes `port`, but only on the loopback address of its machine.
-bool isPublishedOnlyOnLoopback(const deploy::DeployedServer& server, std::uint16_t port)
-{
-    auto mappings = server.publishedPorts;
-    std::erase_if(mappings, [&](const deploy::PublishedPort& mapping) { return mapping.hostPort != port; });
-    return server.needsPublishedPorts && !mappings.empty() &&
-        std::ranges::all_of(mappings, lint::isLoopback, &deploy::PublishedPort::address);
+    return socket && socket->port != lint::webPortOf(server) &&
+        (resolved.port == socket->port ||
+            (!resolved.isKnown && std::ranges::any_of(server.publishedPorts, leadsToSocket)));
 }
 
 /// Returns the service discovery mechanisms of `targets` that find nothing in a lab.
@@ -95,21 +82,16 @@ void DeploymentTranslator::routeToNode(
     addNodeAlias(node, formatNodeAlias(node, endpoint, nodePort));
 }
 
-std::vector<const deploy::DeployedServer*> DeploymentTranslator::serversAt(
-    const lint::ResolvedAddress& reach, const std::string& host, deploy::ServerKind serverKind) const
+void DeploymentTranslator::addAddressGuess(
+    const std::string& address, const std::vector<const deploy::DeployedServer*>& servers, AddressPurpose purpose)
 {
-    auto servers = reach.servers;
-    if (servers.empty())
-        for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(serverKind))
-            if (lint::DeploymentView::mayReferTo(reach, *server) && (reach.port != 0 || lint::isLoopback(host)))
-                servers.push_back(server);
-    std::erase_if(servers, [&](const deploy::DeployedServer* server) {
-        return !m_nodeIndices.contains(server) || server->kind != serverKind;
-    });
-    const auto isUnrelated = [&](const deploy::DeployedServer* server) { return !claimsHost(*server, host); };
-    if (reach.frontend == nullptr && !std::ranges::all_of(servers, isUnrelated))
-        std::erase_if(servers, isUnrelated);
-    return servers;
+    const bool isRunning = m_input.deployment.isRunning;
+    if (isRunning && lint::isLoopback(endpointOf(address).host)) // The server has reported that it answers.
+        return;
+    (isRunning && purpose != AddressPurpose::Alerts ? m_notes : m_guesses)
+        .emplace_back(formatText(I18n::tr("It is not known which server “%1” is. Here it leads to %2."),
+                          {address, lint::formatServerNames(servers)}),
+            purpose == AddressPurpose::Scrape ? ClusterNote::Kind::GuessedTarget : ClusterNote::Kind::General);
 }
 
 AddressResolution DeploymentTranslator::resolveAddress(const deploy::DeployedServer& from,
@@ -118,50 +100,44 @@ AddressResolution DeploymentTranslator::resolveAddress(const deploy::DeployedSer
     if (m_servedAddresses.contains(address.value))
         return AddressResolution::Found;
     const auto endpoint = endpointOf(address.value);
-    const auto reach = m_view.resolveAddress(from, address, serverKind);
-    const auto servers = serversAt(reach, endpoint.host, serverKind);
-    if (!reach.isKnown && purpose == AddressPurpose::Gossip && servers == std::vector{&from} &&
-        !claimsHost(from, endpoint.host))
-        return AddressResolution::Unknown; // A peer at another site.
-    if (servers.empty())
-        return reach.resolvesToNothing() && !m_input.deployment.isRunning ? AddressResolution::NoSuchHost
-                                                                          : AddressResolution::Unknown;
-    AddressResolution out = AddressResolution::PortClosed;
+    const auto resolved = m_view.resolveAddress(from, address, serverKind);
+    if (resolved.reach == lint::AddressReach::Nothing)
+        return resolved.obstacle == lint::AddressObstacle::NoServer ? AddressResolution::NoSuchHost
+                                                                    : AddressResolution::PortClosed;
+    auto servers =
+        resolved.isKnown ? resolved.servers : m_view.addresses().guessServers(resolved, endpoint.host, serverKind);
+    std::erase_if(servers, [&](const deploy::DeployedServer* server) {
+        return !m_nodeIndices.contains(server) || server->kind != serverKind;
+    });
+    // A peer with the server's own port is more likely at another site.
+    if (servers.empty() || (!resolved.isKnown && purpose == AddressPurpose::Gossip && servers == std::vector{&from}))
+        return AddressResolution::Unknown;
+    if (resolved.reach == lint::AddressReach::Unknown) {
+        const deploy::DeployedServer& server = *servers.front();
+        const bool isOtherPort =
+            resolved.isKnown && resolved.port != lint::webPortOf(server) && !hasGossipPort(resolved, server);
+        // Another program may answer scrapes there, and a proxy may forward alerts, but not gossip.
+        if (isOtherPort && purpose == AddressPurpose::Scrape)
+            return AddressResolution::Unknown;
+        if (isOtherPort && purpose == AddressPurpose::Gossip && server.areFlagsKnown)
+            return AddressResolution::PortClosed;
+        addAddressGuess(address.value, servers, purpose);
+    }
     Endpoint aliasEndpoint = endpoint;
     if (isMachineLocalName(m_input.deployment, from, servers, endpoint.host))
         aliasEndpoint.host += kernel::HostAliasTable::machineScopeSuffix;
-    bool isGuess = !reach.isKnown && !lint::isLoopback(endpoint.host) && !claimsHost(*servers.front(), endpoint.host);
     for (const deploy::DeployedServer* server : servers) {
-        ServerPortRole port = portRoleAt(m_view, *server, reach, endpoint.host);
-        if (port == ServerPortRole::Other && purpose == AddressPurpose::Scrape) {
-            out = std::max(out, AddressResolution::Unknown);
-            continue;
-        }
-        if (port == ServerPortRole::Other) { // A proxy may forward alerts, but not gossip.
-            port = purpose == AddressPurpose::Alerts ? ServerPortRole::Web
-                : server->areFlagsKnown              ? ServerPortRole::Closed
-                                                     : ServerPortRole::Gossip;
-            isGuess = port != ServerPortRole::Closed;
-        }
-        if (port == ServerPortRole::Closed)
-            continue;
-        if (purpose == AddressPurpose::Alerts && from.machine != server->machine &&
-            isPublishedOnlyOnLoopback(*server, endpoint.port))
-            m_guesses.emplace_back(formatText(
-                I18n::tr("%1 publishes its port only on loopback. HA Lab assumes that a proxy forwards %2 to it."),
-                {server->name, address.value}));
-        out = AddressResolution::Found;
+        const bool isGossip = resolved.reach == lint::AddressReach::Unknown
+            ? hasGossipPort(resolved, *server) ||
+                (purpose == AddressPurpose::Gossip && resolved.port != lint::webPortOf(*server))
+            : resolved.reach == lint::AddressReach::GossipSocket;
         for (NodeSpec* node : nodesOf(*server)) {
-            routeToNode(*node, from, aliasEndpoint, port == ServerPortRole::Gossip ? gossipPort : node->webPort);
-            if (purpose == AddressPurpose::Alerts && port == ServerPortRole::Web)
+            routeToNode(*node, from, aliasEndpoint, isGossip ? gossipPort : node->webPort);
+            if (purpose == AddressPurpose::Alerts && !isGossip)
                 m_alertLinks.emplace(&from, node->name);
         }
     }
-    if (isGuess && out == AddressResolution::Found)
-        (purpose == AddressPurpose::Alerts ? m_guesses : m_notes)
-            .emplace_back(formatText(I18n::tr("It is not known which server “%1” is. Here it leads to %2."),
-                {address.value, lint::formatServerNames(servers)}));
-    return out;
+    return AddressResolution::Found;
 }
 
 /// Adds a load balancer node for a load-balanced Alertmanager address. Without that node, the lab's DNS would return
@@ -176,6 +152,7 @@ bool DeploymentTranslator::addBalancer(const deploy::DeployedServer& from, const
     balancer.kind = NodeKind::Balancer;
     balancer.name = claimNodeName("balancer", m_takenNames);
     balancer.webPort = lab::kindOf(balancer.kind).webPort;
+    balancer.plays = endpointOf(address.value).host;
     for (const deploy::DeployedServer* server : reach.servers)
         for (const NodeSpec* node : nodesOf(*server))
             balancer.arguments.push_back("--target=" + node->name + ":" + std::to_string(node->webPort));
@@ -254,12 +231,9 @@ void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
             const AddressResolution resolution = asAlertmanager == AddressResolution::Found
                 ? asAlertmanager
                 : resolveAddress(server, address, deploy::ServerKind::Prometheus, AddressPurpose::Scrape);
-            // An unknown host may be a program defined in other files, but nothing else listens on a container's
-            // localhost.
-            const bool isClosed = asAlertmanager == AddressResolution::PortClosed ||
-                resolution == AddressResolution::PortClosed ||
-                (std::max(asAlertmanager, resolution) == AddressResolution::NoSuchHost &&
-                    lint::isLoopback(endpoint.host));
+            // A host that does not exist may be a program defined in other files, so it gets a stand-in.
+            const bool isClosed =
+                asAlertmanager == AddressResolution::PortClosed || resolution == AddressResolution::PortClosed;
             auto& missingTargets = m_missing[machineAt(server, endpoint.host)].targets[job.name.value];
             if (resolution != AddressResolution::Found && isClosed)
                 m_unreachable.push_back({.from = &server, .address = address, .purpose = AddressPurpose::Scrape});

@@ -51,10 +51,28 @@ std::vector<std::string> DeploymentTranslator::addressesOf(const deploy::Deploye
     return out;
 }
 
+std::vector<std::string> DeploymentTranslator::addressesOfUnreadPeers(const deploy::DeployedServer& server) const
+{
+    constexpr auto kind = deploy::ServerKind::Alertmanager;
+    std::set<std::string> peerHosts;
+    for (const deploy::SourceValue* peer : server.flagsNamed("cluster.peer"))
+        if (peer->known && !m_view.resolveAddress(server, *peer, kind).isKnown)
+            peerHosts.insert(endpointOf(peer->value).host);
+    std::vector<std::string> out;
+    if (server.kind != kind || m_input.deployment.serversOfKind(kind).size() > 1)
+        return out;
+    for (const deploy::DeployedServer& sender : m_input.deployment.servers)
+        for (std::size_t i = 0; sender.prometheus && i < sender.prometheus->alertmanagers.size(); ++i)
+            for (const deploy::SourceValue& target : sender.prometheus->alertmanagers[i].targets.staticTargets)
+                if (out.size() < instancesMax && peerHosts.erase(endpointOf(target.value).host) > 0)
+                    out.push_back(target.value);
+    return out.size() > 1 && !server.areNamesKnown ? out : std::vector<std::string>();
+}
+
 void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, const NodeSpec& node)
 {
     const bool isAlertmanager = server.kind == deploy::ServerKind::Alertmanager;
-    const auto addresses = isConfigOnly(server) ? addressesOf(server) : std::vector<std::string>{};
+    const auto addresses = isConfigOnly(server) ? addressesOf(server) : addressesOfUnreadPeers(server);
     const bool hasAlertingConfig =
         std::ranges::any_of(m_input.deployment.servers, [](const deploy::DeployedServer& other) {
             return other.prometheus && !other.prometheus->alertmanagers.empty();
@@ -64,7 +82,7 @@ void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, co
         [&](const deploy::DeployedServer& other) { return m_view.resourceOf(other) == resource; });
     const bool isReplicaCountUnknown = resource != nullptr && !resource->replicas && serversOfResource == 1;
     const bool isPair = isAlertmanager && isReplicaCountUnknown &&
-        (isConfigOnly(server) ? !hasAlertingConfig : !flagValues(node, "cluster.peer").empty());
+        (isConfigOnly(server) ? !hasAlertingConfig : addresses.empty() && !flagValues(node, "cluster.peer").empty());
     const std::size_t count = isPair ? 2 : std::max<std::size_t>(addresses.size(), 1);
     std::vector<std::string> peers;
     for (std::size_t i = 0; i < count; ++i) {
@@ -97,11 +115,13 @@ void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, co
     for (NodeSpec* instance : nodesOf(server))
         if (isAlertmanager)
             setFlag(*instance, "cluster.peer", peers);
-    m_notes.emplace_back(
-        formatText(isPair ? I18n::tr("%1 Alertmanagers use %2, because your files do not say how many you have.")
-                          : I18n::tr("%1 servers use %2, because your files name that many."),
-            {std::to_string(count), server.location.file}));
-    if (isAlertmanager)
+    // The files of a server with flags describe one machine, so the others are a guess.
+    (isPair || isConfigOnly(server) ? m_notes : m_guesses)
+        .emplace_back(
+            formatText(isPair ? I18n::tr("%1 Alertmanagers use %2, because your files do not say how many you have.")
+                              : I18n::tr("%1 servers use %2, because your files name that many."),
+                {std::to_string(count), server.location.file}));
+    if (isAlertmanager && (isPair || isConfigOnly(server)))
         m_notes.emplace_back(I18n::tr("The peers of the Alertmanagers are not known. Here they form one cluster."));
 }
 

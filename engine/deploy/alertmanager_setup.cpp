@@ -5,6 +5,7 @@
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
 namespace halab::deploy {
@@ -80,6 +81,27 @@ SourceValue integrationUrlOf(
     return scalarOf(apiUrl != nullptr ? apiUrl : memberOf(global, "opsgenie_api_url"), file);
 }
 
+std::string destinationOf(const yaml::Node& integration)
+{
+    static constexpr auto keys = std::to_array<std::string_view>({"api_key", "api_url", "app_token", "app_url",
+        "bot_token", "channel", "chat_id", "headers", "http_config", "message_thread_id", "phone_number", "project",
+        "responders", "room_id", "routing_key", "service_key", "smarthost", "target_arn", "to", "to_party", "to_tag",
+        "to_user", "token", "topic_arn", "url", "user_key", "webhook_url"});
+    std::string out;
+    for (const std::string_view key : keys)
+        for (const std::string& name : {std::string(key), std::string(key) + "_file"})
+            if (const auto* value = memberOf(&integration, name))
+                out += name + "=" + canonicalYaml(*value) + "\n";
+    return out;
+}
+
+bool usesProxy(const yaml::Node& integration, const yaml::Node* global)
+{
+    const auto* own = memberOf(&integration, "http_config");
+    const auto* settings = own != nullptr ? own : memberOf(global, "http_config");
+    return memberOf(settings, "proxy_url") != nullptr || memberOf(settings, "proxy_from_environment") != nullptr;
+}
+
 DeployedReceiver readReceiver(const yaml::Node& node, const std::string& file, const yaml::Node* global)
 {
     constexpr std::string_view suffix = "_configs";
@@ -95,7 +117,9 @@ DeployedReceiver readReceiver(const yaml::Node& node, const std::string& file, c
                 .settings = canonicalYaml(entry),
                 .url = integrationUrlOf(type, entry, global, file),
                 .timeout = durationOf(memberOf(&entry, "timeout")),
-                .location = locationOf(entry, file)});
+                .location = locationOf(entry, file),
+                .destination = destinationOf(entry),
+                .usesProxy = usesProxy(entry, global)});
     }
     return receiver;
 }

@@ -22,6 +22,9 @@ struct DeployedIntegration {
     SourceValue url; ///< the destination of a webhook, Opsgenie or Teams; empty if the file does not set it
     std::optional<Duration> timeout;
     SourceLocation location;
+    /// The settings that decide who is notified, as canonical text. Empty if the global settings decide alone.
+    std::string destination = {};
+    bool usesProxy = false; ///< True if a proxy resolves `url`.
 };
 
 struct DeployedReceiver {

@@ -56,6 +56,13 @@ struct PublishedPort {
     SourceLocation location;
 };
 
+/// A further address of a lab node, from its `names`.
+struct ServerAlias {
+    std::string host;
+    std::uint16_t port = 0, serverPort = 0; ///< The alias's port, and where it leads. Both are 0 for all ports.
+    bool isMachineLocal = false; ///< True if only nodes on the same machine resolve it.
+};
+
 /// The data directory of a server.
 struct ServerStorage {
     std::string path; ///< The path of the data directory, as the server's process sees it.
@@ -143,6 +150,8 @@ struct DeployedServer {
     std::map<std::string, SourceLocation> blockedSenders = {};
     /// The networks of a Compose service, on which its names resolve. Empty if they are not all known.
     std::set<std::string> dockerNetworks = {};
+    /// True if another container may share the server's network namespace, and listen on its other ports.
+    bool mayHaveSidecars = false;
     /// The setting that makes the server listen only inside its pod, if no other container there could forward to it.
     std::optional<SourceLocation> localOnlySetting;
     /// Whether the server can detect its own gossip address without --cluster.advertise-address. Only an address that
@@ -165,6 +174,12 @@ struct DeployedServer {
     /// This server's host names, without ports. They resolve within `site`, such as a Compose project or a Kubernetes
     /// cluster. Servers on one machine may share names and differ by port.
     std::vector<std::string> names;
+    /// For a container, those of `names` that denote its machine, and so lead only to its published ports.
+    std::set<std::string> machineNames = {};
+    /// The IP addresses of those of `names` that come from a hosts file or from extra_hosts.
+    std::map<std::string, std::string> addressByName = {};
+    std::set<std::string> extraHostNames = {}; ///< The names that this container resolves by its own hosts entries.
+    std::vector<ServerAlias> aliases = {};
     /// The name of the workload resource that this server belongs to (see Deployment::resources). Empty for a
     /// standalone server.
     std::string resource;
@@ -233,6 +248,9 @@ struct ServiceFrontend {
     std::vector<std::string> servers; ///< the names of the backends
     std::map<std::uint16_t, std::uint16_t> ports; ///< maps frontend ports to server ports; empty if they are the same
     SourceLocation location;
+    bool isProxy = false; ///< True if it forwards requests to the servers' web ports, at whatever port they arrive.
+    bool areServersKnown = false; ///< True if `servers` has all pods that the Service selects.
+    bool arePortsKnown = false; ///< True if the Service has no other ports than `ports`.
 };
 
 /// A DNS domain whose direct children all appear in the files. For example, "alertmanager-3.alertmanager" cannot exist
@@ -253,6 +271,7 @@ struct IgnoredSetting {
         DuplicateMapKey,
         NamespaceMatcher, ///< A route cannot match because of the matcher that the operator adds.
         RulesNotSelected,
+        RuleListBesideMap, ///< kube-prometheus-stack reads only one of its two keys for rules.
         RefusedByOperator, ///< The operator rejects the whole configuration.
         NoScrapeSelector, ///< The operator writes an empty prometheus.yml.
         SecretWithoutKey, ///< The Secret `key` lacks alertmanager.yaml, so the operator uses its default.

@@ -298,6 +298,16 @@ std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, 
     return out;
 }
 
+bool isHeartbeatRule(const Sources& rule)
+{
+    return prometheus::isHeartbeat(promql::parseOfAnyRelease(rule.front().rule->expr).get(), [&] {
+        std::vector<model::Labels> out;
+        for (const ServerInventory::Target& target : rule.front().server->targets)
+            out.push_back(target.labels);
+        return out;
+    });
+}
+
 } // namespace
 
 Duration AlertSource::evaluationInterval() const
@@ -323,7 +333,7 @@ AlertPaths findAlertPaths(const ServerInventory& servers)
     std::vector<Sources> serviceInstances, serverInstances;
     for (const Sources& rule : collectAlertingRules(servers)) {
         const prometheus::RuleConfig& first = *rule.front().rule;
-        if (prometheus::isHeartbeatRule(first.alert, promql::parseOfAnyRelease(first.expr).get())) {
+        if (isHeartbeatRule(rule)) {
             appendUnique(out.heartbeats, first.alert);
             continue;
         }
@@ -359,7 +369,7 @@ std::vector<AlertPath> findRulePaths(const ServerInventory& servers)
     const auto rules = collectAlertingRules(servers);
     for (const Sources& rule : rules) {
         const prometheus::RuleConfig& first = *rule.front().rule;
-        const bool isHeartbeat = prometheus::isHeartbeatRule(first.alert, promql::parseOfAnyRelease(first.expr).get());
+        const bool isHeartbeat = isHeartbeatRule(rule);
         const bool hasSeries = AlertCondition(first.expr).selectsSeries();
         const auto instances = hasSeries ? findRuleTargets(rule, servers).instances : std::vector<Sources>(1, rule);
         std::set<std::string> receivers;

@@ -2,12 +2,14 @@
 
 #include "base/i18n.h"
 #include "base/ranges.h"
+#include "base/text.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/failure_effects.h"
 #include "drill/scheduled_actions.h"
 #include "drill/texts.h"
 
 #include <algorithm>
+#include <set>
 
 namespace halab::drill {
 
@@ -28,10 +30,29 @@ constexpr Duration rollingRestartInterval = std::chrono::seconds{90};
 /// Response times of a slow receiver: one shorter and one longer than the default peer timeout.
 constexpr Duration shortReceiverDelay = std::chrono::seconds{5}, longReceiverDelay = std::chrono::seconds{20};
 
+std::vector<lab::LinkView> linksOf(const DrillCluster& cluster)
+{
+    lab::Exercise exercise;
+    exercise.nodes = cluster.nodes;
+    return lab::wiringOf(exercise);
+}
+
 bool isServer(const DrillCluster& cluster, const std::string& name)
 {
     const lab::NodeKind kind = nodeNamed(cluster, name)->kind;
     return kind == lab::NodeKind::Prometheus || kind == lab::NodeKind::Alertmanager;
+}
+
+/// Returns the drawn load balancers that get alerts. A stand-in for a Service or proxy is not one process that could
+/// fail.
+DrillNodeNames findUsedBalancers(const DrillCluster& cluster)
+{
+    DrillNodeNames out = nodesOf(cluster, lab::NodeKind::Balancer);
+    const auto links = out.empty() ? std::vector<lab::LinkView>() : linksOf(cluster);
+    std::erase_if(out, [&](const std::string& node) {
+        return !nodeNamed(cluster, node)->plays.empty() || std::ranges::count(links, node, &lab::LinkView::to) == 0;
+    });
+    return out;
 }
 
 void addProcessFailures(const Scenario& scenario, std::vector<DrillFailure>& out)
@@ -50,26 +71,29 @@ void addProcessFailures(const Scenario& scenario, std::vector<DrillFailure>& out
                 .delay = kind == lab::NodeKind::Prometheus ? std::max(refireTime, rollingRestartInterval)
                                                            : rollingRestartInterval});
     }
+    for (const std::string& node : findUsedBalancers(scenario.cluster))
+        out.push_back({.kind = FailureKind::Kill, .names = {node}});
 }
 
-/// Adds outages and partitions for the machines that host servers. With `isZone`, does the same for zones, but skips
-/// zone failures that are equivalent to machine failures.
+/// Adds outages and partitions for the machines that host servers or load balancers. With `isZone`, does the same for
+/// zones, but skips an only zone, and zone failures that are equivalent to machine failures.
 void addMachineOrZoneFailures(
     const DrillCluster& cluster, bool isZone, std::vector<DrillFailure>& outages, std::vector<DrillFailure>& partitions)
 {
     DrillNodeNames domains = isZone ? cluster.site.zones : DrillNodeNames();
     for (const lab::MachineSpec& machine : isZone ? std::vector<lab::MachineSpec>() : cluster.site.machines)
         domains.push_back(machine.name);
+    const DrillNodeNames balancers = findUsedBalancers(cluster);
     std::erase_if(domains, [&](const std::string& domain) {
-        return std::ranges::none_of(
-            nodesAt(cluster, isZone, domain), [&](const std::string& node) { return isServer(cluster, node); });
+        return std::ranges::none_of(nodesAt(cluster, isZone, domain),
+            [&](const std::string& node) { return isServer(cluster, node) || containsValue(balancers, node); });
     });
     const auto isSingleMachine = [&](const std::string& zone) {
         const DrillNodeNames nodes = nodesAt(cluster, true, zone);
         return nodes == nodesAt(cluster, false, nodeNamed(cluster, nodes.front())->machine);
     };
     for (auto first = domains.begin(); first != domains.end(); ++first) {
-        if (!isZone || (!isSingleMachine(*first) && domains.size() > 1))
+        if (!isZone || (!isSingleMachine(*first) && cluster.site.zones.size() > 1))
             outages.push_back({.kind = isZone ? FailureKind::ZoneOff : FailureKind::MachineOff, .names = {*first}});
         for (auto second = first + 1; second != domains.end(); ++second)
             if (!isZone || !isSingleMachine(*first) || !isSingleMachine(*second))
@@ -80,9 +104,7 @@ void addMachineOrZoneFailures(
 
 void addLinkFailures(const DrillCluster& cluster, const DrillNodeNames& receivers, std::vector<DrillFailure>& out)
 {
-    lab::Exercise exercise;
-    exercise.nodes = cluster.nodes;
-    const auto links = lab::wiringOf(exercise);
+    const auto links = linksOf(cluster);
     const DrillNodeNames alertmanagers = nodesOf(cluster, lab::NodeKind::Alertmanager);
     const auto addCuts = [&](const DrillNodeNames& senders, const DrillNodeNames& destinations) {
         for (const std::string& from : senders)
@@ -124,6 +146,44 @@ bool makesRequestsHang(const Scenario& scenario, const DrillFailure& failure)
         failure.kind == FailureKind::ZonePartition ||
         (failure.kind == FailureKind::Pause && waitsLong && affects(lab::NodeKind::Alertmanager)) ||
         (failure.kind == FailureKind::Cut && waitsLong && affects(lab::NodeKind::Prometheus));
+}
+
+/// Adds a caveat that names the drawn nodes, machines and zones which no single failure takes down or disturbs.
+void nameUntriedParts(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report)
+{
+    const DrillCluster& cluster = scenario.cluster;
+    std::set<std::string> failedNodes, failedPlaces;
+    for (const DrillFailure& failure : listSingleFailures(scenario, evaluator)) {
+        if (sectionOf({failure}) == DrillRow::Section::Machines)
+            failedPlaces.insert(failure.names.front());
+        else if (failure.kind == FailureKind::Kill || failure.kind == FailureKind::FailingReceiver)
+            failedNodes.insert(failure.names.front());
+    }
+    DrillNodeNames untried, unscraped;
+    const auto links = linksOf(cluster);
+    for (const lab::NodeSpec& node : cluster.nodes) {
+        if (!node.start || !node.plays.empty() || node.isInvented || failedNodes.contains(node.name))
+            continue;
+        untried.push_back(node.name);
+        if (node.kind == lab::NodeKind::Target && std::ranges::count(links, node.name, &lab::LinkView::to) == 0)
+            unscraped.push_back(node.name);
+    }
+    for (const lab::MachineSpec& machine : cluster.site.machines)
+        if (!failedPlaces.contains(machine.name) && !nodesAt(cluster, false, machine.name).empty())
+            untried.push_back(machine.name);
+    for (const std::string& zone : cluster.site.zones) {
+        const DrillNodeNames nodes = nodesAt(cluster, true, zone);
+        const auto failsAsMachine = [&](const std::string& machine) {
+            return nodes == nodesAt(cluster, false, machine);
+        };
+        if (!nodes.empty() && !failedPlaces.contains(zone) && std::ranges::none_of(failedPlaces, failsAsMachine))
+            untried.push_back(zone);
+    }
+    if (!untried.empty())
+        report.caveats.push_back(formatText(I18n::tr("Not tried: the failure of %1."), {joined(untried)}));
+    if (!unscraped.empty())
+        report.caveats.push_back(
+            formatText(I18n::tr("No Prometheus scrapes %1, so no alert can be about it."), {joined(unscraped)}));
 }
 
 } // namespace
@@ -282,8 +342,10 @@ void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, D
     addNote(undelivered, I18n::tr("Alerts that reach nobody even without a failure: %1."));
     addNote(unused, I18n::tr("Failures of receivers that got no notification: %1."));
     addNote(unplaced, I18n::tr("The loss of the machines of these servers, which are not known: %1."));
-    report.notTested.push_back(I18n::tr("Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts "
-                                        "with a new address. Alerts that end."));
+    report.notTested.push_back(
+        I18n::tr("Failures of DNS, disks, clocks, targets, Services, proxies and stores. Restarts "
+                 "with a new address. Alerts that end."));
+    nameUntriedParts(scenario, evaluator, report);
 }
 
 } // namespace halab::drill

@@ -47,8 +47,9 @@ constexpr auto exemptionTexts = std::to_array<KeywordEntry>({
                      "would rather notify twice than not at all.")},
     {"sender-lost", I18n::trNoop("The sender failed before it could tell its peers of the notification.")},
     {"slow-receiver",
-        I18n::trNoop("The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager "
-                     "sends, too.")},
+        I18n::trNoop(
+            "The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager "
+            "sends, too. A longer --cluster.peer-timeout avoids that, and delays notifications after a crash.")},
     {"not-saved-yet",
         I18n::trNoop("Alertmanager saves silences and its notification log only now and then. If all are killed, the "
                      "newest are lost.")},

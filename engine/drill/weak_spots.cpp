@@ -38,7 +38,7 @@ WeakSpot::Harm harmOfFinding(const DrillReport& report, const DrillFinding& find
     using enum WeakSpot::Harm;
     if (finding.promise == DrillPromise::Notified)
         return finding.losesAllAlerts || report.notifiesNobody ? LosesAllAlerts : LosesAlerts;
-    return finding.promise == DrillPromise::InTime ? DelaysAlerts : DuplicatesNotifications;
+    return finding.promise == DrillPromise::InTime ? DelaysAlerts : NotifiesWrongly;
 }
 
 DrillNodeNames namesOfKind(const lab::ClusterDesign& design, lab::NodeKind kind)
@@ -101,7 +101,8 @@ std::optional<lab::DesignEdit> suggestRedundancy(const lab::ClusterDesign& desig
 
 DrillOptions weakSpotOptions()
 {
-    return {.promises = {DrillPromise::Notified, DrillPromise::InTime, DrillPromise::Once}, .isBrief = true};
+    using enum DrillPromise;
+    return {.promises = {Notified, InTime, Once, Truthful, Silenced}, .isBrief = true};
 }
 
 std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
@@ -111,8 +112,7 @@ std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
         const DrillFinding& finding = report.findings[i];
         const bool needsFailure = !finding.run.failures.empty();
         // No configuration helps a cluster on one machine, but a second machine does.
-        if ((finding.isUnavoidable() && finding.exemption != Exemption::OnlyMachine) ||
-            (needsFailure && finding.promise == DrillPromise::Once))
+        if (finding.isUnavoidable() && finding.exemption != Exemption::OnlyMachine)
             continue;
         WeakSpot spot{.findingIndex = i, .harm = harmOfFinding(report, finding)};
         for (const std::size_t row : needsFailure ? finding.rows : std::vector<std::size_t>())
@@ -128,16 +128,18 @@ std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
 std::optional<lab::DesignEdit> suggestDesignFix(const lab::ClusterDesign& design, const DrillFinding& finding)
 {
     const auto any = [](const lab::DesignLink& /*link*/) { return true; };
-    if (finding.promise == DrillPromise::Once)
+    const auto linkToAlertmanager = [&] {
+        const DrillNodeNames alertmanagers = namesOfKind(design, lab::NodeKind::Alertmanager);
+        return suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert,
+            [&](const lab::DesignLink& link) { return containsValue(alertmanagers, link.to); });
+    };
+    if (finding.promise == DrillPromise::Once || finding.promise == DrillPromise::Silenced)
         return suggestLink(design, lab::NodeKind::Alertmanager, lab::LinkLayer::Gossip, any);
     if (auto edit = suggestMissingPart(design); edit || finding.run.failures.empty())
         return edit;
     if (auto edit = suggestRedundancy(design, finding.run.failures.front()))
         return edit;
-    const auto leadsToAlertmanager = [&](const lab::DesignLink& link) {
-        return containsValue(namesOfKind(design, lab::NodeKind::Alertmanager), link.to);
-    };
-    return suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert, leadsToAlertmanager);
+    return linkToAlertmanager();
 }
 
 } // namespace halab::drill

@@ -1,6 +1,6 @@
 #pragma once
 
-// Reduces a drill's report to the failures that lose or delay an alert, for display in the cluster editor.
+// Reduces a drill's report to the failures that break a promise, for display in the cluster editor.
 
 #include "cluster/design/cluster_design.h"
 #include "drill/drill.h"
@@ -13,7 +13,8 @@ namespace halab::drill {
 
 /// A finding of the drill that a change of the cluster can remove.
 struct WeakSpot {
-    enum class Harm { LosesAllAlerts, LosesAlerts, DelaysAlerts, DuplicatesNotifications }; ///< The worst is first.
+    /// The worst is first. A wrong notification is a duplicate, a false "resolved", or one despite a silence.
+    enum class Harm { LosesAllAlerts, LosesAlerts, DelaysAlerts, NotifiesWrongly };
 
     /// A part of the cluster whose failure has the finding's effect.
     struct Place {
@@ -31,10 +32,10 @@ struct WeakSpot {
 };
 
 /// Returns the options of a drill that looks for weak spots. It tries each failure at one moment: processes first, then
-/// machines and zones, then links.
+/// machines and zones, then links. It does not judge whether a failure is noticed, because the export adds those rules.
 DrillOptions weakSpotOptions();
 
-/// Returns the weak spots that `report` has so far, the worst first. A duplicate counts only if it needs no failure.
+/// Returns the weak spots that `report` has so far, the worst first.
 std::vector<WeakSpot> findWeakSpots(const DrillReport& report);
 
 /// Returns the edit that adds the link, replica or machine whose lack explains `finding`, or std::nullopt. The edit is

@@ -81,7 +81,7 @@ std::optional<ClassifiedNotification> NotificationClassifier::onNotificationRece
     const auto name = event.fieldText("alertname");
     entry.facts = {.saysResolved = entry.notification.saysResolved,
         .isAlertStillActive = entry.notification.saysResolved && isStillActive(event),
-        .isHeartbeat = prometheus::isHeartbeatRule(name)};
+        .isHeartbeat = prometheus::hasHeartbeatName(name)};
     if (!name.empty()) // some services' payloads do not name the alert
         compareWithPrevious(entry, entries);
     entry.notification.kind = classify(entry.facts);

@@ -7,6 +7,7 @@
 #include "deploy/yaml_editor.h"
 #include "export/file_index.h"
 #include "export/versions.h"
+#include "lint/heartbeats.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
@@ -14,7 +15,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -232,54 +232,45 @@ Status verifyDistinctPaths(const ServerGroup& group)
 
 /// Returns the name of the user's heartbeat alert, or std::nullopt. If there are several heartbeat alerts, prefers a
 /// well-known name.
-std::optional<std::string> findHeartbeat(const ServerGroup& group)
+/// Returns the name of the user's heartbeat alert. Without one, returns a name that none of their alerts has.
+std::string chooseHeartbeatName(const ServerGroup& group)
 {
     const deploy::DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
-    std::optional<std::string> name;
-    if (server == nullptr || !server->prometheus)
-        return name;
-    for (const deploy::AlertRule& alert : server->prometheus->alerts)
-        if (!(name && prometheus::mentionsHeartbeat(*name)) &&
-            prometheus::isHeartbeatRule(alert.name.value, promql::parseOfAnyRelease(alert.expression.value).get()))
-            name = alert.name.value;
-    return name;
-}
-
-/// Returns whether `port` is the server's web port or a published port that forwards to it. Other ports on the same
-/// host belong to other programs.
-bool isWebPort(const deploy::DeployedServer& server, const std::string& port)
-{
-    const auto forwardsToWebPort = [&](const deploy::PublishedPort& mapping) {
-        return mapping.port == lint::webPortOf(server) && port == std::to_string(mapping.hostPort);
-    };
-    return port == std::to_string(lint::webPortOf(server)) ||
-        std::ranges::any_of(server.publishedPorts, forwardsToWebPort);
+    std::set<std::string> ordinary;
+    std::vector<std::string> heartbeats;
+    for (std::size_t i = 0; server != nullptr && server->prometheus && i < server->prometheus->alerts.size(); ++i) {
+        const deploy::AlertRule& alert = server->prometheus->alerts[i];
+        if (lint::isHeartbeatOf(*server->prometheus, promql::parseOfAnyRelease(alert.expression.value).get()))
+            heartbeats.push_back(alert.name.value);
+        else
+            ordinary.insert(alert.name.value);
+    }
+    std::erase_if(heartbeats, [&](const std::string& name) { return ordinary.contains(name); }); // routes go by name
+    if (const auto named = std::ranges::find_if(heartbeats, prometheus::mentionsHeartbeat); named != heartbeats.end())
+        return *named;
+    if (!heartbeats.empty())
+        return heartbeats.back();
+    std::string out = "Watchdog";
+    while (ordinary.contains(out))
+        out.insert(0, "Pair");
+    return out;
 }
 
 } // namespace
 
+const deploy::DeployedServer& originalSender(const ExportPlan& plan)
+{
+    return *(plan.prometheus.empty() ? plan.alertmanager : plan.prometheus).members.front().server;
+}
+
 std::string exportedAddress(const ExportPlan& plan, std::string_view address)
 {
-    const auto parts = splitHostPort(address);
+    const deploy::DeployedServer* server =
+        plan.originalAddresses->findIntendedServer(originalSender(plan), std::string(address));
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        for (const PlannedServer& member : group->members) {
-            const auto matchesHost = [&](const deploy::DeployedServer& server) {
-                return server.name == parts->first ||
-                    std::ranges::find(server.names, parts->first) != server.names.end();
-            };
-            if (parts && member.server != nullptr && matchesHost(*member.server) &&
-                isWebPort(*member.server, parts->second))
+        for (const PlannedServer& member : group->members)
+            if (server != nullptr && member.server == server)
                 return member.host + ":" + std::to_string(defaultWebPort(group->kind));
-        }
-    if (!parts || !plan.originalAddresses)
-        return {};
-    std::uint16_t port = 0;
-    std::from_chars(parts->second.data(), parts->second.data() + parts->second.size(), port);
-    for (const auto& [server, internalPort] : plan.originalAddresses->resolve(parts->first, port))
-        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-            for (const PlannedServer& member : group->members)
-                if (member.server == server && internalPort == lint::webPortOf(*server))
-                    return member.host + ":" + std::to_string(defaultWebPort(group->kind));
     return {};
 }
 
@@ -301,7 +292,7 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
     if (plan.machineCount() == 0)
         return fail(ErrorKind::InvalidInput, "there is no Prometheus and no Alertmanager to export");
     HALAB_TRY(assignMachineAddresses(plan, options));
-    plan.heartbeatAlert = findHeartbeat(plan.prometheus).value_or(plan.heartbeatAlert);
+    plan.heartbeatAlert = chooseHeartbeatName(plan.prometheus);
     plan.severity = findPagingSeverity(deployment);
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         HALAB_TRY(verifyConfigsAreKnown(*group));

@@ -8,7 +8,7 @@
 #include "deploy/yaml_editor.h"
 #include "export/target.h"
 #include "export/targets/selected_resources.h"
-#include "lint/address_book.h"
+#include "lint/address_resolver.h"
 #include "redact/redactor.h"
 
 #include <array>
@@ -153,7 +153,7 @@ struct ExportPlan {
     /// Host names of the deployment's services other than Prometheus and Alertmanager.
     std::vector<std::string> otherServiceNames;
     /// Resolves the addresses that the servers used before the export.
-    std::optional<lint::AddressBook> originalAddresses;
+    std::optional<lint::AddressResolver> originalAddresses;
     std::vector<std::string> machineAddresses;
     /// Name and zone of each machine in the lab's design, in the order of `machineAddresses`. The name is empty for a
     /// machine that the design does not have.
@@ -238,7 +238,7 @@ bool isHeartbeatRoute(const deploy::YamlEditor& file, const ExportPlan& plan, co
 std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan);
 /// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a
 /// prometheus.yml, and returns the edited text.
-std::string replaceDnsDiscovery(const deploy::Deployment& deployment, const ExportPlan& plan, const std::string& text);
+std::string replaceDnsDiscovery(const ExportPlan& plan, const std::string& text);
 /// Replaces inline secrets in `file` by the corresponding `*_file` settings. Also points existing `*_file` settings at
 /// the export's secrets folder. `ownFolder` is this server's configuration folder, or empty if the servers share their
 /// files.
@@ -311,6 +311,9 @@ std::string exportedRelativePath(
 /// Translates a server's original address into its exported one, such as "prometheus-1:9090". Returns an empty string
 /// if `address` is not the web address of an exported server.
 std::string exportedAddress(const ExportPlan& plan, std::string_view address);
+/// Returns the server of the input from which the export resolves addresses. One view for all replicas keeps a shared
+/// file shared.
+const deploy::DeployedServer& originalSender(const ExportPlan& plan);
 std::uint16_t defaultWebPort(deploy::ServerKind kind);
 
 bool isLabReceiverUrl(const ExportPlan& plan, std::string_view url);

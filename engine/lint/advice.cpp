@@ -34,6 +34,14 @@ std::string chartValuesFor(
     }
 }
 
+/// Returns where to mount a volume for the server's data. An image has only its working folder. Docker would create a
+/// folder below that for root, and the server could not write there.
+std::string volumeMountPoint(const deploy::DeployedServer& server)
+{
+    const std::string working = server.kind == deploy::ServerKind::Prometheus ? "/prometheus" : "/alertmanager";
+    return server.storage.path.starts_with(working + "/") ? working : server.storage.path;
+}
+
 } // namespace
 
 std::string adviceFor(const LintRule& rule, const deploy::Deployment& deployment, const deploy::DeployedServer& server)
@@ -42,7 +50,7 @@ std::string adviceFor(const LintRule& rule, const deploy::Deployment& deployment
         return formatText(I18n::tr("In the chart's values, set `%1`."), {values});
     for (const SyntaxAdvice& advice : rule.syntaxAdvice)
         if (advice.syntax == server.syntax && (advice.kind == deploy::ServerKind::Other || advice.kind == server.kind))
-            return formatText(I18n::tr(advice.text), {kindName(server.kind, 1), server.storage.path});
+            return formatText(I18n::tr(advice.text), {kindName(server.kind, 1), volumeMountPoint(server)});
     return {};
 }
 

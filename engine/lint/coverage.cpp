@@ -4,9 +4,11 @@
 #include "lint/loaders.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
+#include "lint/service_addresses.h"
 #include "lint/uncertainty.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 
@@ -30,6 +32,7 @@ public:
         collectReleaseGaps();
         collectInfrastructureGaps();
         collectPeerGaps();
+        std::ranges::move(findUnconfirmedPorts(m_view.addresses(), m_server), std::back_inserter(m_gaps));
         if (m_server.prometheus) {
             collectAlertingGaps(*m_server.prometheus);
             collectJobAndRuleGaps(*m_server.prometheus);
@@ -108,8 +111,14 @@ private:
             addGap(deploy::ServerAspect::Replicas, "pair", m_server.location,
                 I18n::tr("No other server was taken for its replica, so it was compared with none."));
         for (const deploy::SourceValue* peer : m_server.flagsNamed("cluster.peer"))
-            if (peer->known && !m_view.resolveAddress(m_server, *peer, deploy::ServerKind::Alertmanager).isKnown)
+            if (peer->known && isUnknown(*peer))
                 addGap(deploy::ServerAspect::Flags, "cluster.peer", peer->location, unknownAddressText(*peer));
+    }
+
+    bool isUnknown(const deploy::SourceValue& address) const
+    {
+        const ResolvedAddress resolved = m_view.resolveAddress(m_server, address, deploy::ServerKind::Alertmanager);
+        return m_view.deployment().isRunning ? !resolved.isKnown : resolved.reach == AddressReach::Unknown;
     }
 
     static std::string unknownAddressText(const deploy::SourceValue& address)
@@ -135,7 +144,7 @@ private:
                     I18n::tr("Service discovery or relabelling decides which Alertmanagers get the alerts."));
             for (const auto* list : {&targets.staticTargets, &targets.dnsTargets})
                 for (const deploy::SourceValue& target : *list)
-                    if (!m_view.resolveAddress(m_server, target, deploy::ServerKind::Alertmanager).isKnown)
+                    if (isUnknown(target))
                         addGap(deploy::ServerAspect::Configuration, "alertmanagers", target.location,
                             unknownAddressText(target));
         }

@@ -10,6 +10,7 @@
 #include "lint/releases.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace halab::lint {
@@ -335,17 +336,27 @@ std::vector<FileRejection> findFileRejections(const deploy::Deployment& deployme
     if (deployment.isRunning)
         return out; // running servers have accepted their files, and serve them reformatted
     const std::string emptyText;
-    std::set<std::tuple<SourceLocation, std::size_t, std::string>> seen;
+    // For each validated file, the range of its rejections in `out`.
+    std::map<std::tuple<SourceLocation, std::size_t, std::string>, std::pair<std::size_t, std::size_t>> validated;
     for (const deploy::DeployedServer& server : deployment.servers) {
         if (server.kind == deploy::ServerKind::Other || isLegacyRelease(server))
             continue;
         const deploy::ServerFile* main = deploy::configurationFile(server);
         const ServerFileValidator validator(server, main == nullptr ? emptyText : main->document.text);
-        for (const auto& [document, fileKind] : filesLoadedBy(server, main))
-            if (document->known &&
-                seen.emplace(document->location, std::hash<std::string>()(document->text), validator.cacheKey()).second)
-                std::ranges::move(FileRejectionFinder(server, validator, *document, fileKind).findRejections(),
-                    std::back_inserter(out));
+        for (const auto& [document, fileKind] : filesLoadedBy(server, main)) {
+            if (!document->known)
+                continue;
+            const auto [entry, isNew] = validated.try_emplace(
+                {document->location, std::hash<std::string>()(document->text), validator.cacheKey()}, out.size(), 0);
+            auto& [first, last] = entry->second;
+            for (std::size_t i = first; i < last; ++i)
+                out[i].otherServers.push_back(&server);
+            if (!isNew)
+                continue;
+            std::ranges::move(
+                FileRejectionFinder(server, validator, *document, fileKind).findRejections(), std::back_inserter(out));
+            last = out.size();
+        }
     }
     return out;
 }

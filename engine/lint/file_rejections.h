@@ -37,6 +37,7 @@ struct FileRejection {
     /// True if the error is in a PrometheusRule resource, which the Prometheus Operator reads.
     bool isInRuleResource = false;
     Uncertainty uncertainty = Uncertainty::None;
+    std::vector<const deploy::DeployedServer*> otherServers = {}; ///< These load the same file, and reject it too.
 };
 
 /// Validates every file that the servers load. If several servers of the same release share a file, its errors are

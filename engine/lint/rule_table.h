@@ -13,6 +13,8 @@ extern const LintRule replicaLabelInAlerts, sameExternalLabels, replicaVariableU
 // alert_delivery.cpp: the path of an alert from every Prometheus to every Alertmanager
 extern const LintRule alertsThroughLoadBalancer, alertmanagerNotTargeted, gossipPortAsTarget, pathPrefixMissing,
     alertmanagerUnknown;
+// addresses.cpp: targets and receivers that are not reached, and ports that are taken twice
+extern const LintRule scrapeAddressWrong, receiverAddressWrong, portTakenTwice;
 // gossip.cpp: Alertmanagers that cannot reach each other
 extern const LintRule clusterNotConnected, gossipHalfOpen, clusterSwitchedOff, duplicatePeerKeyInHelmValues,
     peerNotResolvable;
@@ -22,8 +24,8 @@ extern const LintRule advertiseAddressMissing, advertiseAddressIsAName, advertis
 // notifying.cpp: routes, receivers and their timings
 extern const LintRule alertmanagerConfigsDiffer, repeatBeyondRetention, longGroupWait, peerTimeoutTooShort,
     peerWaitExceedsGroupInterval;
-// receivers.cpp: receivers that do not reach a person
-extern const LintRule leftoverLabReceiver, nobodyIsNotified;
+// receivers.cpp: receivers that reach nobody, or the same people twice
+extern const LintRule leftoverLabReceiver, nobodyIsNotified, repeatedIntegration;
 // routing.cpp: alerts that the configuration keeps from their receivers
 extern const LintRule receiverUnreached, alwaysInhibited, alertMuted, alertAlwaysDropped;
 // sending.cpp: notifications that cannot be sent
@@ -99,6 +101,8 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &advertisedAddressUnreachable,
     &pathPrefixMissing,
     &scrapePathWrong,
+    &scrapeAddressWrong,
+    &portTakenTwice,
     &clusterWithoutALabel,
     &clusterLabelsDiffer,
     &peerNamesEqual,
@@ -128,6 +132,8 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &alertAlwaysDropped,
     &templateUndefined,
     &receiverOnLocalhost,
+    &receiverAddressWrong,
+    &repeatedIntegration,
     &secretNotMounted,
     &longGroupWait,
     &rangeTooShort,

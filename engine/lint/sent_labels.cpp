@@ -56,8 +56,7 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const depl
     for (const deploy::AlertRule& rule : setup.alerts) {
         const promql::Expr* expression = view.expressionOf(rule);
         PredictedAlert alert{.server = &prometheus, .rule = &rule};
-        alert.isHeartbeat = expression != nullptr && halab::prometheus::isConstant(*expression) &&
-            halab::prometheus::isHeartbeatRule(rule.name.value, expression);
+        alert.isHeartbeat = halab::prometheus::isHeartbeat(expression); // without targets, so it has no series labels
         const auto set = [&](const std::string& name, const std::string& value) {
             alert.labels.set(
                 name, deploy::isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);

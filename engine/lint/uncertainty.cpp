@@ -70,7 +70,7 @@ void markUncertainFindings(const deploy::Deployment& deployment, std::vector<Che
             if (finding.severity != Severity::Error)
                 continue;
             finding.severity = Severity::Warning;
-            finding.message += " " +
+            finding.message += (finding.message.ends_with('.') ? " " : ". ") +
                 formatText(I18n::tr("This is not certain: %1"), {deploy::formatGapLine({.gap = gap, .servers = {}})});
         }
     }

@@ -73,6 +73,14 @@ std::optional<RootCause> detectNoSurvivor(const FindingContext& context, deploy:
     if (nodes.empty())
         return std::nullopt;
     const std::string program = lint::kindName(kind, 1);
+    if (const auto* resource = context.view.resourceOf(context.server(nodes.front()));
+        resource != nullptr && resource->pendingPods > 0) {
+        RootCause pending{.keyword = "single",
+            .explanation = formatText(
+                I18n::tr("A pod of %1 stays Pending, because no node fits it. So it cannot take over."), {program})};
+        addCheckFinding(context, pending, {lint::podUnschedulable.id});
+        return pending;
+    }
     RootCause out = nodes.size() == 1
         ? RootCause{.keyword = "single",
               .explanation = lint::formatMessage(
@@ -149,6 +157,11 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
                                           "--rules.alert.for-grace-period to %1 or less."),
                 {formatDuration(*rule->forDuration)})};
         addLocation(context, out, rule->forLocation);
+        if (drill::nodeNamed(context.input.cluster, alert->servers.front())->hasVolume)
+            trySettings(out,
+                {{.scope = SettingChange::Scope::PrometheusFlag,
+                    .key = "rules.alert.for-grace-period",
+                    .value = formatDuration(*rule->forDuration)}});
         return out;
     }
     if (auto lost = detectDataLoss(context, deploy::ServerKind::Prometheus))

@@ -2,6 +2,7 @@
 // duplicated.
 
 #include "alertmanager/defaults.h"
+#include "base/durations.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/text.h"
@@ -24,11 +25,54 @@ Duration peerWaitOf(const Event& event)
     return std::chrono::round<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
 }
 
+/// Makes `cause` suggest this --cluster.peer-timeout.
+void suggestPeerTimeout(const FindingContext& context, RootCause& cause, Duration timeout)
+{
+    const std::string flag = "cluster.peer-timeout", value = formatDuration(timeout);
+    setFlag(context, cause, deploy::ServerKind::Alertmanager, flag, value);
+    trySettings(cause, {{.scope = SettingChange::Scope::AlertmanagerFlag, .key = flag, .value = value}});
+}
+
+/// Makes `cause` suggest this group_interval for the routes to the finding's receiver.
+void suggestGroupInterval(const FindingContext& context, RootCause& cause, const std::string& node, Duration interval)
+{
+    for (const deploy::DeployedRoute* route : context.matchingRoutes(node))
+        addLocation(context, cause, route->groupIntervalLocation);
+    cause.advice += " " + formatText(I18n::tr("For example, set group_interval: %1."), {formatDuration(interval)});
+    trySettings(cause,
+        {{.scope = SettingChange::Scope::Route,
+            .key = "group_interval",
+            .value = formatDuration(interval),
+            .subject = context.finding.receiver}});
+}
+
 RootCause makeRoutesDifferCause(lint::FindingMessage explanation)
 {
     return {.keyword = "routes-differ",
         .explanation = std::move(explanation),
         .advice = I18n::tr("Use the same file for all Alertmanagers.")};
+}
+
+/// Detects that the remaining Alertmanager notifies the receiver at another address than the failed one would.
+std::optional<RootCause> detectOtherDestination(const FindingContext& context)
+{
+    for (const Event* sent : context.receiverEvents(kind::notificationSent, context.windowStart))
+        for (const std::string& node : context.nodes(deploy::ServerKind::Alertmanager)) {
+            const auto* used = context.integration(*sent);
+            const auto* other = context.integration(node, sent->fieldText("receiver"), sent->fieldText("integration"));
+            if (used == nullptr || other == nullptr || used->destination == other->destination)
+                continue;
+            RootCause out = makeRoutesDifferCause(
+                lint::formatMessage(I18n::tr("%1 and %2 have different addresses for the receiver %3. %1 notifies "
+                                             "only its own."),
+                    lint::asSubject(sent->node), lint::asSubject(node), sent->fieldText("receiver")));
+            out.isInConfiguration = true;
+            for (const deploy::DeployedIntegration* integration : {used, other})
+                addLocation(context, out,
+                    integration->url.location.line > 0 ? integration->url.location : integration->location);
+            return out;
+        }
+    return std::nullopt;
 }
 
 } // namespace
@@ -81,6 +125,8 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
                 context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
         return out;
     }
+    if (auto out = detectOtherDestination(context))
+        return out;
     const auto decisions = context.receiverEvents(kind::decision, context.windowStart);
     for (const Event* decision : decisions) {
         if (decision->reason == reason::noIntegrations &&
@@ -159,7 +205,7 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
                 lint::asSubject(node),
                 formatHumanDuration(std::chrono::round<std::chrono::seconds>(peerWaitOf(*wait)))),
             .advice = I18n::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
-        setFlag(context, out, deploy::ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
+        suggestPeerTimeout(context, out, alertmanager::defaultPeerTimeout);
         return out;
     }
     for (const deploy::DeployedRoute* route : context.matchingRoutes(node)) {
@@ -170,8 +216,9 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
                 .explanation = lint::formatMessage(
                     I18n::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
                     alert->name, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupInterval))),
-                .advice = I18n::tr("Add alertname to group_by, or use a shorter group_interval.")};
+                .advice = I18n::tr("Use a shorter group_interval.")};
             addLocation(context, out, route->groupIntervalLocation);
+            suggestGroupInterval(context, out, node, std::chrono::minutes{1});
             return out;
         }
         for (const std::string& other : context.nodes(deploy::ServerKind::Alertmanager))
@@ -224,7 +271,16 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
                 lint::asSubject(sender), formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)),
                 lint::asSubject(diagnosis->previousSender));
         out.advice = I18n::tr("Use a longer --cluster.peer-timeout. The default is 15s.");
-        setFlag(context, out, deploy::ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
+        suggestPeerTimeout(context, out, alertmanager::defaultPeerTimeout);
+    } else if (info->name == "peer-timeout-too-short" && timeout) {
+        out.advice =
+            formatText(I18n::tr("Use a longer --cluster.peer-timeout, such as %1."), {formatDuration(2 * *timeout)});
+        suggestPeerTimeout(context, out, 2 * *timeout);
+    } else if (info->name == lint::peerWaitExceedsGroupInterval.id) {
+        const auto memberCount = std::ssize(context.nodes(deploy::ServerKind::Alertmanager));
+        out.checkRules.push_back(lint::peerWaitExceedsGroupInterval.id);
+        suggestGroupInterval(context, out, sender,
+            std::chrono::ceil<std::chrono::minutes>(memberCount * timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
     return out;
 }
@@ -252,9 +308,8 @@ std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
             .advice = integration->timeout ? I18n::tr("Give the receiver more time with a longer timeout.")
                                            : I18n::tr("Give the receiver more time with a longer group_interval.")};
         raiseReceiverTimeout(context, out, *failed);
-        for (const deploy::DeployedRoute* route :
-            integration->timeout ? std::vector<const deploy::DeployedRoute*>() : context.matchingRoutes(failed->node))
-            addLocation(context, out, route->groupIntervalLocation);
+        if (!integration->timeout)
+            suggestGroupInterval(context, out, failed->node, alertmanager::defaultGroupInterval);
         return out;
     }
     return std::nullopt;

@@ -5,12 +5,12 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "convert/rejected_settings.h"
 #include "drill/summary.h"
 #include "drill/texts.h"
 #include "lint/rule_table.h"
 #include "lint/rules/sending.h"
 #include "lint/server_facts.h"
-#include "rootcause/rejected_settings.h"
 #include "rootcause/repairs.h"
 
 #include <algorithm>
@@ -33,7 +33,8 @@ public:
 
     void reviewOutcome(const DeliveryRow& row, DeliveryOutcome& outcome);
     /// Adds one loss for all findings of the lint rule, if it has any.
-    void addCheckLoss(std::string_view rule, const std::string& headline);
+    void addCheckLoss(std::string_view rule, const std::string& headline,
+        drill::DrillPromise promise = drill::DrillPromise::Notified);
     /// Adds one loss for the gaps of removeRejectedSettings() with this key, if there are any.
     void addRejectionLoss(const std::string& gapKey, const std::string& advice);
 
@@ -47,7 +48,7 @@ private:
     bool wasAnsweredByServer(const DeliveryOutcome& outcome) const;
     /// Adds a loss, or adds `alerts` to the known loss with this cause and receiver.
     void addLoss(RootCause cause, const std::string& headline, const std::vector<std::string>& alerts = {},
-        const std::string& receiver = {});
+        const std::string& receiver = {}, drill::DrillPromise promise = drill::DrillPromise::Notified);
 
     drill::Scenario m_noScenario;
     drill::DrillFinding m_noFinding;
@@ -55,15 +56,16 @@ private:
     FindingContext m_context;
 };
 
-void BaselineReviewer::addLoss(
-    RootCause cause, const std::string& headline, const std::vector<std::string>& alerts, const std::string& receiver)
+void BaselineReviewer::addLoss(RootCause cause, const std::string& headline, const std::vector<std::string>& alerts,
+    const std::string& receiver, drill::DrillPromise promise)
 {
-    const std::string id = "notified:nothing:" + cause.keyword + (receiver.empty() ? "" : ":" + receiver);
+    const std::string id =
+        std::string(keywordOf(promise)) + ":nothing:" + cause.keyword + (receiver.empty() ? "" : ":" + receiver);
     cause.repair.reset(); // An untested repair is not offered.
     auto loss = std::ranges::find(losses, id, [](const BaselineLoss& known) { return known.finding.id; });
     if (loss == losses.end())
-        loss =
-            losses.insert(loss, {.finding = {.id = id, .receiver = receiver, .rows = {0}}, .cause = std::move(cause)});
+        loss = losses.insert(loss,
+            {.finding = {.id = id, .promise = promise, .receiver = receiver, .rows = {0}}, .cause = std::move(cause)});
     for (const std::string& alert : alerts)
         drill::appendUnique(loss->finding.alerts, alert);
     if (!receiver.empty())
@@ -71,7 +73,7 @@ void BaselineReviewer::addLoss(
     loss->finding.headline = formatText(headline, {drill::formatShortList(loss->finding.alerts), receiver});
 }
 
-void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& headline)
+void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& headline, drill::DrillPromise promise)
 {
     RootCause cause{.keyword = std::string(rule), .explanation = {}};
     std::vector<std::string> messages;
@@ -95,7 +97,7 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
     if (messages.size() > 1)
         cause.explanation.append(I18n::tr("halab check lists %n more case.|halab check lists %n more cases.", nullptr,
             static_cast<int>(messages.size() - 1)));
-    addLoss(std::move(cause), headline);
+    addLoss(std::move(cause), headline, {}, {}, promise);
 }
 
 void BaselineReviewer::addRejectionLoss(const std::string& gapKey, const std::string& advice)
@@ -228,12 +230,18 @@ void separateDeadRules(const deploy::Deployment& deployment, const std::vector<l
     for (const lint::CheckFinding& finding : checkFindings)
         if (finding.rule == lint::seriesNotScraped.id || finding.rule == lint::alertNeverFires.id)
             locations.insert(finding.location);
+    const auto lacksConfiguration = [&](const deploy::DeployedServer& server) {
+        return std::ranges::any_of(checkFindings, [&](const lint::CheckFinding& finding) {
+            return finding.rule == lint::operatorWritesNoConfig.id && finding.location == server.location;
+        });
+    };
     std::set<std::string> dead, live;
     for (const deploy::DeployedServer& server : deployment.servers)
         for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
             const deploy::AlertRule& rule = server.prometheus->alerts[i];
-            (locations.contains(rule.expression.location) || locations.contains(rule.forLocation) ? dead : live)
-                .insert(rule.name.value);
+            const bool isDead = locations.contains(rule.expression.location) || locations.contains(rule.forLocation) ||
+                lacksConfiguration(server);
+            (isDead ? dead : live).insert(rule.name.value);
         }
     const auto isDead = [&](const std::string& name) { return dead.contains(name) && !live.contains(name); };
     std::vector<DeliveryRow> separated;
@@ -256,9 +264,10 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
 {
     separateDeadRules(input.source.deployment, checkFindings, deliveries);
     BaselineReviewer reviewer(input, checkFindings);
-    reviewer.addRejectionLoss(rejectedKeyGap, I18n::tr("Correct or remove the key. halab check lists all such keys."));
     reviewer.addRejectionLoss(
-        rejectedRuleGap, I18n::tr("Correct the file. promtool check config and amtool check-config report the same."));
+        convert::rejectedKeyGap, I18n::tr("Correct or remove the key. halab check lists all such keys."));
+    reviewer.addRejectionLoss(convert::rejectedRuleGap,
+        I18n::tr("Correct the file. promtool check config and amtool check-config report the same."));
     for (DeliveryRow& row : deliveries)
         for (DeliveryOutcome& outcome : row.outcomes)
             reviewer.reviewOutcome(row, outcome);
@@ -268,6 +277,10 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
         for (const lint::LintRule& rule : lint::rules())
             if (rule.lossHeadline != nullptr && rule.preventsStart == preventsStart)
                 reviewer.addCheckLoss(rule.id, I18n::tr(rule.lossHeadline));
+    // One stand-in answers for all addresses of a service, so a run cannot tell which integrations reach the same
+    // people.
+    reviewer.addCheckLoss(lint::repeatedIntegration.id, I18n::tr("A receiver gets each notification several times."),
+        drill::DrillPromise::Once);
     return {.deliveries = std::move(deliveries), .losses = std::move(reviewer.losses)};
 }
 
@@ -314,9 +327,12 @@ void addBaselineLosses(
         if (alert != scenario.alerts.end())
             finding.alertIndex = static_cast<std::size_t>(alert - scenario.alerts.begin());
     }
-    if (!losses.empty())
-        report.rows.front().cells.front() = {
-            .verdict = drill::DrillCell::Verdict::Broken, .text = I18n::tr("lost", "an alert"), .findingIndex = 0};
+    for (std::size_t i = losses.size(); i-- > 0;) { // a cell points to the first finding of its promise
+        const drill::DrillPromise promise = losses[i].finding.promise;
+        report.rows.front().cells.at(indexOf(promise)) = {.verdict = drill::DrillCell::Verdict::Broken,
+            .text = promise == drill::DrillPromise::Notified ? I18n::tr("lost", "an alert") : std::string(),
+            .findingIndex = i};
+    }
     drill::summarizeReport(report);
 }
 

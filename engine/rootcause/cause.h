@@ -5,6 +5,7 @@
 
 #include "lint/finding.h"
 #include "lint/finding_message.h"
+#include "rootcause/setting_changes.h"
 
 #include <cstddef>
 #include <optional>
@@ -14,7 +15,7 @@
 
 namespace halab::rootcause {
 
-/// A suggested edit of the user's files, and the result of repeating the drill with it.
+/// A suggested change, and the result of repeating the drill with it.
 struct DrillRepair {
     std::vector<edit::TextEdit> edits;
     /// The lines that `edits` changes, for showing the repair to the user.
@@ -24,6 +25,10 @@ struct DrillRepair {
     bool isEffective = false;
     /// Tells the user how the test of the repair went. It names the failures that were tried again.
     std::string resultText = {};
+    /// Takes the place of `edits` if the change cannot be written into the user's files.
+    std::vector<SettingChange> settings = {};
+
+    bool hasEdits() const { return !edits.empty(); }
 };
 
 /// A location in the user's files, with the text of its line.
@@ -51,6 +56,9 @@ struct RootCause {
     std::vector<std::string_view> checkRules = {};
     /// True if the cause is in a configuration file alone, so that no other unknown part can explain the finding.
     bool isInConfiguration = false;
+
+    /// Returns true if the drill has run the advice, and the finding went away. Present no other advice as helping.
+    bool isAdviceProven() const { return repair && repair->isEffective; }
 };
 
 } // namespace halab::rootcause

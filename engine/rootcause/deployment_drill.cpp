@@ -94,6 +94,7 @@ void redactResult(DeploymentDrillResult& result, const redact::SecretSet& secret
             redactLine(location.lineText);
         if (!cause.repair)
             continue;
+        redactMessage(cause.repair->resultText);
         for (edit::ChangedLines& lines : cause.repair->changedLines) {
             std::ranges::for_each(lines.before, redactLine);
             std::ranges::for_each(lines.after, redactLine);
@@ -160,7 +161,7 @@ void DeploymentDrill::State::surveyBaseline()
     if (m_baseline)
         return;
     deploy::DeploymentInput ownInput = input.source;
-    ownInput.deployment = input.ownDeployment.value_or(input.source.deployment);
+    ownInput.deployment = input.checkedDeployment();
     m_checkFindings = lint::checkDeployment(ownInput);
     m_baseline.emplace();
     if (!m_options.promises.empty() && !containsValue(m_options.promises, drill::DrillPromise::Notified))
@@ -168,6 +169,9 @@ void DeploymentDrill::State::surveyBaseline()
     // If the servers do not start, the drill reports that.
     if (auto deliveries = drill::surveyDeliveries(input.cluster, m_options.seed, isCancelled))
         m_baseline = reviewBaseline(input, m_checkFindings, std::move(*deliveries));
+    if (!m_options.promises.empty()) // Keep only the requested promises.
+        std::erase_if(m_baseline->losses,
+            [&](const BaselineLoss& loss) { return !containsValue(m_options.promises, loss.finding.promise); });
 }
 
 void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
@@ -189,7 +193,7 @@ void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
 /// injection time.
 void DeploymentDrill::State::startRepairTest(RootCause& cause)
 {
-    auto changed = withRepairApplied(input, cause.repair->edits);
+    auto changed = cause.repair->hasEdits() ? withRepairApplied(input, cause.repair->edits) : input;
     if (!changed)
         return;
     m_repairDrillOptions = {.simultaneousFailures = 0,
@@ -206,7 +210,9 @@ void DeploymentDrill::State::startRepairTest(RootCause& cause)
         if (m_repairDrillOptions.promises.size() > previousCount && !finding.run.failures.empty())
             appendIfAbsent(m_repairDrillOptions.explicitFailures, finding.run.failures);
     }
-    m_repairDrill.emplace(withAssumedRepairs(std::move(changed->cluster), m_assumedRepairs), m_repairDrillOptions);
+    m_repairDrill.emplace(
+        withSettings(withAssumedRepairs(std::move(changed->cluster), m_assumedRepairs), cause.repair->settings),
+        m_repairDrillOptions);
 }
 
 void DeploymentDrill::State::finishRepairTest(RootCause& cause)
@@ -230,6 +236,8 @@ void DeploymentDrill::State::finishRepairTest(RootCause& cause)
     repair.resultText = repair.isEffective
         ? formatText(I18n::tr("The change helps in the cases that were tried again: %1."), {failures})
         : formatText(I18n::tr("Tried with this change (%1): it is not enough. %2"), {failures, broken->headline});
+    if (!repair.isEffective)
+        cause.advice = formatText(I18n::tr("This was tried, and is not enough: %1"), {cause.advice});
 }
 
 bool DeploymentDrill::State::restartWithAssumedRepairs()

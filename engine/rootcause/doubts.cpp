@@ -6,6 +6,7 @@
 #include "explain/cause_catalog.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "lint/service_addresses.h"
 
 #include <algorithm>
 #include <map>
@@ -61,9 +62,9 @@ void addUnshownErrors(
 {
     if (!std::ranges::all_of(report.findings, &DrillFinding::isUnavoidable))
         return;
-    const bool hasTriedAll = report.isComplete && report.shards == 1;
+    const bool hasEnded = report.isComplete || report.isEndedEarly;
     for (const lint::CheckFinding& finding : checkFindings)
-        if (finding.severity == lint::Severity::Error && (hasTriedAll || lint::ruleOf(finding).isMaskedByLab) &&
+        if (finding.severity == lint::Severity::Error && (hasEnded || lint::ruleOf(finding).isMaskedByLab) &&
             !(input.isAcceptedInCheck && input.isAcceptedInCheck(finding)))
             report.doubts.push_back(
                 {.text = formatText(I18n::tr("halab check reports an error that the simulation does not show: %1 [%2]"),
@@ -169,6 +170,11 @@ std::vector<DrillDoubt> findDoubts(const deploy::Deployment& deployment, const s
             out.push_back({.text = I18n::tr("The value of an external label is not known."),
                 .promises = {drill::DrillPromise::Once},
                 .location = server.prometheus->location});
+    const lint::AddressResolver addresses(deployment);
+    for (const deploy::DeployedServer& server : deployment.servers)
+        for (const deploy::Gap& gap : lint::findUnconfirmedPorts(addresses, server))
+            if (const auto impact = impactOf(gap, server.kind); impact != AlertingImpact::None)
+                out.push_back({.text = gap.text, .promises = promisesAffectedBy(impact), .location = gap.location});
     for (const deploy::DeployedServer& server : deployment.servers)
         if (lint::isUnreplicatedShard(deployment, server))
             out.push_back({.text = I18n::tr("Each shard has only one Prometheus, and HA Lab does not divide the "
@@ -192,7 +198,7 @@ void applyDoubts(
     const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings, DeploymentDrillResult& result)
 {
     drill::DrillReport& report = result.report;
-    if (!input.ownDeployment || report.rows.empty())
+    if (report.rows.empty())
         return;
     report.doubts.insert(report.doubts.end(), input.doubts.begin(), input.doubts.end());
     addUnshownErrors(input, checkFindings, report);
@@ -210,7 +216,7 @@ void applyDoubts(
         const RootCause* cause = result.causeOf(i);
         const bool isCertain = cause != nullptr && !involvesInventedNode(input, finding) &&
             (isConfirmedByCheck(input, checkFindings, *cause) ||
-                (cause->isInConfiguration && !areRoutesInDoubt(*input.ownDeployment)));
+                (cause->isInConfiguration && !areRoutesInDoubt(input.checkedDeployment())));
         isWithheld[i] = isInDoubt(finding.promise) && !isCertain;
         report.withheldCount += isWithheld[i] && !finding.isUnavoidable() ? 1 : 0;
     }

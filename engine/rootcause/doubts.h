@@ -17,7 +17,7 @@ std::vector<drill::DrillDoubt> findDoubts(const deploy::Deployment& deployment, 
 drill::DrillDoubt makeStandInRulesDoubt(const deploy::Deployment& deployment);
 
 /// Withdraws the verdicts and findings of `result` that are in doubt, and updates its headline. `checkFindings` are
-/// those of DrillInput::ownDeployment.
+/// those of DrillInput::checkedDeployment().
 void applyDoubts(
     const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings, DeploymentDrillResult& result);
 

@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "cluster/design/lab_text.h"
 #include "convert/placeholder_values.h"
+#include "convert/rejected_settings.h"
 #include "convert/selection.h"
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
@@ -15,7 +16,6 @@
 #include "lint/server_facts.h"
 #include "rootcause/doubts.h"
 #include "rootcause/missing_parts.h"
-#include "rootcause/rejected_settings.h"
 #include "rootcause/write_loops.h"
 
 #include <algorithm>
@@ -181,7 +181,7 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
     // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
     deploy::Deployment copy = deployment;
     std::ranges::move(convert::fillPlaceholderValues(copy), std::back_inserter(caveats));
-    for (deploy::Gap& gap : removeRejectedSettings(copy, caveats))
+    for (deploy::Gap& gap : convert::removeRejectedSettings(copy, caveats))
         deployment.gaps.push_back(std::move(gap));
     removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);
@@ -197,7 +197,9 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
             cluster->guesses.push_back(note);
     for (const convert::ClusterNote& guess : std::exchange(cluster->guesses, {}))
         doubts.push_back({.text = guess.text,
-            .promises = promisesAffectedBy(deploy::AlertingImpact::Delivery),
+            .promises = promisesAffectedBy(guess.kind == convert::ClusterNote::Kind::GuessedTarget
+                    ? deploy::AlertingImpact::Detection
+                    : deploy::AlertingImpact::Delivery),
             .missingInput = guess.missingInput});
     auto out = makeDrillInput(std::move(deployment), std::move(*cluster));
     HALAB_TRY(out);

@@ -36,6 +36,9 @@ struct DrillInput {
     std::vector<drill::DrillDoubt> doubts = {};
     /// Returns true for a finding of `halab check` that the user has accepted. The drill does not repeat it.
     std::function<bool(const lint::CheckFinding&)> isAcceptedInCheck = {};
+
+    /// Returns the deployment that `halab check` judges.
+    const deploy::Deployment& checkedDeployment() const { return ownDeployment ? *ownDeployment : source.deployment; }
 };
 
 /// Builds the drill input from one deployment in a user's files, with stand-ins for missing rules and receivers.

@@ -3,6 +3,7 @@
 #include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "host/vocabulary.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 
@@ -76,7 +77,7 @@ NodeNameList FindingContext::nodes(deploy::ServerKind kind) const
         kind == deploy::ServerKind::Prometheus ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
     NodeNameList out;
     for (const lab::NodeSpec& node : input.cluster.nodes)
-        if (node.kind == nodeKind && node.start)
+        if (node.kind == nodeKind && node.start && !lint::isAgent(server(node.name)))
             out.push_back(node.name);
     return out;
 }

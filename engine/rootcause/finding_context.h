@@ -30,7 +30,7 @@ struct FindingContext {
     /// Returns the nodes of this kind that survive the injected failure, meaning that they are available at the time
     /// `windowEnd`.
     NodeNameList survivors(deploy::ServerKind kind) const;
-    /// Returns all nodes of this kind that the cluster starts.
+    /// Returns all nodes of this kind that the cluster starts, except agents, which cannot fire alerts.
     NodeNameList nodes(deploy::ServerKind kind) const;
     /// Returns the server that `node` simulates. If there is none, returns an empty DeployedServer, which has no
     /// location or configuration.

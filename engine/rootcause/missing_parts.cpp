@@ -9,7 +9,9 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_values.h"
+#include "drill/alert_condition.h"
 #include "lint/deployment_view.h"
+#include "lint/heartbeats.h"
 #include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
 
@@ -74,7 +76,7 @@ void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::De
         return receiver != nullptr && !receiver->integrations.empty();
     };
     if (out.size() < standInRulesMax && !containsValue(out, labels) &&
-        !prometheus::isHeartbeatRule(labels["alertname"]) &&
+        !prometheus::hasHeartbeatName(labels["alertname"]) &&
         std::ranges::any_of(setup.matchingRoutes(labels), notifies))
         out.push_back(labels);
     for (const deploy::DeployedRoute& child : route.routes)
@@ -106,9 +108,9 @@ std::string formatStandInRules(const deploy::Deployment& deployment)
 
 bool hasOrdinaryAlert(const deploy::DeployedServer& server)
 {
-    return server.prometheus && std::ranges::any_of(server.prometheus->alerts, [](const deploy::AlertRule& alert) {
-        const auto expression = promql::parseOfAnyRelease(alert.expression.value);
-        return expression && !prometheus::isHeartbeatRule(alert.name.value, expression.get());
+    return server.prometheus && std::ranges::any_of(server.prometheus->alerts, [&](const deploy::AlertRule& alert) {
+        return drill::AlertCondition(alert.expression.value).selectsSeries() &&
+            !lint::isHeartbeatOf(*server.prometheus, promql::parseOfAnyRelease(alert.expression.value).get());
     });
 }
 

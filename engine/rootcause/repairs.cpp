@@ -72,6 +72,12 @@ void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind
         }
 }
 
+void trySettings(RootCause& cause, std::vector<SettingChange> settings)
+{
+    if (!cause.repair)
+        cause.repair = DrillRepair{.edits = {}, .changedLines = {}, .settings = std::move(settings)};
+}
+
 const lint::CheckFinding* addCheckFinding(
     const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules)
 {

@@ -25,6 +25,9 @@ const lint::CheckFinding* addCheckFinding(
 void useAdviceOfRule(
     const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node);
 
+/// Lets the drill try `settings`, unless `cause` already has edits that make the change in the user's files.
+void trySettings(RootCause& cause, std::vector<SettingChange> settings);
+
 /// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
 void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind kind, std::string_view flag,
     const std::string& value);

@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 #include "lint/rule_table.h"
@@ -37,6 +38,10 @@ std::optional<RootCause> detectRareHeartbeat(const FindingContext& context)
                     formatHumanDuration(period)),
                 .advice = I18n::tr("Give the heartbeat a route with group_interval: 1m and repeat_interval: 1m.")};
             addLocation(context, out, route->repeatIntervalLocation);
+            constexpr auto scope = SettingChange::Scope::NewRoute;
+            trySettings(out,
+                {{scope, "group_interval", "1m", route->receiver.value, name},
+                    {scope, "repeat_interval", "1m", route->receiver.value, name}});
             return out;
         }
     }
@@ -65,6 +70,25 @@ std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
         const Event* position = context.trace.lastEvent(node, {kind::clusterPosition}, context.windowStart);
         if ((position == nullptr ? 1 : position->fieldInteger("members")) < size)
             return makeGossipCause(context, node, true);
+    }
+    return std::nullopt;
+}
+
+/// Detects that the scrapes of a `lost` server failed even before it did.
+std::optional<RootCause> detectEarlierScrapeFailure(const FindingContext& context, const NodeNameList& lost)
+{
+    for (const Event* event : context.trace.eventsOfKind(kind::targetDown, {}, context.finding.run.failureStart)) {
+        if (!containsValue(lost, event->fieldText("to")) || context.trace.isUnavailable(event->node, context.windowEnd))
+            continue;
+        RootCause out{.keyword = "not-scraped",
+            .explanation = lint::formatMessage(
+                I18n::tr("%1 cannot scrape %2 even while it runs, so its failure changes nothing: %3."),
+                lint::asSubject(event->node), lint::asSubject(event->fieldText("to")), event->fieldText("error")),
+            .advice = I18n::tr("Correct the address, the scheme or the path of this target.")};
+        addCheckFinding(context, out, {lint::scrapePathWrong.id, lint::scrapeAddressWrong.id});
+        if (const deploy::ScrapeJob* job = findScrapeJob(context.server(event->node), event->fieldText("job")))
+            addLocation(context, out, job->location);
+        return out;
     }
     return std::nullopt;
 }
@@ -98,6 +122,10 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
             for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))
                 if (const deploy::AlertRule* rule = context.rule(node, name))
                     addLocation(context, out, rule->location);
+        std::vector<SettingChange> settings{{SettingChange::Scope::PrometheusFlag, "rules.alert.resend-delay", "1m"}};
+        for (const std::string& name : context.scenario.heartbeats)
+            settings.push_back({SettingChange::Scope::RuleGroup, "interval", "1m", name});
+        trySettings(out, std::move(settings));
         return out;
     }
     if (survivors.empty() || context.survivors(deploy::ServerKind::Alertmanager).empty()) {
@@ -139,11 +167,14 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
         return !drill::FailureEffects(context.scenario.cluster, context.finding.run.failures).failingReceivers.empty()
             ? detectRareHeartbeat(context)
             : detectUnreportedSplit(context);
+    if (auto out = detectEarlierScrapeFailure(context, lost))
+        return out;
     RootCause out{.keyword = "not-scraped",
         .explanation =
             lint::formatMessage(I18n::tr("No running Prometheus scrapes %1, so no rule can see that it is gone."),
                 lint::asSubject(lost.front())),
-        .advice = I18n::tr("Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.")};
+        .advice = I18n::tr("Let each Prometheus scrape all servers by their own addresses, and alert on up == 0."),
+        .checkRules = {lint::serverNotMonitored.id}};
     addLocation(context, out, context.locationOfKey(survivors.front(), {"scrape_configs"}));
     return out;
 }
@@ -163,8 +194,9 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
                 formatHumanDuration(std::chrono::round<std::chrono::seconds>(
                     TraceQuery::timeOf(*pending) - context.finding.run.failureStart)),
                 formatHumanDuration(std::chrono::round<std::chrono::seconds>(*rule->forDuration))),
-            .advice = I18n::tr("Use a shorter “for”, or accept that you learn of the failure later.")};
+            .advice = I18n::tr("Use a shorter “for”, such as 2m, or accept that you learn of the failure later.")};
         addLocation(context, out, rule->forLocation);
+        trySettings(out, {{SettingChange::Scope::Rule, "for", "2m", rule->name.value}});
         return out;
     }
     return std::nullopt;
@@ -184,6 +216,8 @@ RootCause makeMissingRuleCause(const FindingContext& context, const Event& sympt
             lint::formatMessage(I18n::tr("%1 sees that its requests to %2 fail, but no rule fires for that."),
                 lint::asSubject(symptom.node), lint::asSubject(to)),
         .advice = formatText(I18n::tr("Scrape the servers, and add an alert with the expression %1."), {expression})};
+    if (isDown)
+        out.checkRules.push_back(lint::downWithoutAlert.id);
     if (const auto* near = findNearlyMatchingRule(context,
             isDown       ? "up{"
                 : isPost ? "prometheus_notifications"

@@ -2388,10 +2388,6 @@
         <translation>%1 kommt in eine Gruppe, die gerade benachrichtigt hat, und wartet deshalb auf group_interval (%2).</translation>
     </message>
     <message>
-        <source>Add alertname to group_by, or use a shorter group_interval.</source>
-        <translation>Nimm alertname in group_by auf, oder verkürze group_interval.</translation>
-    </message>
-    <message>
         <source>%1 notifies after its group_wait of %2. That of %3 is %4.</source>
         <translation>%1 benachrichtigt nach seinem group_wait von %2. Bei %3 sind es %4.</translation>
     </message>
@@ -2610,10 +2606,6 @@
     <message>
         <source>%1 is pending after %2, and then waits for its “for” of %3.</source>
         <translation>%1 ist nach %2 pending und wartet dann sein „for“ von %3 ab.</translation>
-    </message>
-    <message>
-        <source>Use a shorter “for”, or accept that you learn of the failure later.</source>
-        <translation>Verkürze „for“, oder nimm hin, dass du später vom Ausfall erfährst.</translation>
     </message>
     <message>
         <source>%1 sees that its requests to %2 fail, but no rule fires for that.</source>
@@ -3235,10 +3227,6 @@
         <translation>Ein Empfänger, der länger als %1 für seine Antwort braucht, bekommt die Benachrichtigung doppelt.</translation>
     </message>
     <message>
-        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive in the wrong order.</source>
-        <translation>Der letzte von %1 Alertmanagern wartet %2, aber group_interval ist %3. Benachrichtigungen können in falscher Reihenfolge ankommen.</translation>
-    </message>
-    <message>
         <source>Use the same file for all Alertmanagers, and reload all of them after a change. This query detects differences: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</source>
         <translation>Nimm für alle Alertmanager dieselbe Datei, und lade nach einer Änderung alle neu. Diese Abfrage findet Unterschiede: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</translation>
     </message>
@@ -3249,10 +3237,6 @@
     <message>
         <source>Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should accept duplicates: if one fails for longer, every Alertmanager notifies it.</source>
         <translation>Lass --cluster.peer-timeout bei 15s, oder erhöhe es für langsame Empfänger. Empfänger sollten Doppeltes vertragen: Fällt einer länger aus, benachrichtigt ihn jeder Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Use a longer group_interval.</source>
-        <translation>Nimm ein längeres group_interval.</translation>
     </message>
     <message>
         <source>The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire.</source>
@@ -3419,10 +3403,6 @@
         <translation>Gib dem Empfänger eine Integration. Soll niemand benachrichtigt werden, schreib den Kommentar &quot;# halab: allow nobody-is-told&quot; dazu.</translation>
     </message>
     <message>
-        <source>%1 does not start, because %2 refuses the flag %3. %4</source>
-        <translation>%1 startet nicht, denn %2 lehnt das Flag %3 ab. %4</translation>
-    </message>
-    <message>
         <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
         <translation>Das sieht nach einem Platzhalter aus. Füllt ihn nichts aus, lehnt %1 ihn ab: %2</translation>
     </message>
@@ -3447,16 +3427,8 @@
         <translation>%1 bekommt keine Regel dieser Ressource, denn %2 lehnt sie ab: %3</translation>
     </message>
     <message>
-        <source>%1 does not start, because %2 refuses its configuration: %3</source>
-        <translation>%1 startet nicht, denn %2 lehnt die Konfiguration ab: %3</translation>
-    </message>
-    <message>
         <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
         <translation>Füg einen Empfänger mit name: &quot;null&quot; hinzu. Helm ersetzt die Empfängerliste des Charts, behält aber dessen Route für Watchdog.</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses the key %3. %4</source>
-        <translation>%1 startet nicht, denn %2 lehnt den Schlüssel %3 ab. %4</translation>
     </message>
     <message>
         <source>It was added in %1.</source>
@@ -3469,10 +3441,6 @@
     <message>
         <source>%1 refuses every alert of %2, because %3 has no API %4.</source>
         <translation>%1 lehnt jeden Alarm von %2 ab, denn %3 hat keine API %4.</translation>
-    </message>
-    <message>
-        <source>Remove the flag, or run a release that knows it.</source>
-        <translation>Entfern das Flag, oder nimm eine Version, die es kennt.</translation>
     </message>
     <message>
         <source>Correct the key, or remove it.</source>
@@ -3693,10 +3661,6 @@
     <message>
         <source>Remove path_prefix from prometheus.yml, or start %1 with --web.route-prefix=%2.</source>
         <translation>Entfern path_prefix aus prometheus.yml, oder starte %1 mit --web.route-prefix=%2.</translation>
-    </message>
-    <message>
-        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
-        <translation>%1 lauscht nicht auf %2, also gehen Alarme dort verloren.</translation>
     </message>
     <message>
         <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
@@ -4625,10 +4589,6 @@
         <translation>Der Verlust der Maschinen dieser Server, denn sie sind nicht bekannt: %1.</translation>
     </message>
     <message>
-        <source>Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts with a new address. Alerts that end.</source>
-        <translation>Ausfälle von DNS, Festplatten, Uhren, Targets, Load Balancern und Speichern. Neustarts mit neuer Adresse. Alarme, die enden.</translation>
-    </message>
-    <message>
         <source>Alerts whose relabelling drops the labels of the drill: %1.</source>
         <translation>Alarme, deren Relabeling die Labels des Ausfalltests entfernt: %1.</translation>
     </message>
@@ -4888,10 +4848,6 @@
     <message>
         <source>The sender failed before it could tell its peers of the notification.</source>
         <translation>Der Absender fiel aus, bevor er seinen Peers von der Benachrichtigung berichten konnte.</translation>
-    </message>
-    <message>
-        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too.</source>
-        <translation>Der Empfänger antwortet später als der übliche Peer-Timeout von 15 s, darum sendet auch der nächste Alertmanager.</translation>
     </message>
     <message>
         <source>Alertmanager saves silences and its notification log only now and then. If all are killed, the newest are lost.</source>
@@ -5502,10 +5458,6 @@
     <message>
         <source>Each integration of a receiver sends its own notification.</source>
         <translation>Jede Integration eines Empfängers sendet ihre eigene Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>If both reach the same people, remove one of them from the receiver %1.</source>
-        <translation>Wenn beide dieselben Leute erreichen, entferne eine davon aus dem Empfänger %1.</translation>
     </message>
     <message>
         <source>Two notifications came because %1 and %2 have different configurations: %1 puts the alert into the group %3, %2 into the group %4.</source>
@@ -9300,10 +9252,6 @@
         <translation>%1 %2 lehnt diese Konfiguration ab: %3.</translation>
     </message>
     <message>
-        <source>%1 has unknown or repeated keys, which the drill leaves out: %2.</source>
-        <translation>%1 hat unbekannte oder doppelte Schlüssel, die der Ausfalltest weglässt: %2.</translation>
-    </message>
-    <message>
         <source>A path in this zip is too long. The limits are %1 bytes and %2 levels.</source>
         <translation>Ein Pfad in dieser Zip-Datei ist zu lang. Die Grenzen sind %1 Bytes und %2 Ebenen.</translation>
     </message>
@@ -9330,10 +9278,6 @@
     <message>
         <source>The recording shows the copy in which this fault is repaired.</source>
         <translation>Die Aufzeichnung zeigt die Kopie, in der dieser Fehler behoben ist.</translation>
-    </message>
-    <message>
-        <source>The drill leaves out the invalid rules or groups at %1.</source>
-        <translation>Der Probelauf lässt die ungültigen Regeln oder Gruppen bei %1 weg.</translation>
     </message>
     <message>
         <source>The receiver %2 gets the alert %1 again and again: %6 times in this run.</source>
@@ -10350,10 +10294,6 @@
         <translation>Alertmanager lehnt diese Datei ab. Nach einem Reload behält er die alte, und beim Start beendet er sich. halab check FILE nennt die Zeile.</translation>
     </message>
     <message>
-        <source>Gossip does not keep up, so peers may notify twice. Check that the cluster port is open for UDP and TCP, and reduce the number of groups.</source>
-        <translation>Gossip kommt nicht nach, also können Peers doppelt benachrichtigen. Prüfe, ob der Cluster-Port für UDP und TCP offen ist, und verringere die Zahl der Gruppen.</translation>
-    </message>
-    <message>
         <source>Two addresses claim one peer name. That is harmless after a restart. If it goes on, give each Alertmanager its own --cluster.peer-name.</source>
         <translation>Zwei Adressen beanspruchen einen Peer-Namen. Nach einem Neustart ist das harmlos. Hält es an, gib jedem Alertmanager einen eigenen --cluster.peer-name.</translation>
     </message>
@@ -10496,10 +10436,6 @@
     <message>
         <source>It is too early to judge why %1 has the alert %2, but %3 does not. Check again in %4.</source>
         <translation>Es ist zu früh, um zu beurteilen, warum %1 den Alarm %2 hat, %3 aber nicht. Prüfe in %4 noch einmal.</translation>
-    </message>
-    <message>
-        <source>%1 publishes its port only on loopback. HA Lab assumes that a proxy forwards %2 to it.</source>
-        <translation>%1 veröffentlicht seinen Port nur auf Loopback. HA Lab nimmt an, dass ein Proxy %2 dorthin weiterleitet.</translation>
     </message>
     <message>
         <source>Each shard has only one Prometheus. When it is down, its targets are not scraped.</source>
@@ -11171,6 +11107,265 @@
     <message>
         <source>%1 could not load the file that you changed. %2 to correct it.</source>
         <translation>%1 konnte die Datei nicht laden, die du geändert hast. %2, um sie zu korrigieren.</translation>
+    </message>
+    <message>
+        <source>%1 has unknown or repeated keys, which HA Lab leaves out: %2.</source>
+        <translation>%1 hat unbekannte oder doppelte Schlüssel, die HA Lab weglässt: %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab leaves out the invalid rules or groups at %1.</source>
+        <translation>HA Lab lässt die ungültigen Regeln oder Gruppen bei %1 weg.</translation>
+    </message>
+    <message>
+        <source>The image&apos;s data folder belongs to nobody. The user %1 may be unable to write there, and the server then does not start.</source>
+        <translation>Der Datenordner des Images gehört nobody. Der Benutzer %1 kann dort vielleicht nicht schreiben, und dann startet der Server nicht.</translation>
+    </message>
+    <message>
+        <source>The selector of the Service %1 matches no pod, so Prometheus finds no Alertmanager.</source>
+        <translation>Der Selektor des Service %1 passt auf keinen Pod, also findet Prometheus keinen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Prometheus runs with the ServiceAccount %1, to which these files give no role. Without one, it finds no target and no Alertmanager.</source>
+        <translation>Prometheus läuft mit dem ServiceAccount %1, dem diese Dateien keine Rolle geben. Ohne Rolle findet er kein Target und keinen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses the %1 %2, because its selector does not match the labels of its pods.</source>
+        <translation>Kubernetes lehnt %1 %2 ab, denn der Selektor passt nicht zu den Labels der Pods.</translation>
+    </message>
+    <message>
+        <source>Not tried: the failure of %1.</source>
+        <translation>Nicht versucht: der Ausfall von %1.</translation>
+    </message>
+    <message>
+        <source>No Prometheus scrapes %1, so no alert can be about it.</source>
+        <translation>Kein Prometheus fragt %1 ab, also kann kein Alarm davon handeln.</translation>
+    </message>
+    <message>
+        <source>Failures of DNS, disks, clocks, targets, Services, proxies and stores. Restarts with a new address. Alerts that end.</source>
+        <translation>Ausfälle von DNS, Festplatten, Uhren, Targets, Services, Proxys und Speichern. Neustarts mit neuer Adresse. Alarme, die enden.</translation>
+    </message>
+    <message>
+        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too. A longer --cluster.peer-timeout avoids that, and delays notifications after a crash.</source>
+        <translation>Der Empfänger antwortet später als der übliche Peer-Timeout von 15 s, darum sendet auch der nächste Alertmanager. Ein längeres --cluster.peer-timeout vermeidet das und verzögert Benachrichtigungen nach einem Absturz.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %1 waited %2 for its turn, and %3 flushes the group every %4. So both had their turn at the same moment.</source>
+        <translation>Zwei Benachrichtigungen kamen, weil %1 %2 wartete, bis er an der Reihe war, und %3 die Gruppe alle %4 abarbeitet. So waren beide im selben Moment an der Reihe.</translation>
+    </message>
+    <message>
+        <source>Neither had the other&apos;s log entry yet. A longer peer timeout does not help here.</source>
+        <translation>Keiner hatte schon den Protokolleintrag des anderen. Ein längerer Peer-Timeout hilft hier nicht.</translation>
+    </message>
+    <message>
+        <source>Another process has this port. Stop it, or choose another port with --cluster.listen-address or --web.listen-address.</source>
+        <translation>Ein anderer Prozess hat diesen Port. Beende ihn, oder wähle mit --cluster.listen-address oder --web.listen-address einen anderen Port.</translation>
+    </message>
+    <message>
+        <source>Set --cluster.advertise-address to an IP address of this machine and the gossip port.</source>
+        <translation>Setze --cluster.advertise-address auf eine IP-Adresse dieser Maschine und den Gossip-Port.</translation>
+    </message>
+    <message>
+        <source>Set --cluster.listen-address to an address of this machine and a free port, or leave it empty to switch gossip off.</source>
+        <translation>Setze --cluster.listen-address auf eine Adresse dieser Maschine und einen freien Port, oder lass es leer, um Gossip abzuschalten.</translation>
+    </message>
+    <message>
+        <source>Without peers, this is harmless: nobody takes the messages. An empty --cluster.listen-address ends it. With peers, they may notify twice. Then check that the cluster port is open for UDP and TCP.</source>
+        <translation>Ohne Peers ist das harmlos: Niemand nimmt die Nachrichten ab. Ein leeres --cluster.listen-address beendet es. Mit Peers können diese doppelt benachrichtigen. Prüfe dann, ob der Cluster-Port für UDP und TCP offen ist.</translation>
+    </message>
+    <message>
+        <source>Alertmanager exited: %1</source>
+        <translation>Alertmanager hat sich beendet: %1</translation>
+    </message>
+    <message>
+        <source>If they reach the same people, keep only one of them. In YAML, each dash starts a new integration.</source>
+        <translation>Wenn sie dieselben Leute erreichen, behalte nur eine davon. In YAML beginnt jeder Strich eine neue Integration.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has %2 integrations of the kind %3, so it got this notification %2 times.</source>
+        <translation>Der Empfänger %1 hat %2 Integrationen der Art %3, also bekam er diese Benachrichtigung %2-mal.</translation>
+    </message>
+    <message>
+        <source>%1 (Alertmanagers only)</source>
+        <translation>%1 (nur Alertmanager)</translation>
+    </message>
+    <message>
+        <source>%2 does not listen at %1.</source>
+        <translation>%2 lauscht nicht auf %1.</translation>
+    </message>
+    <message>
+        <source>%1 points to the container of %3 itself, where nothing listens at this port.</source>
+        <translation>%1 zeigt auf den Container von %3 selbst, in dem nichts auf diesem Port lauscht.</translation>
+    </message>
+    <message>
+        <source>%1 names the published port of %2, which exists only on the machine.</source>
+        <translation>%1 nennt den veröffentlichten Port von %2, den es nur auf der Maschine gibt.</translation>
+    </message>
+    <message>
+        <source>%2 does not publish a port at %1.</source>
+        <translation>%2 veröffentlicht keinen Port auf %1.</translation>
+    </message>
+    <message>
+        <source>%3 and %2 share no network, so %1 does not resolve.</source>
+        <translation>%3 und %2 haben kein gemeinsames Netz, also wird %1 nicht aufgelöst.</translation>
+    </message>
+    <message>
+        <source>%1 leads to no pod, because the selector of the Service does not match.</source>
+        <translation>%1 führt zu keinem Pod, denn der Selektor des Service passt nicht.</translation>
+    </message>
+    <message>
+        <source>The Service does not have the port of %1.</source>
+        <translation>Der Service hat den Port von %1 nicht.</translation>
+    </message>
+    <message>
+        <source>These files contain no server for %1.</source>
+        <translation>Diese Dateien enthalten keinen Server für %1.</translation>
+    </message>
+    <message>
+        <source>Use the container&apos;s own port: %1.</source>
+        <translation>Nimm den eigenen Port des Containers: %1.</translation>
+    </message>
+    <message>
+        <source>Publish the port on this address of the machine, or use the port that is published.</source>
+        <translation>Veröffentliche den Port auf dieser Adresse der Maschine, oder nimm den veröffentlichten Port.</translation>
+    </message>
+    <message>
+        <source>Let the server listen on an address that the sender can reach, such as 0.0.0.0.</source>
+        <translation>Lass den Server auf einer Adresse lauschen, die der Absender erreicht, etwa 0.0.0.0.</translation>
+    </message>
+    <message>
+        <source>Make the selector of the Service match the labels of the pods.</source>
+        <translation>Passe den Selektor des Service an die Labels der Pods an.</translation>
+    </message>
+    <message>
+        <source>Use a port that the Service lists.</source>
+        <translation>Nimm einen Port, den der Service aufführt.</translation>
+    </message>
+    <message>
+        <source>The target is always down.</source>
+        <translation>Das Target gilt immer als ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Each notification to it fails.</source>
+        <translation>Jede Benachrichtigung dorthin schlägt fehl.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because it needs port %2 for both its web API and gossip.</source>
+        <translation>%1 startet nicht, denn er braucht Port %2 sowohl für seine Web-API als auch für Gossip.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both take port %3 of their machine. One of them does not start.</source>
+        <translation>%1 und %2 belegen beide Port %3 ihrer Maschine. Einer von beiden startet nicht.</translation>
+    </message>
+    <message>
+        <source>Use the name of the service, and the port on which it listens.</source>
+        <translation>Nimm den Namen des Dienstes und den Port, auf dem er lauscht.</translation>
+    </message>
+    <message>
+        <source>Give one of them another port.</source>
+        <translation>Gib einem von beiden einen anderen Port.</translation>
+    </message>
+    <message>
+        <source>Alerts sent there are lost.</source>
+        <translation>Dorthin gesendete Alarme gehen verloren.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set pathPrefix below alerting.alertmanagers to the routePrefix of the Alertmanagers.</source>
+        <translation>Setze in der spec der Ressource %1 pathPrefix unter alerting.alertmanagers auf den routePrefix der Alertmanager.</translation>
+    </message>
+    <message>
+        <source>In the chart&apos;s values, set pathPrefix below alertingEndpoints to the routePrefix of the Alertmanagers.</source>
+        <translation>Setze in den Werten des Charts pathPrefix unter alertingEndpoints auf den routePrefix der Alertmanager.</translation>
+    </message>
+    <message>
+        <source>The chart ignores additionalPrometheusRules beside additionalPrometheusRulesMap, so these alerts never fire.</source>
+        <translation>Das Chart ignoriert additionalPrometheusRules neben additionalPrometheusRulesMap, also feuern diese Alarme nie.</translation>
+    </message>
+    <message>
+        <source>Move these rules into additionalPrometheusRulesMap.</source>
+        <translation>Verschiebe diese Regeln nach additionalPrometheusRulesMap.</translation>
+    </message>
+    <message>
+        <source>%1 listens for gossip only on %2, which %3 cannot reach. Each of them sends every notification.</source>
+        <translation>%1 lauscht für Gossip nur auf %2, was %3 nicht erreicht. Jeder von beiden sendet jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive twice or in the wrong order.</source>
+        <translation>Der letzte von %1 Alertmanagern wartet %2, aber group_interval ist %3. Benachrichtigungen können doppelt oder in falscher Reihenfolge ankommen.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has %2 entries below %3_configs with the same destination. Each of them sends every notification.</source>
+        <translation>Der Empfänger %1 hat unter %3_configs %2 Einträge mit demselben Ziel. Jeder davon sendet jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2</source>
+        <translation>%1 startet nicht, denn %2</translation>
+    </message>
+    <message>
+        <source>%1 do not start, because %2</source>
+        <translation>%1 starten nicht, denn %2</translation>
+    </message>
+    <message>
+        <source>%1 refuses the flag %2. %3</source>
+        <comment>after “because”</comment>
+        <translation>%1 lehnt das Flag %2 ab. %3</translation>
+    </message>
+    <message>
+        <source>%1 refuses the configuration: %2</source>
+        <comment>after “because”</comment>
+        <translation>%1 lehnt die Konfiguration ab: %2</translation>
+    </message>
+    <message>
+        <source>%1 refuses the key %2. It was added in %3.</source>
+        <comment>after “because”</comment>
+        <translation>%1 lehnt den Schlüssel %2 ab. Er kam mit %3 hinzu.</translation>
+    </message>
+    <message>
+        <source>A pod of %1 stays Pending, because no node fits it. So it cannot take over.</source>
+        <translation>Ein Pod von %1 bleibt Pending, weil kein Knoten passt. Also kann er nicht übernehmen.</translation>
+    </message>
+    <message>
+        <source>For example, set group_interval: %1.</source>
+        <translation>Setze zum Beispiel group_interval: %1.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different addresses for the receiver %3. %1 notifies only its own.</source>
+        <translation>%1 und %2 haben verschiedene Adressen für den Empfänger %3. %1 benachrichtigt nur seine eigene.</translation>
+    </message>
+    <message>
+        <source>Use a shorter group_interval.</source>
+        <translation>Nimm ein kürzeres group_interval.</translation>
+    </message>
+    <message>
+        <source>Use a longer --cluster.peer-timeout, such as %1.</source>
+        <translation>Nimm ein längeres --cluster.peer-timeout, etwa %1.</translation>
+    </message>
+    <message>
+        <source>A receiver gets each notification several times.</source>
+        <translation>Ein Empfänger bekommt jede Benachrichtigung mehrmals.</translation>
+    </message>
+    <message>
+        <source>This was tried, and is not enough: %1</source>
+        <translation>Das wurde versucht und reicht nicht: %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot scrape %2 even while it runs, so its failure changes nothing: %3.</source>
+        <translation>%1 kann %2 nicht abfragen, selbst wenn es läuft, also ändert sein Ausfall nichts: %3.</translation>
+    </message>
+    <message>
+        <source>Correct the address, the scheme or the path of this target.</source>
+        <translation>Korrigiere die Adresse, das Schema oder den Pfad dieses Targets.</translation>
+    </message>
+    <message>
+        <source>Use a shorter “for”, such as 2m, or accept that you learn of the failure later.</source>
+        <translation>Verkürze „for“, etwa auf 2m, oder nimm hin, dass du später vom Ausfall erfährst.</translation>
+    </message>
+    <message>
+        <source>Correct the flag or its value, remove it, or run a release that accepts it.</source>
+        <translation>Korrigiere das Flag oder seinen Wert, entferne es, oder nimm eine Version, die es annimmt.</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 listens on port %2. Its definition names only other ports.</source>
+        <translation>Es ist nicht bekannt, ob %1 auf Port %2 lauscht. Seine Definition nennt nur andere Ports.</translation>
     </message>
 </context>
 <context>
@@ -15093,10 +15288,6 @@ ausgefallen für %2</translation>
         <translation>Was geschieht</translation>
     </message>
     <message>
-        <source>No configuration can prevent this</source>
-        <translation>Keine Konfiguration kann das verhindern</translation>
-    </message>
-    <message>
         <source>The drill ended before it found the cause.</source>
         <translation>Der Ausfalltest endete, bevor er die Ursache fand.</translation>
     </message>
@@ -15123,6 +15314,18 @@ ausgefallen für %2</translation>
     <message>
         <source>Who gets what when nothing fails</source>
         <translation>Wer was bekommt, wenn nichts ausfällt</translation>
+    </message>
+    <message>
+        <source>What was tried</source>
+        <translation>Was versucht wurde</translation>
+    </message>
+    <message>
+        <source>What may help (not tried)</source>
+        <translation>Was helfen kann (nicht versucht)</translation>
+    </message>
+    <message>
+        <source>This is expected of any pair</source>
+        <translation>Das ist bei jedem Paar zu erwarten</translation>
     </message>
 </context>
 <context>
@@ -21179,6 +21382,18 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Marked: %1.</source>
         <translation>Markiert: %1.</translation>
+    </message>
+    <message>
+        <source>! failure sends wrong notifications</source>
+        <translation>! Ausfall sendet falsche Meldungen</translation>
+    </message>
+    <message>
+        <source>Not tried: %1</source>
+        <translation>Nicht ausprobiert: %1</translation>
+    </message>
+    <message>
+        <source>Only the drill tries whether somebody learns of a failure.</source>
+        <translation>Nur der Ausfalltest prüft, ob jemand von einem Ausfall erfährt.</translation>
     </message>
 </context>
 <context>

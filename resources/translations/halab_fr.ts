@@ -2388,10 +2388,6 @@
         <translation>%1 rejoint un groupe qui vient de notifier, et attend donc group_interval (%2).</translation>
     </message>
     <message>
-        <source>Add alertname to group_by, or use a shorter group_interval.</source>
-        <translation>Ajoutez alertname à group_by, ou raccourcissez group_interval.</translation>
-    </message>
-    <message>
         <source>%1 notifies after its group_wait of %2. That of %3 is %4.</source>
         <translation>%1 notifie après son group_wait de %2. Celui de %3 est de %4.</translation>
     </message>
@@ -2610,10 +2606,6 @@
     <message>
         <source>%1 is pending after %2, and then waits for its “for” of %3.</source>
         <translation>%1 est en attente après %2, puis attend son « for » de %3.</translation>
-    </message>
-    <message>
-        <source>Use a shorter “for”, or accept that you learn of the failure later.</source>
-        <translation>Raccourcissez « for », ou acceptez d&apos;apprendre la panne plus tard.</translation>
     </message>
     <message>
         <source>%1 sees that its requests to %2 fail, but no rule fires for that.</source>
@@ -3235,10 +3227,6 @@
         <translation>Un destinataire qui met plus de %1 à répondre reçoit la notification deux fois.</translation>
     </message>
     <message>
-        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive in the wrong order.</source>
-        <translation>Le dernier de %1 Alertmanagers attend %2, mais group_interval est de %3. Les notifications peuvent arriver dans le mauvais ordre.</translation>
-    </message>
-    <message>
         <source>Use the same file for all Alertmanagers, and reload all of them after a change. This query detects differences: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</source>
         <translation>Utilisez le même fichier pour tous les Alertmanagers, et rechargez-les tous après un changement. Cette requête détecte les différences : count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</translation>
     </message>
@@ -3249,10 +3237,6 @@
     <message>
         <source>Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should accept duplicates: if one fails for longer, every Alertmanager notifies it.</source>
         <translation>Gardez --cluster.peer-timeout à 15s, ou augmentez-le pour les destinataires lents. Un destinataire doit accepter les doublons : s&apos;il reste en panne plus longtemps, chaque Alertmanager le notifie.</translation>
-    </message>
-    <message>
-        <source>Use a longer group_interval.</source>
-        <translation>Utilisez un group_interval plus long.</translation>
     </message>
     <message>
         <source>The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire.</source>
@@ -3419,10 +3403,6 @@
         <translation>Ajoutez une intégration au destinataire. Si personne ne doit être prévenu, ajoutez le commentaire &quot;# halab: allow nobody-is-told&quot;.</translation>
     </message>
     <message>
-        <source>%1 does not start, because %2 refuses the flag %3. %4</source>
-        <translation>%1 ne démarre pas, car %2 refuse l&apos;option %3. %4</translation>
-    </message>
-    <message>
         <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
         <translation>Cela ressemble à une valeur à remplacer. Si rien ne la remplace, %1 la refuse : %2</translation>
     </message>
@@ -3447,16 +3427,8 @@
         <translation>%1 ne reçoit aucune règle de cette ressource, car %2 les refuse : %3</translation>
     </message>
     <message>
-        <source>%1 does not start, because %2 refuses its configuration: %3</source>
-        <translation>%1 ne démarre pas, car %2 refuse sa configuration : %3</translation>
-    </message>
-    <message>
         <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
         <translation>Ajoutez un destinataire avec name: &quot;null&quot;. Helm remplace la liste des destinataires du chart, mais garde sa route pour Watchdog.</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses the key %3. %4</source>
-        <translation>%1 ne démarre pas, car %2 refuse la clé %3. %4</translation>
     </message>
     <message>
         <source>It was added in %1.</source>
@@ -3469,10 +3441,6 @@
     <message>
         <source>%1 refuses every alert of %2, because %3 has no API %4.</source>
         <translation>%1 refuse toutes les alertes de %2, car %3 n&apos;a pas d&apos;API %4.</translation>
-    </message>
-    <message>
-        <source>Remove the flag, or run a release that knows it.</source>
-        <translation>Supprimez l&apos;option, ou utilisez une version qui la connaît.</translation>
     </message>
     <message>
         <source>Correct the key, or remove it.</source>
@@ -3693,10 +3661,6 @@
     <message>
         <source>Remove path_prefix from prometheus.yml, or start %1 with --web.route-prefix=%2.</source>
         <translation>Supprimez path_prefix de prometheus.yml, ou démarrez %1 avec --web.route-prefix=%2.</translation>
-    </message>
-    <message>
-        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
-        <translation>%1 n&apos;écoute pas sur %2, donc les alertes envoyées là sont perdues.</translation>
     </message>
     <message>
         <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
@@ -4625,10 +4589,6 @@
         <translation>La perte des machines de ces serveurs, qui ne sont pas connues : %1.</translation>
     </message>
     <message>
-        <source>Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts with a new address. Alerts that end.</source>
-        <translation>Les pannes du DNS, des disques, des horloges, des cibles, des répartiteurs de charge et des stockages. Les redémarrages avec une nouvelle adresse. Les alertes qui se terminent.</translation>
-    </message>
-    <message>
         <source>Alerts whose relabelling drops the labels of the drill: %1.</source>
         <translation>Les alertes dont le relabeling supprime les labels du test de pannes : %1.</translation>
     </message>
@@ -4888,10 +4848,6 @@
     <message>
         <source>The sender failed before it could tell its peers of the notification.</source>
         <translation>L&apos;expéditeur est tombé avant de pouvoir informer ses pairs de la notification.</translation>
-    </message>
-    <message>
-        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too.</source>
-        <translation>Le destinataire répond après le peer timeout habituel de 15 s, donc l&apos;Alertmanager suivant envoie aussi.</translation>
     </message>
     <message>
         <source>Alertmanager saves silences and its notification log only now and then. If all are killed, the newest are lost.</source>
@@ -5502,10 +5458,6 @@
     <message>
         <source>Each integration of a receiver sends its own notification.</source>
         <translation>Chaque intégration d&apos;un destinataire envoie sa propre notification.</translation>
-    </message>
-    <message>
-        <source>If both reach the same people, remove one of them from the receiver %1.</source>
-        <translation>Si les deux atteignent les mêmes personnes, retirez-en une du destinataire %1.</translation>
     </message>
     <message>
         <source>Two notifications came because %1 and %2 have different configurations: %1 puts the alert into the group %3, %2 into the group %4.</source>
@@ -9300,10 +9252,6 @@
         <translation>%1 %2 refuse cette configuration : %3.</translation>
     </message>
     <message>
-        <source>%1 has unknown or repeated keys, which the drill leaves out: %2.</source>
-        <translation>%1 a des clés inconnues ou répétées, que le test de pannes omet : %2.</translation>
-    </message>
-    <message>
         <source>A path in this zip is too long. The limits are %1 bytes and %2 levels.</source>
         <translation>Un chemin de ce zip est trop long. Les limites sont de %1 octets et %2 niveaux.</translation>
     </message>
@@ -9330,10 +9278,6 @@
     <message>
         <source>The recording shows the copy in which this fault is repaired.</source>
         <translation>L&apos;enregistrement montre la copie dans laquelle ce défaut est corrigé.</translation>
-    </message>
-    <message>
-        <source>The drill leaves out the invalid rules or groups at %1.</source>
-        <translation>L&apos;essai omet les règles ou les groupes non valides dans %1.</translation>
     </message>
     <message>
         <source>The receiver %2 gets the alert %1 again and again: %6 times in this run.</source>
@@ -10350,10 +10294,6 @@
         <translation>Alertmanager refuse ce fichier. Après un rechargement il garde l&apos;ancien, et au démarrage il s&apos;arrête. halab check FILE indique la ligne.</translation>
     </message>
     <message>
-        <source>Gossip does not keep up, so peers may notify twice. Check that the cluster port is open for UDP and TCP, and reduce the number of groups.</source>
-        <translation>Le gossip ne suit pas, les pairs peuvent donc notifier deux fois. Vérifiez que le port du cluster est ouvert en UDP et en TCP, et réduisez le nombre de groupes.</translation>
-    </message>
-    <message>
         <source>Two addresses claim one peer name. That is harmless after a restart. If it goes on, give each Alertmanager its own --cluster.peer-name.</source>
         <translation>Deux adresses revendiquent un même nom de pair. C&apos;est sans gravité après un redémarrage. Si cela dure, donnez à chaque Alertmanager son propre --cluster.peer-name.</translation>
     </message>
@@ -10496,10 +10436,6 @@
     <message>
         <source>It is too early to judge why %1 has the alert %2, but %3 does not. Check again in %4.</source>
         <translation>Il est trop tôt pour juger pourquoi %1 a l&apos;alerte %2, mais pas %3. Vérifiez de nouveau dans %4.</translation>
-    </message>
-    <message>
-        <source>%1 publishes its port only on loopback. HA Lab assumes that a proxy forwards %2 to it.</source>
-        <translation>%1 ne publie son port que sur loopback. HA Lab suppose qu&apos;un proxy lui transmet %2.</translation>
     </message>
     <message>
         <source>Each shard has only one Prometheus. When it is down, its targets are not scraped.</source>
@@ -11171,6 +11107,265 @@
     <message>
         <source>%1 could not load the file that you changed. %2 to correct it.</source>
         <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. %2 pour le corriger.</translation>
+    </message>
+    <message>
+        <source>%1 has unknown or repeated keys, which HA Lab leaves out: %2.</source>
+        <translation>%1 a des clés inconnues ou répétées, que HA Lab omet : %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab leaves out the invalid rules or groups at %1.</source>
+        <translation>HA Lab omet les règles ou les groupes non valides dans %1.</translation>
+    </message>
+    <message>
+        <source>The image&apos;s data folder belongs to nobody. The user %1 may be unable to write there, and the server then does not start.</source>
+        <translation>Le dossier de données de l&apos;image appartient à nobody. L&apos;utilisateur %1 ne peut peut-être pas y écrire, et le serveur ne démarre alors pas.</translation>
+    </message>
+    <message>
+        <source>The selector of the Service %1 matches no pod, so Prometheus finds no Alertmanager.</source>
+        <translation>Le sélecteur du Service %1 ne correspond à aucun pod, donc Prometheus ne trouve aucun Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Prometheus runs with the ServiceAccount %1, to which these files give no role. Without one, it finds no target and no Alertmanager.</source>
+        <translation>Prometheus tourne avec le ServiceAccount %1, auquel ces fichiers ne donnent aucun rôle. Sans rôle, il ne trouve ni cible ni Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses the %1 %2, because its selector does not match the labels of its pods.</source>
+        <translation>Kubernetes refuse le %1 %2, car son sélecteur ne correspond pas aux labels de ses pods.</translation>
+    </message>
+    <message>
+        <source>Not tried: the failure of %1.</source>
+        <translation>Non essayé : la panne de %1.</translation>
+    </message>
+    <message>
+        <source>No Prometheus scrapes %1, so no alert can be about it.</source>
+        <translation>Aucun Prometheus ne collecte %1, donc aucune alerte ne peut en parler.</translation>
+    </message>
+    <message>
+        <source>Failures of DNS, disks, clocks, targets, Services, proxies and stores. Restarts with a new address. Alerts that end.</source>
+        <translation>Les pannes du DNS, des disques, des horloges, des cibles, des Services, des proxys et des stockages. Les redémarrages avec une nouvelle adresse. Les alertes qui se terminent.</translation>
+    </message>
+    <message>
+        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too. A longer --cluster.peer-timeout avoids that, and delays notifications after a crash.</source>
+        <translation>Le destinataire répond après le peer timeout habituel de 15 s, donc l&apos;Alertmanager suivant envoie aussi. Un --cluster.peer-timeout plus long l&apos;évite, et retarde les notifications après un plantage.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %1 waited %2 for its turn, and %3 flushes the group every %4. So both had their turn at the same moment.</source>
+        <translation>Deux notifications sont arrivées, car %1 a attendu son tour pendant %2, et %3 traite le groupe toutes les %4. Les deux ont donc eu leur tour au même moment.</translation>
+    </message>
+    <message>
+        <source>Neither had the other&apos;s log entry yet. A longer peer timeout does not help here.</source>
+        <translation>Aucun n&apos;avait encore l&apos;entrée de journal de l&apos;autre. Un peer timeout plus long n&apos;aide pas ici.</translation>
+    </message>
+    <message>
+        <source>Another process has this port. Stop it, or choose another port with --cluster.listen-address or --web.listen-address.</source>
+        <translation>Un autre processus occupe ce port. Arrêtez-le, ou choisissez un autre port avec --cluster.listen-address ou --web.listen-address.</translation>
+    </message>
+    <message>
+        <source>Set --cluster.advertise-address to an IP address of this machine and the gossip port.</source>
+        <translation>Réglez --cluster.advertise-address sur une adresse IP de cette machine et le port du gossip.</translation>
+    </message>
+    <message>
+        <source>Set --cluster.listen-address to an address of this machine and a free port, or leave it empty to switch gossip off.</source>
+        <translation>Réglez --cluster.listen-address sur une adresse de cette machine et un port libre, ou laissez-le vide pour désactiver le gossip.</translation>
+    </message>
+    <message>
+        <source>Without peers, this is harmless: nobody takes the messages. An empty --cluster.listen-address ends it. With peers, they may notify twice. Then check that the cluster port is open for UDP and TCP.</source>
+        <translation>Sans pairs, c&apos;est sans danger : personne ne prend les messages. Un --cluster.listen-address vide y met fin. Avec des pairs, ceux-ci peuvent notifier deux fois. Vérifiez alors que le port du cluster est ouvert en UDP et en TCP.</translation>
+    </message>
+    <message>
+        <source>Alertmanager exited: %1</source>
+        <translation>Alertmanager s&apos;est arrêté : %1</translation>
+    </message>
+    <message>
+        <source>If they reach the same people, keep only one of them. In YAML, each dash starts a new integration.</source>
+        <translation>Si elles atteignent les mêmes personnes, n&apos;en gardez qu&apos;une. En YAML, chaque tiret commence une nouvelle intégration.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has %2 integrations of the kind %3, so it got this notification %2 times.</source>
+        <translation>Le destinataire %1 a %2 intégrations du type %3, il a donc reçu cette notification %2 fois.</translation>
+    </message>
+    <message>
+        <source>%1 (Alertmanagers only)</source>
+        <translation>%1 (Alertmanagers seuls)</translation>
+    </message>
+    <message>
+        <source>%2 does not listen at %1.</source>
+        <translation>%2 n&apos;écoute pas sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 points to the container of %3 itself, where nothing listens at this port.</source>
+        <translation>%1 désigne le conteneur de %3 lui-même, où rien n&apos;écoute sur ce port.</translation>
+    </message>
+    <message>
+        <source>%1 names the published port of %2, which exists only on the machine.</source>
+        <translation>%1 nomme le port publié de %2, qui n&apos;existe que sur la machine.</translation>
+    </message>
+    <message>
+        <source>%2 does not publish a port at %1.</source>
+        <translation>%2 ne publie aucun port sur %1.</translation>
+    </message>
+    <message>
+        <source>%3 and %2 share no network, so %1 does not resolve.</source>
+        <translation>%3 et %2 n&apos;ont aucun réseau commun, donc %1 n&apos;est pas résolu.</translation>
+    </message>
+    <message>
+        <source>%1 leads to no pod, because the selector of the Service does not match.</source>
+        <translation>%1 ne mène à aucun pod, car le sélecteur du Service ne correspond pas.</translation>
+    </message>
+    <message>
+        <source>The Service does not have the port of %1.</source>
+        <translation>Le Service n&apos;a pas le port de %1.</translation>
+    </message>
+    <message>
+        <source>These files contain no server for %1.</source>
+        <translation>Ces fichiers ne contiennent aucun serveur pour %1.</translation>
+    </message>
+    <message>
+        <source>Use the container&apos;s own port: %1.</source>
+        <translation>Utilisez le port propre du conteneur : %1.</translation>
+    </message>
+    <message>
+        <source>Publish the port on this address of the machine, or use the port that is published.</source>
+        <translation>Publiez le port sur cette adresse de la machine, ou utilisez le port publié.</translation>
+    </message>
+    <message>
+        <source>Let the server listen on an address that the sender can reach, such as 0.0.0.0.</source>
+        <translation>Faites écouter le serveur sur une adresse que l&apos;expéditeur peut atteindre, comme 0.0.0.0.</translation>
+    </message>
+    <message>
+        <source>Make the selector of the Service match the labels of the pods.</source>
+        <translation>Faites correspondre le sélecteur du Service aux labels des pods.</translation>
+    </message>
+    <message>
+        <source>Use a port that the Service lists.</source>
+        <translation>Utilisez un port que le Service déclare.</translation>
+    </message>
+    <message>
+        <source>The target is always down.</source>
+        <translation>La cible est toujours considérée en panne.</translation>
+    </message>
+    <message>
+        <source>Each notification to it fails.</source>
+        <translation>Chaque notification envoyée là échoue.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because it needs port %2 for both its web API and gossip.</source>
+        <translation>%1 ne démarre pas, car il a besoin du port %2 à la fois pour son API web et pour le gossip.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both take port %3 of their machine. One of them does not start.</source>
+        <translation>%1 et %2 prennent tous deux le port %3 de leur machine. L&apos;un des deux ne démarre pas.</translation>
+    </message>
+    <message>
+        <source>Use the name of the service, and the port on which it listens.</source>
+        <translation>Utilisez le nom du service, et le port sur lequel il écoute.</translation>
+    </message>
+    <message>
+        <source>Give one of them another port.</source>
+        <translation>Donnez un autre port à l&apos;un des deux.</translation>
+    </message>
+    <message>
+        <source>Alerts sent there are lost.</source>
+        <translation>Les alertes envoyées là sont perdues.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set pathPrefix below alerting.alertmanagers to the routePrefix of the Alertmanagers.</source>
+        <translation>Dans la spec de la ressource %1, réglez pathPrefix sous alerting.alertmanagers sur le routePrefix des Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>In the chart&apos;s values, set pathPrefix below alertingEndpoints to the routePrefix of the Alertmanagers.</source>
+        <translation>Dans les valeurs du chart, réglez pathPrefix sous alertingEndpoints sur le routePrefix des Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>The chart ignores additionalPrometheusRules beside additionalPrometheusRulesMap, so these alerts never fire.</source>
+        <translation>Le chart ignore additionalPrometheusRules à côté de additionalPrometheusRulesMap, donc ces alertes ne se déclenchent jamais.</translation>
+    </message>
+    <message>
+        <source>Move these rules into additionalPrometheusRulesMap.</source>
+        <translation>Déplacez ces règles dans additionalPrometheusRulesMap.</translation>
+    </message>
+    <message>
+        <source>%1 listens for gossip only on %2, which %3 cannot reach. Each of them sends every notification.</source>
+        <translation>%1 n&apos;écoute le gossip que sur %2, que %3 ne peut pas atteindre. Chacun d&apos;eux envoie chaque notification.</translation>
+    </message>
+    <message>
+        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive twice or in the wrong order.</source>
+        <translation>Le dernier de %1 Alertmanagers attend %2, mais group_interval est de %3. Les notifications peuvent arriver deux fois ou dans le mauvais ordre.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has %2 entries below %3_configs with the same destination. Each of them sends every notification.</source>
+        <translation>Le destinataire %1 a %2 entrées sous %3_configs avec la même destination. Chacune envoie chaque notification.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2</source>
+        <translation>%1 ne démarre pas, car %2</translation>
+    </message>
+    <message>
+        <source>%1 do not start, because %2</source>
+        <translation>%1 ne démarrent pas, car %2</translation>
+    </message>
+    <message>
+        <source>%1 refuses the flag %2. %3</source>
+        <comment>after “because”</comment>
+        <translation>%1 refuse l&apos;option %2. %3</translation>
+    </message>
+    <message>
+        <source>%1 refuses the configuration: %2</source>
+        <comment>after “because”</comment>
+        <translation>%1 refuse la configuration : %2</translation>
+    </message>
+    <message>
+        <source>%1 refuses the key %2. It was added in %3.</source>
+        <comment>after “because”</comment>
+        <translation>%1 refuse la clé %2. Elle a été ajoutée dans %3.</translation>
+    </message>
+    <message>
+        <source>A pod of %1 stays Pending, because no node fits it. So it cannot take over.</source>
+        <translation>Un pod de %1 reste Pending, car aucun nœud ne lui convient. Il ne peut donc pas prendre le relais.</translation>
+    </message>
+    <message>
+        <source>For example, set group_interval: %1.</source>
+        <translation>Par exemple, réglez group_interval: %1.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different addresses for the receiver %3. %1 notifies only its own.</source>
+        <translation>%1 et %2 ont des adresses différentes pour le destinataire %3. %1 ne notifie que la sienne.</translation>
+    </message>
+    <message>
+        <source>Use a shorter group_interval.</source>
+        <translation>Utilisez un group_interval plus court.</translation>
+    </message>
+    <message>
+        <source>Use a longer --cluster.peer-timeout, such as %1.</source>
+        <translation>Utilisez un --cluster.peer-timeout plus long, comme %1.</translation>
+    </message>
+    <message>
+        <source>A receiver gets each notification several times.</source>
+        <translation>Un destinataire reçoit chaque notification plusieurs fois.</translation>
+    </message>
+    <message>
+        <source>This was tried, and is not enough: %1</source>
+        <translation>Cela a été essayé, et ne suffit pas : %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot scrape %2 even while it runs, so its failure changes nothing: %3.</source>
+        <translation>%1 ne peut pas collecter %2 même quand il tourne, donc sa panne ne change rien : %3.</translation>
+    </message>
+    <message>
+        <source>Correct the address, the scheme or the path of this target.</source>
+        <translation>Corrigez l&apos;adresse, le schéma ou le chemin de cette cible.</translation>
+    </message>
+    <message>
+        <source>Use a shorter “for”, such as 2m, or accept that you learn of the failure later.</source>
+        <translation>Raccourcissez « for », par exemple à 2m, ou acceptez d&apos;apprendre la panne plus tard.</translation>
+    </message>
+    <message>
+        <source>Correct the flag or its value, remove it, or run a release that accepts it.</source>
+        <translation>Corrigez l&apos;option ou sa valeur, retirez-la, ou utilisez une version qui l&apos;accepte.</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 listens on port %2. Its definition names only other ports.</source>
+        <translation>On ne sait pas si %1 écoute sur le port %2. Sa définition ne nomme que d&apos;autres ports.</translation>
     </message>
 </context>
 <context>
@@ -15093,10 +15288,6 @@ arrêté pendant %2</translation>
         <translation>Ce qui se passe</translation>
     </message>
     <message>
-        <source>No configuration can prevent this</source>
-        <translation>Aucune configuration ne peut l&apos;empêcher</translation>
-    </message>
-    <message>
         <source>The drill ended before it found the cause.</source>
         <translation>Le test s&apos;est terminé avant de trouver la cause.</translation>
     </message>
@@ -15123,6 +15314,18 @@ arrêté pendant %2</translation>
     <message>
         <source>Who gets what when nothing fails</source>
         <translation>Qui reçoit quoi sans panne</translation>
+    </message>
+    <message>
+        <source>What was tried</source>
+        <translation>Ce qui a été essayé</translation>
+    </message>
+    <message>
+        <source>What may help (not tried)</source>
+        <translation>Ce qui peut aider (non essayé)</translation>
+    </message>
+    <message>
+        <source>This is expected of any pair</source>
+        <translation>C&apos;est à prévoir pour toute paire</translation>
     </message>
 </context>
 <context>
@@ -21179,6 +21382,18 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Marked: %1.</source>
         <translation>Marqués&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>! failure sends wrong notifications</source>
+        <translation>! la panne envoie de fausses notifications</translation>
+    </message>
+    <message>
+        <source>Not tried: %1</source>
+        <translation>Non essayé : %1</translation>
+    </message>
+    <message>
+        <source>Only the drill tries whether somebody learns of a failure.</source>
+        <translation>Seul le test de pannes vérifie si quelqu&apos;un apprend une panne.</translation>
     </message>
 </context>
 <context>

@@ -112,6 +112,17 @@ private Q_SLOTS:
         QCOMPARE(joined(unclassified), std::string());
     }
 
+    static void reportsFieldsOfOtherResourcesThatMayMatter()
+    {
+        const auto countGaps = [](const FieldTable& table, const char* text) {
+            return table.findGaps(makeDocument(text, {}).root.get(), {}).size();
+        };
+        QCOMPARE(countGaps(fields::monitorResource(), "{fallbackScrapeProtocol: PrometheusText0.0.4}"), 1U);
+        QCOMPARE(countGaps(fields::alertmanagerResource(), "{web: {timeout: 30}}"), 1U);
+        QCOMPARE(countGaps(fields::stackChart(), "{global: {rbac: {create: false}}}"), 1U);
+        QCOMPARE(countGaps(fields::stackChart(), "{global: {rbac: {create: true}, ours: 1}}"), 0U);
+    }
+
     static void reportsFieldsThatMayMatter_data()
     {
         QTest::addColumn<QString>("expected");
@@ -122,6 +133,7 @@ private Q_SLOTS:
         QTest::newRow("{rules: {alert: {resendDelay: 1m}}}") << "";
         QTest::newRow("{rules: {alert: {resendDelay: 9m}}}") << "2 HA Lab does not apply rules.alert.resendDelay.";
         QTest::newRow("{rules.alert.resendDelay: 1m}") << "4 HA Lab does not apply rules.alert.resendDelay.";
+        QTest::newRow("{tag: v2.0.0}") << "4 HA Lab does not apply tag.";
         QTest::newRow("{sampleLimit: 10}") << "1 HA Lab does not apply sampleLimit.";
         QTest::newRow("{automountServiceAccountToken: false}")
             << "4 HA Lab does not apply automountServiceAccountToken.";

@@ -147,7 +147,6 @@ private Q_SLOTS:
         QVERIFY(!result.out.contains("DiskFull")); // the finding is about the failure itself, not about a test alert
     }
 
-    /// `halab check` and `halab drill` each ignore the other's entries in .halab.yaml.
     void appliesAcceptedFindings()
     {
         const std::string checkEntry = "- {rule: alertmanager-not-told, reason: In March.}\n";
@@ -196,6 +195,13 @@ private Q_SLOTS:
         const auto report = parseJsonObject(runHalab("drill --format=json " + arguments).out);
         QVERIFY(report["complete"].toBool());
         QTEST(avoidableFindingIds(report["accepted"]).join(' '), "accepted");
+    }
+
+    void acceptedRuleAcceptsTheFindingsThatItCauses()
+    {
+        writeAcceptList("- {rule: nobody-watches, reason: In March.}\n");
+        const auto result = runHalab(m_firstFailureCommand);
+        QCOMPARE(avoidableFindingIds(parseJsonObject(result.out)["accepted"]), {"noticed:kill:prometheus-1"});
     }
 
     void rejectsInvalidAcceptEntry()

@@ -254,8 +254,8 @@ private Q_SLOTS:
     static void recognizesHeartbeatAlertNames()
     {
         for (const char* name : {"Watchdog", "DeadMansSwitch", "dead_man_switch", "heartbeat"})
-            QVERIFY2(halab::prometheus::isHeartbeatRule(name) && halab::prometheus::mentionsHeartbeat(name), name);
-        QVERIFY(!halab::prometheus::isHeartbeatRule("HeartbeatMissing") &&
+            QVERIFY2(halab::prometheus::hasHeartbeatName(name) && halab::prometheus::mentionsHeartbeat(name), name);
+        QVERIFY(!halab::prometheus::hasHeartbeatName("HeartbeatMissing") &&
             halab::prometheus::mentionsHeartbeat("HeartbeatMissing"));
         QVERIFY(!halab::prometheus::mentionsHeartbeat("DiskFull"));
     }

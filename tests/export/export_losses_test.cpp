@@ -114,6 +114,33 @@ private Q_SLOTS:
         }
     }
 
+    void keepsRouteOfAlertThatOnlyLooksLikeHeartbeat_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("heartbeat");
+        QTest::newRow("time() - beat > 60") << "DatabaseHeartbeatFailing"
+                                            << "Watchdog";
+        QTest::newRow("vector(time()) > 4000000000") << "LicenceEnds"
+                                                     << "Watchdog";
+        QTest::newRow("absent(beat)") << "Watchdog"
+                                      << "PairWatchdog";
+        QTest::newRow("vector(1)") << "StillHere"
+                                   << "StillHere";
+    }
+    void keepsRouteOfAlertThatOnlyLooksLikeHeartbeat()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, heartbeat);
+        const auto files =
+            edited(cranePair("static_configs: [{targets: ['crane.example:80']}]", QTest::currentDataTag()), "CraneDown",
+                name.toStdString());
+        const QString routes = textOf(exportFiles(files, "compose").value(), "conf/alertmanager.yml");
+        const auto isRouted = [&](const QString& alert) {
+            return routes.contains(QRegularExpression("alertname\\W+" + alert + "\\b"));
+        };
+        QVERIFY2(isRouted(heartbeat) && isRouted(name) == (name == heartbeat), qPrintable(routes));
+    }
+
     void untriedPromisesDoNotCountAsFailed()
     {
         using Verdict = exports::PromiseOutcome::Verdict;

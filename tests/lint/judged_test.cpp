@@ -60,9 +60,28 @@ std::vector<LintReportCase> configLoadingCases()
     return {
         {"a receiver that is not there",
             withReplacement(makePairFiles(), alertmanagerPath, "receiver: pager", "receiver: Pager"),
-            "^conf/alertmanager.yml:6: error: horn-1 does not start.*Alertmanager 0.28.*undefined receiver .Pager. "
+            "^conf/alertmanager.yml:6: error: horn-1 and horn-2 do not start.*Alertmanager 0.28.*undefined receiver "
+            ".Pager. "
             "used in route",
             matchesNothing},
+        {"gossip on loopback, and a peer outside the files",
+            {{"compose.yaml",
+                "services: {horn: {image: 'prom/alertmanager:v0.28.1', ports: ['9094:9094', '9094:9094/udp'], command: "
+                "[--cluster.listen-address=127.0.0.1:9094, --cluster.peer=192.0.2.7:9094]}}"}},
+            "horn listens for gossip only on 127.0.0.1", matchesNothing},
+        {"a target at a port that its container does not name",
+            withReplacement(makePairFiles(), "compose.yaml", "services:\n",
+                "services:\n  buoy: {image: example/buoy, ports: ['9110:9110']}\n"),
+            "gap: .*whether buoy listens on port 9100"},
+        {"a rate over one scrape interval",
+            withReplacement(makePairFiles(), rulesPath, "up == 0", "rate(waves[15s]) > 0"), "range-too-short"},
+        {"a user who may be unable to write",
+            withReplacement(makePairFiles(), "compose.yaml", "  eye-1:\n", "  eye-1:\n    user: '1000'\n"),
+            "gap: .*The user 1000 may be unable to write"},
+        {"a for that ends before the next scrape, and an evaluation after it",
+            withReplacement(withReplacement(makePairFiles(), rulesPath, "for: 2m", "for: 10s"), rulesPath,
+                "interval: 30s", "interval: 15s"),
+            "", "for-shorter-than-a-scrape"},
         {"a duration without a unit", withReplacement(makePairFiles(), alertmanagerPath, "wait: 30s", "wait: 30"),
             "^conf/alertmanager.yml:8: error: .*duration", matchesNothing},
         {"an empty file", withReplacement(makePairFiles(), alertmanagerPath, test::composed::alertmanagerYml, ""),

@@ -113,6 +113,7 @@ cases:
   in: compose
   edits:
   - {file: conf/rules.yml, find: "for: 1m", with: "for: 10s"}
+  - {file: conf/prometheus.yml, find: "evaluation_interval: 30s", with: "evaluation_interval: 10s"}
 
 - expect: path-prefix-missing
   in: compose

@@ -82,8 +82,8 @@ struct Flaw {
     /// The expected cause's keyword, and a prefix of its location. A location consists of the file and the line's text,
     /// e.g. "east/own.yml: for: 1h".
     std::string keyword, location;
-    /// A line that the expected repair adds. A removed line is written with a leading "-". Empty if no repair is
-    /// expected.
+    /// A line that the expected repair adds. A removed line is written with a leading "-", and a setting that is only
+    /// tried as "key=value". Empty if no repair is expected.
     std::string repair = {};
     /// The format of the test files that contain the flaw. True for a lab folder (labTexts()), false for a Compose
     /// deployment (pairTexts()).
@@ -146,7 +146,9 @@ std::vector<Flaw> flaws()
         {"not scraped", "", "", "", {killFailure("horn-west")}, DrillPromise::Noticed, "not-scraped",
             "east/prometheus.yml"},
         {"long for", "", "for: 1m", "for: 1h", {killFailure("horn-east")}, DrillPromise::Noticed, "for-too-long",
-            "east/own.yml: for: 1h"},
+            "east/own.yml: for: 1h", "for=2m"},
+        {"scrape fails anyway", "", "- job_name: horns\n", "- job_name: horns\n  metrics_path: /other\n",
+            {killFailure("horn-east")}, DrillPromise::Noticed, "not-scraped", "west/prometheus.yml: - job_name: horns"},
         {"bridge", "lab", "kind: receiver,", "kind: receiver, machine: east,", {east}, DrillPromise::Notified,
             "receiver-fails-too", "west/horn.yml: - url: http://bell.example/<secret>", "", true},
         {"one machine", "lab", "alertmanager\n      machine: west", "alertmanager\n      machine: east", {east},
@@ -188,6 +190,8 @@ std::string formatCause(const rootcause::RootCause& cause)
     for (const auto& lines : cause.repair.value_or(rootcause::DrillRepair{}).changedLines)
         out += joined(lines.before, "", [](const auto& line) { return "-" + line + "\n"; }) +
             joined(lines.after, "", [](const auto& line) { return line + "\n"; });
+    for (const auto& setting : cause.repair.value_or(rootcause::DrillRepair{}).settings)
+        out += setting.key + "=" + setting.value + "\n";
     return out + (cause.repair ? cause.repair->resultText : "");
 }
 
@@ -312,6 +316,16 @@ private Q_SLOTS:
             replaceAll(texts[side + "/prometheus.yml"], "horn-east:9093, horn-west:9093", "horn-" + side + ":9093");
         }
         QCOMPARE(causes_test::causeOfDuplicate(texts, {}), std::string("labels-differ"));
+    }
+
+    void diagnosesReceiverWithTwoAddresses()
+    {
+        const causes_test::Flaw flaw{"", "west", "bell.example", "gong.example",
+            {causes_test::killFailure("horn-east")}, drill::DrillPromise::Notified, "", ""};
+        rootcause::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        drill.finish();
+        const std::string cause = causes_test::formatCause(drill.result().causes.at(0));
+        QVERIFY2(cause.find("@west/horn.yml: - url: http://gong.example") != std::string::npos, cause.c_str());
     }
 
     void diagnosesAlertThatExpiredDuringAnOutage()

@@ -33,7 +33,8 @@ class RepositoriesTest : public QObject {
                     "prom/alertmanager, volumes: ['./horn:/etc/alertmanager']}\n"},
             {folder + "eye/prometheus.yml",
                 "rule_files: [rules.yml]\nalerting: {alertmanagers: [{static_configs: [{targets: ['horn:9093']}]}]}\n"},
-            {folder + "eye/rules.yml", "groups: [{name: sea, rules: [{alert: Fog, expr: sight < 1, for: 1m}]}]\n"},
+            {folder + "eye/rules.yml",
+                "groups: [{name: sea, interval: 15s, rules: [{alert: Fog, expr: sight < 1, for: 30s}]}]\n"},
             {folder + "horn/alertmanager.yml", routesWith("webhook_configs: [{url: 'http://crew.example/'}]")}};
     }
     static std::string routesWith(const std::string& integration)
@@ -191,9 +192,9 @@ private Q_SLOTS:
                     "groups:\n- {name: sea, rules: [{alert: Fog, expr: sight < 1}]}\n- " + group + "\n"}});
         };
         QTest::newRow("invalid rule") << withGroup("name: air\n  rules:\n  - {alert: Gale, expr: 'wind >'}")
-                                      << "Fog; The drill leaves out the invalid rules or groups at eye/rules.yml:5.";
+                                      << "Fog; HA Lab leaves out the invalid rules or groups at eye/rules.yml:5.";
         QTest::newRow("rule in place of a group")
-            << withGroup("{record: gust, expr: wind}") << "Fog; The drill leaves out";
+            << withGroup("{record: gust, expr: wind}") << "Fog; HA Lab leaves out";
         auto later = withRoutes(webhook + "\n  title: a");
         replaceAll(later["compose.yaml"], "prom/alertmanager", "prom/alertmanager:v0.99.0");
         QTest::newRow("key of a later release") << later << "Fog; <end>";
@@ -303,8 +304,8 @@ private Q_SLOTS:
                 [](const auto& finding) { return finding.repair.has_value(); });
         };
         QVERIFY(isOffered("2m"));
-        QVERIFY(!isOffered("1m")); // changes nothing
-        QVERIFY(!isOffered("90s")); // is not enough
+        QVERIFY(!isOffered("30s")); // changes nothing
+        QVERIFY(!isOffered("45s")); // is not enough
         QVERIFY(!isOffered("soon")); // breaks the file
     }
 

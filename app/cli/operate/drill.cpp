@@ -2,6 +2,7 @@
 
 #include "base/display_escape.h"
 #include "base/flags.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
@@ -18,10 +19,12 @@
 #include "convert/selection.h"
 #include "deploy/paths.h"
 #include "drill/summary.h"
+#include "explain/cause_catalog.h"
 #include "host/branches.h"
 #include "host/world.h"
 #include "lab/live/drill_recording.h"
 #include "lint/formats.h"
+#include "lint/rule.h"
 #include "observe/copy/cluster_copy.h"
 #include "rootcause/finding_aliases.h"
 
@@ -146,6 +149,15 @@ void showDrillProgress(std::size_t done, std::size_t total, const std::string& l
             std::to_string(done) + " of " + std::to_string(total) + " " + label);
 }
 
+/// Returns true if `entry` accepts a rule of `halab check` that reports `cause`.
+bool acceptsCause(const lint::AcceptEntry& entry, const rootcause::RootCause* cause)
+{
+    return cause != nullptr && !entry.rule.empty() &&
+        (entry.rule == explain::canonicalCauseName(cause->keyword) ||
+            containsValue(cause->checkRules, std::string_view(entry.rule))) &&
+        (entry.node.empty() || lint::isAmongSubjects(entry.node, cause->explanation.subjects));
+}
+
 /// Records in `output` which findings .halab.yaml accepts, and warns about entries that match no finding.
 void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, const DrillArguments& request,
     const rootcause::DrillInput& input, DrillOutput& output)
@@ -163,11 +175,13 @@ void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, co
         };
         const bool matchesAllInputs = entry.path.empty() || std::ranges::all_of(request.inputs, matchesPath);
         bool isUsed = false;
-        for (std::size_t i = 0; i < report.findings.size() && !entry.drill.empty(); ++i) {
+        for (std::size_t i = 0; i < report.findings.size(); ++i) {
             const auto* cause = output.result.causeOf(i);
             const bool matchesLocation = matchesAllInputs ||
                 (cause && !cause->locations.empty() && matchesPath(cause->locations.front().location.file));
-            if (!matchesLocation || report.findings[i].isUnavoidable() || std::ranges::none_of(aliases[i], matchesId))
+            const bool isNamed =
+                entry.drill.empty() ? acceptsCause(entry, cause) : std::ranges::any_of(aliases[i], matchesId);
+            if (!matchesLocation || report.findings[i].isUnavoidable() || !isNamed)
                 continue;
             output.acceptanceReasons.emplace(i, entry.reason);
             report.findings[i].isAccepted = isUsed = true;
@@ -175,6 +189,9 @@ void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, co
         if (!entry.drill.empty() && !isUsed && matchesAllInputs && report.isComplete && request.options.shards == 1)
             reportDrillError(lint::formatCompilerLocation(entry.location) + ": this drill has no finding " +
                 entry.drill + " to accept");
+        else if (!entry.rule.empty() && lint::findRule(entry.rule) == nullptr)
+            reportDrillError(lint::formatCompilerLocation(entry.location) + ": there is no rule " + entry.rule +
+                "; halab check --explain lists all rules");
     }
     if (!output.acceptanceReasons.empty())
         drill::summarizeReport(report);

@@ -97,10 +97,18 @@ std::string formatExerciseLine(std::string_view causeId)
     return wrapSanitizedParagraph("  Learn: ", explain::formatExerciseCommand(causeId));
 }
 
+/// Returns the label of the advice. Only advice that the drill has run with success is said to help.
+const char* adviceLabel(const rootcause::RootCause& cause)
+{
+    if (!cause.repair)
+        return "  Maybe: ";
+    return cause.isAdviceProven() ? "  Helps: " : "  Fails: ";
+}
+
 std::string formatCause(const rootcause::RootCause& cause)
 {
     return wrapSanitizedParagraph("  Why:   ", cause.explanation.text) +
-        joined(cause.locations, "", formatQuotedLocation) + wrapSanitizedParagraph("  Helps: ", cause.advice) +
+        joined(cause.locations, "", formatQuotedLocation) + wrapSanitizedParagraph(adviceLabel(cause), cause.advice) +
         (cause.repair
                 ? formatChangedLines(*cause.repair) + wrapSanitizedParagraph("         ", cause.repair->resultText)
                 : "");
@@ -204,11 +212,11 @@ std::string formatBriefCause(const rootcause::RootCause& cause, std::size_t line
         };
         out = paragraph("  Why:   ", cause.explanation.text);
         out += cause.locations.empty() ? "" : formatQuotedLocation(cause.locations.front());
-        out += paragraph("  Helps: ", cause.advice);
-        if (cause.repair && cause.repair->isEffective) {
+        out += paragraph(adviceLabel(cause), cause.advice);
+        if (cause.isAdviceProven()) {
             const std::string change =
                 paragraph("  Tried: ", cause.repair->resultText) + formatChangedLines(*cause.repair);
-            out += countReportLines(out + change) <= linesMax
+            out += countReportLines(out + change) <= linesMax || !cause.repair->hasEdits()
                 ? change
                 : paragraph("  Tried: ", "--verbose shows a change. " + cause.repair->resultText);
         }
@@ -360,7 +368,7 @@ std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSection
             accepted.push_back(
                 formatFindingSentence(finding) + " [" + finding.id + "] " + output.acceptanceReasons.at(i) + watch);
     }
-    return {{"Accepted in " + output.acceptFileName, accepted}, {"No configuration can prevent", unavoidable},
+    return {{"Accepted in " + output.acceptFileName, accepted}, {"Expected of any pair", unavoidable},
         {"Assumed", report.assumptions}};
 }
 
@@ -395,7 +403,7 @@ std::string formatBriefFooter(const DrillOutput& output)
     const auto unavoidable = std::ranges::count_if(report.findings, &DrillFinding::isUnavoidable);
     return out +
         wrapSanitizedParagraph("",
-            formatRunCounts(output) + " --verbose lists each failure, what no configuration can prevent (" +
+            formatRunCounts(output) + " --verbose lists each failure, what is expected of any pair (" +
                 std::to_string(unavoidable) + "), what was assumed (" + std::to_string(report.assumptions.size()) +
                 ") and what was not tried (" + std::to_string(report.notTested.size()) + ").");
 }
@@ -447,7 +455,8 @@ void writeCause(json::Writer& out, const rootcause::RootCause& cause)
 {
     out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
     explain::writeExerciseField(out, cause.keyword);
-    out.field("why", cause.explanation.text).field("helps", cause.advice).key("places").beginArray();
+    out.field("why", cause.explanation.text).field("helps", cause.advice);
+    out.field("helps_proven", cause.isAdviceProven()).key("places").beginArray();
     for (const auto& [location, line] : cause.locations)
         out.beginObject().field("file", location.file).field("line", location.line).field("text", line).endObject();
     out.endArray();

@@ -36,11 +36,14 @@ const FieldTable& stackChart()
         // Misplaced values are findings.
         {"", modelled, "alertmanagerSpec prometheusSpec"},
         {"", irrelevant,
-            "coreDns crds customRules enabled global grafana kube-state-metrics kubeApiServer "
+            "coreDns crds customRules enabled grafana kube-state-metrics kubeApiServer "
             "kubeControllerManager kubeDns kubeEtcd kubeProxy kubeScheduler kubeStateMetrics "
             "kubeTargetVersionOverride kubeVersionOverride kubelet kubernetesServiceMonitors nodeExporter "
             "prometheus-node-exporter prometheus-windows-exporter windowsMonitoring"},
         {"", Detection, "commonLabels"},
+        {"global", irrelevant, "*"}, // an umbrella chart passes down any values
+        {"global.rbac", irrelevant, "createAggregateClusterRoles pspAnnotations pspEnabled"},
+        {"global.rbac", Delivery, "create=true"},
         {"thanosRuler", Detection, "enabled"},
         {"thanosRuler", irrelevant,
             "annotations extraSecret ingress podDisruptionBudget route service serviceAccount serviceMonitor "

@@ -12,7 +12,9 @@ const FieldTable& workloadSpec()
         {"", modelled, "ordinals replicas serviceName template volumeClaimTemplates"},
         {"", irrelevant,
             "minReadySeconds persistentVolumeClaimRetentionPolicy podManagementPolicy progressDeadlineSeconds "
-            "revisionHistoryLimit selector strategy updateStrategy"},
+            "revisionHistoryLimit strategy updateStrategy"},
+        {"selector", modelled, "matchLabels"},
+        {"selector", Delivery, "matchExpressions"},
         {"", Delivery, "paused"},
     };
     return table;
@@ -55,8 +57,8 @@ const FieldTable& composeService()
     static const FieldTable table{
         {"", modelled,
             "build command configs container_name dns dns_opt dns_search entrypoint env_file environment extends "
-            "extra_hosts hostname image labels links networks ports profiles scale secrets tmpfs volumes "
-            "volumes_from"},
+            "extra_hosts hostname image labels links networks ports profiles scale secrets tmpfs user "
+            "volumes volumes_from"},
         {"", irrelevant,
             "annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent "
             "cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec depends_on "
@@ -64,7 +66,7 @@ const FieldTable& composeService()
             "logging mac_address mem_limit mem_reservation mem_swappiness memswap_limit models oom_kill_disable "
             "oom_score_adj pid pids_limit platform privileged pull_policy pull_refresh_after read_only restart "
             "runtime security_opt shm_size stdin_open stop_grace_period storage_opt sysctls tty ulimits "
-            "use_api_socket user userns_mode uts"},
+            "use_api_socket userns_mode uts"},
         {"", Clustering, "stop_signal=SIGTERM"},
         {"", Delivery, "domainname external_links network_mode=host post_start pre_stop provider working_dir"},
         {"deploy", modelled, "mode placement replicas"},

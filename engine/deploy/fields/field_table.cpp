@@ -60,6 +60,11 @@ FieldTable& FieldTable::include(std::string_view parent, const FieldTable& table
     return *this;
 }
 
+bool FieldTable::isClassified(const std::string& path) const
+{
+    return m_fields.contains(path) || m_fields.contains(path.substr(0, path.rfind('.') + 1) + "*");
+}
+
 std::vector<Gap> FieldTable::findGaps(const yaml::Node* node, const std::string& file) const
 {
     std::vector<Gap> out;
@@ -76,7 +81,9 @@ void FieldTable::collectGaps(
         collectGaps(item, path, file, out);
     for (const auto& [key, value] : node.members) {
         const std::string name = joinFieldPath(path, key.text());
-        const auto found = key.scalar.find('.') == std::string::npos ? m_fields.find(name) : m_fields.end();
+        auto found = key.scalar.find('.') == std::string::npos ? m_fields.find(name) : m_fields.end();
+        if (found == m_fields.end())
+            found = m_fields.find(joinFieldPath(path, "*"));
         const Field& field = found == m_fields.end() ? unknown : found->second;
         const bool isExtension = key.scalar.starts_with("x-"); // holds anchors, and no tool reads it
         if (field.hasMembers)

@@ -18,6 +18,7 @@ struct FieldRow {
     std::string_view parent; ///< The dotted path of the mapping, without list indexes. Empty for the top level.
     AlertingImpact impact; ///< What the fields may change although HA Lab does not apply them.
     /// Separated by spaces. "name=a|b" lists the values that change nothing; without such a list, that is false.
+    /// "*" stands for all other fields of the mapping.
     std::string_view names;
 };
 
@@ -34,9 +35,9 @@ public:
     FieldTable& include(std::string_view parent, const FieldTable& table);
 
     /// Returns true if a row names the field at this dotted path, or one of its members.
-    bool isClassified(const std::string& path) const { return m_fields.contains(path); }
+    bool isClassified(const std::string& path) const;
     /// Returns true if the members of the field are classified one by one.
-    bool hasMembers(const std::string& path) const { return isClassified(path) && m_fields.at(path).hasMembers; }
+    bool hasMembers(const std::string& path) const { return m_fields.contains(path) && m_fields.at(path).hasMembers; }
 
     /// Returns a gap for each field of `node` that is set, and neither modelled nor irrelevant.
     std::vector<Gap> findGaps(const yaml::Node* node, const std::string& file) const;

@@ -14,16 +14,15 @@ const FieldTable& sharedServerFields()
     static const FieldTable table{
         {"", modelled,
             "additionalArgs affinity containers externalUrl hostNetwork image minReadySeconds nodeSelector "
-            "podMetadata portName replicas retention routePrefix serviceName storage topologySpreadConstraints "
-            "version"},
+            "podMetadata portName replicas retention routePrefix serviceAccountName serviceName storage "
+            "topologySpreadConstraints version"},
         {"", irrelevant,
             "baseImage enableServiceLinks hostUsers imagePullPolicy imagePullSecrets initContainers logFormat "
             "logLevel persistentVolumeClaimRetentionPolicy podManagementPolicy priorityClassName resources "
-            "secrets securityContext serviceAccountName sha tag terminationGracePeriodSeconds tolerations "
-            "updateStrategy volumeMounts volumes"},
+            "secrets securityContext terminationGracePeriodSeconds tolerations updateStrategy volumeMounts volumes"},
         {"", Delivery,
             "dnsConfig dnsPolicy=ClusterFirst|ClusterFirstWithHostNet hostAliases paused "
-            "schedulerName=default-scheduler"},
+            "schedulerName=default-scheduler sha tag"},
         {"web", irrelevant, "httpConfig"},
     };
     return table;
@@ -34,11 +33,11 @@ const FieldTable& sharedScrapeFields()
 {
     static const FieldTable table{
         {"", irrelevant,
-            "convertClassicHistogramsToNHCB fallbackScrapeProtocol keepDroppedTargets nativeHistogramBucketLimit "
+            "convertClassicHistogramsToNHCB keepDroppedTargets nativeHistogramBucketLimit "
             "nativeHistogramMinBucketFactor scrapeClassicHistograms scrapeNativeHistograms scrapeProtocols"},
         {"", Detection,
-            "bodySizeLimit labelLimit=0 labelNameLengthLimit=0 labelValueLengthLimit=0 sampleLimit=0 scrapeClass "
-            "targetLimit=0"},
+            "bodySizeLimit fallbackScrapeProtocol labelLimit=0 labelNameLengthLimit=0 labelValueLengthLimit=0 "
+            "sampleLimit=0 scrapeClass targetLimit=0"},
     };
     return table;
 }
@@ -115,8 +114,9 @@ const FieldTable& alertmanagerResource()
         {"", Delivery, "enableFeatures"},
         {"alertmanagerConfiguration", modelled, "global name"},
         {"alertmanagerConfiguration", Delivery, "templates"},
-        {"web", irrelevant, "getConcurrency timeout"},
-        {"web", Delivery, "tlsConfig"},
+        {"web", irrelevant, "getConcurrency"},
+        // Operator 0.93 writes the timeout without a unit, which Alertmanager refuses.
+        {"web", Delivery, "timeout=0 tlsConfig"},
     };
     static const FieldTable table = FieldTable(ownFields).include("", sharedServerFields());
     return table;

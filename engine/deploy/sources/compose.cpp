@@ -28,6 +28,19 @@ using compose::ComposeService;
 /// The maximum number of replicas that are modelled for one Compose service. More replicas would reveal nothing new.
 constexpr int replicasMax = 10;
 
+/// Returns true if the service runs as another user than root or the image's own, and keeps its data in a folder whose
+/// owner comes from the image. A bind mount has the owner that the user gave it.
+bool mayLackAccessToData(const ComposeService& service, const DeployedServer& server)
+{
+    const std::string user = service.user.value.substr(0, service.user.value.find(':'));
+    const auto holdsData = [&](const ContainerVolume& volume) {
+        return (volume.type == ContainerVolume::Type::Bind || volume.type == ContainerVolume::Type::Tmpfs) &&
+            (server.storage.path + "/").starts_with(normalizePath(volume.target) + "/");
+    };
+    return !user.empty() && user != "root" && user != "0" && user != "nobody" && user != "65534" &&
+        std::ranges::none_of(service.volumes, holdsData);
+}
+
 /// Adds the servers of one compose project on one machine to the deployment.
 class ProjectReader {
 public:
@@ -292,6 +305,8 @@ private:
             : hasOwnNetworkStack                  ? detectsOwnAddress(networksOf(service))
                                                   : Tristate::Unknown;
         out.needsPublishedPorts = !m_isInSwarm && hasOwnNetworkStack && needsPublishedPorts(networksOf(service));
+        out.mayHaveSidecars = !hasOwnNetworkStack ||
+            std::ranges::count(m_services, "service:" + service.name, &ComposeService::networkMode) > 0;
     }
 
     void addService(const ComposeService& service)
@@ -319,6 +334,14 @@ private:
         server.syntax = ServerSyntax::Compose;
         if (container.needsPublishedPorts)
             server.dockerNetworks = networkNamesOf(service);
+        for (const auto& [name, address] : service.extraHosts)
+            server.extraHostNames.insert(name);
+        if (server.kind != ServerKind::Other && mayLackAccessToData(service, server))
+            server.gaps.push_back({.location = service.user.location,
+                .text = formatText(I18n::tr("The image's data folder belongs to nobody. The user %1 may be unable to "
+                                            "write there, and the server then does not start."),
+                    {service.user.value}),
+                .impact = AlertingImpact::Delivery});
         if (!container.machine.empty())
             return server;
         const bool isOnePerNode = service.isOncePerNode || isGlobalSwarmService(service);
@@ -420,6 +443,10 @@ bool connectMachines(
         else
             server.name = *alias;
         server.names.insert(server.names.end(), machineNames.begin(), machineNames.end());
+        server.machineNames = machineNames;
+        for (const auto& [name, address] : extraHosts)
+            if (machineNames.contains(address))
+                server.addressByName.emplace(name, address);
         const bool usesHostNetwork = std::ranges::find(server.names, "localhost") != server.names.end();
         if (server.kind == ServerKind::Alertmanager && !usesHostNetwork) {
             server.gossipIngressPorts = findGossipPorts(server);

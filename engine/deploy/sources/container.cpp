@@ -280,6 +280,7 @@ DeployedServer makeServer(DeploymentInput& input, const DockerContainer& contain
     server.publishedPorts = container.publishedPorts;
     server.detectsOwnAddress = container.detectsOwnAddress;
     server.needsPublishedPorts = container.needsPublishedPorts;
+    server.mayHaveSidecars = container.mayHaveSidecars;
     server.machine = container.machine;
     server.setPlacementFromFiles();
     server.site = container.site;

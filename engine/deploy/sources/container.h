@@ -45,6 +45,7 @@ struct DockerContainer {
     Tristate detectsOwnAddress = Tristate::Unknown;
     /// True if other machines can reach the container only through published ports.
     bool needsPublishedPorts = false;
+    bool mayHaveSidecars = false;
     /// Identifies the Swarm nodes that may run the container. It is part of the storage identity, because nodes do not
     /// share their local data.
     std::string nodeConstraints;

@@ -177,6 +177,8 @@ private:
         const bool needsPublishedPorts = run.networks.empty() || run.networks.front() == "bridge";
         // peers need the host's address
         container.detectsOwnAddress = needsPublishedPorts ? Tristate::No : Tristate::Unknown;
+        container.needsPublishedPorts = needsPublishedPorts;
+        container.mayHaveSidecars = !needsPublishedPorts;
         DeployedServer server = makeServer(m_input, container);
         if (needsPublishedPorts && server.kind == ServerKind::Alertmanager)
             server.gossipIngressPorts = findGossipPorts(server);
@@ -285,6 +287,8 @@ private:
                 for (const auto& [address, names] : readHosts(found->second))
                     if (std::ranges::find(addresses, address) != addresses.end()) {
                         server.names.insert(server.names.end(), names.begin(), names.end());
+                        for (const std::string& name : names)
+                            server.addressByName.emplace(name, address);
                         server.areNamesKnown = true;
                     }
             if (folder.empty() || folder == "/")
@@ -314,13 +318,25 @@ private:
 /// Gives each server the addresses and host names of all other servers on its machine.
 void shareMachineNames(std::span<DeployedServer> servers)
 {
-    std::map<std::pair<std::string, std::string>, std::set<std::string>> names; // by site and machine
-    for (const DeployedServer& server : servers)
-        names[{server.site, server.machine}].insert(server.names.begin(), server.names.end());
-    for (DeployedServer& server : servers)
-        for (const std::string& name : names[{server.site, server.machine}])
+    struct MachineNames {
+        std::set<std::string> names;
+        std::map<std::string, std::string> addresses;
+    };
+    std::map<std::pair<std::string, std::string>, MachineNames> machines; // by site and machine
+    for (const DeployedServer& server : servers) {
+        MachineNames& machine = machines[{server.site, server.machine}];
+        machine.names.insert(server.names.begin(), server.names.end());
+        machine.addresses.insert(server.addressByName.begin(), server.addressByName.end());
+    }
+    for (DeployedServer& server : servers) {
+        const MachineNames& machine = machines[{server.site, server.machine}];
+        for (const std::string& name : machine.names)
             if (std::ranges::find(server.names, name) == server.names.end())
                 server.names.push_back(name);
+        server.addressByName = machine.addresses;
+        if (server.needsPublishedPorts)
+            server.machineNames = machine.names;
+    }
 }
 
 } // namespace

@@ -140,6 +140,7 @@ private:
             container.needsPublishedPorts = true;
         } else if (network == "none" || network.starts_with("container:")) {
             container.detectsOwnAddress = Tristate::Unknown;
+            container.mayHaveSidecars = true;
         } else {
             container.site += ", network " + network;
             container.names = std::move(run.networkAliases);

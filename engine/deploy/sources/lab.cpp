@@ -1,5 +1,7 @@
 #include "deploy/sources/lab.h"
 
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/names.h"
 #include "cluster/nodes/release.h"
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
@@ -39,6 +41,41 @@ ServerFlag parseNodeFlag(const std::string& argument, const SourceLocation& loca
         .value = {.value = equals == std::string::npos ? "" : argument.substr(equals + 1), .location = location}};
 }
 
+std::optional<ServerAlias> toServerAlias(const lab::NodeSpec& node, const std::string& name)
+{
+    constexpr auto suffix = kernel::HostAliasTable::machineScopeSuffix;
+    auto alias = lab::parseHostAlias(name);
+    if (!alias)
+        return std::nullopt;
+    const bool isScoped = alias->name.ends_with(suffix);
+    const bool isOwnPort = alias->port == 0 || alias->port == lab::kindOf(node.kind).secondaryPort;
+    return ServerAlias{.host = alias->name.substr(0, alias->name.size() - (isScoped ? suffix.size() : 0)),
+        .port = alias->port,
+        .serverPort = alias->inside != 0 ? alias->inside
+            : isOwnPort                  ? alias->port
+                                         : node.webPort,
+        .isMachineLocal = isScoped || alias->name == "localhost"};
+}
+
+ServiceFrontend makeBalancerFrontend(
+    const lab::NodeSpec& balancer, const std::vector<lab::NodeSpec>& nodes, const DeployedServer& server)
+{
+    ServiceFrontend out{.names = {balancer.name},
+        .site = server.site,
+        .hasSessionAffinity = Tristate::No,
+        .servers = {},
+        .ports = {},
+        .location = server.location,
+        .isProxy = true};
+    for (const ServerAlias& alias : server.aliases)
+        out.names.push_back(alias.host);
+    const lab::NodeNameResolver names(nodes);
+    for (const SourceValue* target : server.flagsNamed("target"))
+        for (std::string& name : names.resolve(balancer, target->value))
+            out.servers.push_back(std::move(name));
+    return out;
+}
+
 DeployedServer makeLabServer(const lab::NodeSpec& node, const std::string& folder, const lab::Site& site)
 {
     const SourceLocation location{.file = folder + "/lab.yaml"};
@@ -75,6 +112,9 @@ DeployedServer makeLabServer(const lab::NodeSpec& node, const std::string& folde
         .mayShareMachine = node.mayShareMachine};
     server.site = folder;
     server.names = {node.name};
+    for (const std::string& name : node.names)
+        if (auto alias = toServerAlias(node, name))
+            server.aliases.push_back(std::move(*alias));
     server.expectsDownAlert = node.isWatched;
     return server;
 }
@@ -85,8 +125,11 @@ Deployment makeLabDeployment(const std::vector<lab::NodeSpec>& nodes, const std:
 {
     Deployment out;
     out.isLab = true;
-    for (const lab::NodeSpec& node : nodes)
+    for (const lab::NodeSpec& node : nodes) {
         out.servers.push_back(makeLabServer(node, folder, site));
+        if (node.kind == lab::NodeKind::Balancer)
+            out.frontends.push_back(makeBalancerFrontend(node, nodes, out.servers.back()));
+    }
     readSetups(out);
     return out;
 }

@@ -88,6 +88,7 @@ void addProxyFrontend(Deployment& deployment, const DeployedServer& proxy, std::
     ServiceFrontend frontend;
     frontend.names = proxy.names;
     frontend.site = proxy.site;
+    frontend.isProxy = true;
     const bool isSticky =
         std::ranges::any_of(stickyDirectives, [&](std::string_view word) { return containsText(group, word); });
     frontend.hasSessionAffinity = isSticky ? Tristate::Yes : Tristate::No;

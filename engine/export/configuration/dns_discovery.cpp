@@ -11,22 +11,18 @@ namespace halab::exports {
 
 namespace {
 
-bool dnsNameResolvesTo(
-    const deploy::Deployment& deployment, const std::string& name, const deploy::DeployedServer& server)
+/// Returns true if DNS discovery of `address`, a name with a port, is meant to find the web port of `server`.
+bool discoversServer(const ExportPlan& plan, const std::string& address, const deploy::DeployedServer& server)
 {
-    const auto contains = [](const auto& list, const std::string& value) {
-        return std::ranges::find(list, value) != list.end();
-    };
-    return server.name == name || contains(server.names, name) ||
-        std::ranges::any_of(deployment.frontends, [&](const auto& frontend) {
-            return contains(frontend.names, name) && contains(frontend.servers, server.name);
-        });
+    const lint::AddressResolver& addresses = *plan.originalAddresses;
+    const auto resolved = addresses.resolve(originalSender(plan), {.value = address, .location = {}}, server.kind);
+    return (resolved.includes(server) && resolved.port == lint::webPortOf(server)) ||
+        addresses.findIntendedServer(originalSender(plan), address) == &server;
 }
 
 /// Resolves a dns_sd_configs list to the exported servers. Returns their addresses, quoted and comma-separated. Returns
 /// an empty string if any DNS name matches no exported server.
-std::string resolveDnsTargets(
-    const deploy::Deployment& deployment, const ExportPlan& plan, const yaml::Node& dnsConfigs)
+std::string resolveDnsTargets(const ExportPlan& plan, const yaml::Node& dnsConfigs)
 {
     std::string out;
     for (const yaml::Node& config : dnsConfigs.items) {
@@ -37,8 +33,7 @@ std::string resolveDnsTargets(
             for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
                 for (const PlannedServer& member : group->members)
                     if (names != nullptr && port != nullptr && member.server != nullptr &&
-                        port->scalar == std::to_string(lint::webPortOf(*member.server)) &&
-                        dnsNameResolvesTo(deployment, names->items[i].scalar, *member.server))
+                        discoversServer(plan, names->items[i].scalar + ":" + port->scalar, *member.server))
                         out += (out.empty() ? "'" : ", '") + member.host + ":" +
                             std::to_string(defaultWebPort(group->kind)) + "'";
             if (out.size() == previousSize)
@@ -78,7 +73,7 @@ void replaceWithStaticConfigs(
 
 } // namespace
 
-std::string replaceDnsDiscovery(const deploy::Deployment& deployment, const ExportPlan& plan, const std::string& text)
+std::string replaceDnsDiscovery(const ExportPlan& plan, const std::string& text)
 {
     const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
     if (!root || text.find("dns_sd_configs") == std::string::npos)
@@ -90,7 +85,7 @@ std::string replaceDnsDiscovery(const deploy::Deployment& deployment, const Expo
         for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i)
             for (const yaml::Member& member : list->items[i].members)
                 if (member.key.scalar == "dns_sd_configs" && list->items[i].find("static_configs") == nullptr)
-                    if (auto targets = resolveDnsTargets(deployment, plan, member.value); !targets.empty())
+                    if (auto targets = resolveDnsTargets(plan, member.value); !targets.empty())
                         replacements.emplace_back(&member, std::move(targets));
     std::ranges::sort(
         replacements, std::greater{}, [](const auto& replacement) { return replacement.first->key.line; });

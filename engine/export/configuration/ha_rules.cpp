@@ -19,7 +19,7 @@ groups:
   rules:
 )";
 
-constexpr std::string_view watchdogRule = R"(  - alert: Watchdog
+constexpr std::string_view watchdogRule = R"(  - alert: @HEARTBEAT@
     # Always fires. Its notifications are a heartbeat: if they stop, alerting no longer works.
     expr: vector(1)
     labels:
@@ -136,7 +136,7 @@ std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
     return fillPlaceholders(out,
         {{"N", std::to_string(options.alertmanagerCount)}, {"SEVERITY", yaml::quoteScalar(plan.severity)},
             {"STOPPED", yaml::quoteScalar(options.upSelector + " == 0")},
-            {"HOLDS", formatDuration(options.forDuration)}});
+            {"HOLDS", formatDuration(options.forDuration)}, {"HEARTBEAT", yaml::quoteScalar(plan.heartbeatAlert)}});
 }
 
 } // namespace halab::exports

@@ -325,18 +325,20 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
     }
     // Replace load balancers and other proxies with the Alertmanagers' own addresses.
     for (std::size_t i = 0; i < file.at(lists.front())->items.size() && !missing.empty(); ++i) {
-        const auto parts = splitHostPort(file.at(lists.front())->items[i].scalar);
-        const deploy::DeployedServer* proxy = parts ? deployment.server(parts->first) : nullptr;
-        const auto isServiceOfServers = [&](const deploy::ServiceFrontend& frontend) {
-            return parts &&
-                (containsValue(frontend.names, parts->first) ||
-                    (frontend.names.size() == 1 &&
-                        parts->first.starts_with(frontend.names.front() + "."))) && // without a namespace
-
-                containsValue(frontend.servers, plan.alertmanager.members.front().server->name);
+        const std::string address = file.at(lists.front())->items[i].scalar;
+        const auto resolve = [&](const std::string& text) {
+            return plan.originalAddresses->resolve(
+                originalSender(plan), {.value = text, .location = {}}, deploy::ServerKind::Alertmanager);
         };
-        if (proxy != nullptr ? proxy->kind != deploy::ServerKind::Other
-                             : std::ranges::none_of(deployment.frontends, isServiceOfServers))
+        auto resolved = resolve(address);
+        if (!resolved.isKnown) // A Service without a namespace is known only by its short name.
+            if (auto service = resolve(address.substr(0, address.find('.')));
+                service.frontend != nullptr && service.frontend->names.size() == 1)
+                resolved = std::move(service);
+        const bool isProxy = !resolved.servers.empty() && resolved.servers.front()->kind == deploy::ServerKind::Other;
+        const bool isService = resolved.frontend != nullptr &&
+            (resolved.frontend->isProxy || resolved.includes(*plan.alertmanager.members.front().server));
+        if (!isProxy && !isService)
             continue;
         HALAB_TRY(file.replace(lists.front() / i, missing.front(), reasons::everyAlertmanager));
         missing.erase(missing.begin());

@@ -93,7 +93,7 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
     const deploy::DeployedServer& server, const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
 {
     const deploy::ServerFile* main = mainConfigFile(server);
-    auto opened = deploy::YamlEditor::open(replaceDnsDiscovery(deployment, plan, main->document.text), main->path);
+    auto opened = deploy::YamlEditor::open(replaceDnsDiscovery(plan, main->document.text), main->path);
     HALAB_TRY(opened);
     if (plan.isLab && !plan.options->keepLabTimings)
         HALAB_TRY(applyProductionScrapeTimings(*opened, server, plan));

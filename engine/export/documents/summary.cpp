@@ -139,6 +139,9 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
         formatText(I18n::tr("Differences from the input: %1. Findings of the check: %2. REPORT.md lists them."),
             {std::to_string(exported.omissionNotes.size() + exported.changeNotes.size()),
                 std::to_string(exported.findings.size())})});
+    if (std::ranges::count(out, Tone::Error, &ExportSummaryLine::tone) > 0) // nothing is green beside an error
+        for (ExportSummaryLine& line : out)
+            line.tone = line.tone == Tone::Good ? Tone::Plain : line.tone;
     return out;
 }
 

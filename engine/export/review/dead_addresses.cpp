@@ -79,7 +79,7 @@ std::string explainDeadAddress(
     const auto isHostOf = [&host = host](const ServerGroup& servers) {
         return std::ranges::count(servers.members, host, &PlannedServer::host) > 0;
     };
-    if (host == plan.labReceiverHost || isHostOf(plan.prometheus) || isHostOf(plan.alertmanager))
+    if (isLabReceiverUrl(plan, "http://" + address) || isHostOf(plan.prometheus) || isHostOf(plan.alertmanager))
         return {};
     if (host == "host.docker.internal" || host == "host.containers.internal")
         return " is a name that the exported servers may not have for their machine.";

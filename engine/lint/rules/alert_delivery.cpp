@@ -61,7 +61,7 @@ void checkAlertsThroughLoadBalancer(const DeploymentView& view, RuleReporter& re
     std::set<std::pair<const deploy::DeployedServer*, const deploy::DeployedServer*>> directLinks;
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
         for (const deploy::DeployedServer* member : destination.resolved.servers)
-            if (!isLoadBalanced(destination) && destination.resolved.port == webPortOf(*member))
+            if (!isLoadBalanced(destination) && destination.resolved.reach == AddressReach::WebSocket)
                 directLinks.emplace(&destination.prometheus, member);
     });
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
@@ -233,50 +233,67 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
     });
 }
 
-/// Returns a message that explains why alerts sent to `destination` are lost: nothing listens there, or HTTPS is used
-/// without TLS. Checks only targets that lead directly to one Alertmanager. Returns an empty message if no problem is
-/// known.
-FindingMessage deliveryFailureReason(const DeploymentView& view, const AlertDestination& destination)
+/// Reports alerts that are sent by HTTPS to an Alertmanager without TLS.
+void checkScheme(const AlertDestination& destination, RuleReporter& report)
 {
-    if (destination.resolved.frontend != nullptr || destination.resolved.servers.size() != 1 ||
-        view.deployment().isRunning)
-        return {};
-    const deploy::DeployedServer& member = *destination.resolved.servers.front();
-    const bool isWeb = destination.resolved.port == webPortOf(member);
-    if (member.kind != deploy::ServerKind::Alertmanager || !member.areFlagsKnown ||
-        destination.resolved.port == gossipPortOf(member))
-        return {};
-    if (view.isKnownNotToListen(member, parseHostAndPort(destination.target.value).host, destination.resolved.port))
-        return formatMessage(I18n::tr("%1 does not listen at %2, so alerts sent there are lost."),
-            asSubject(member.name), asSubject(destination.target.value));
-    if (isWeb && destination.entry.scheme == "https" && member.flag("web.config.file") == nullptr)
-        return formatMessage(I18n::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
-            asSubject(destination.prometheus.name), asSubject(member.name));
-    return {};
+    const ResolvedAddress& resolved = destination.resolved;
+    if (resolved.reach != AddressReach::WebSocket || resolved.frontend != nullptr || resolved.servers.size() != 1)
+        return;
+    const deploy::DeployedServer& member = *resolved.servers.front();
+    if (member.kind == deploy::ServerKind::Alertmanager && member.areFlagsKnown &&
+        destination.entry.scheme == "https" && member.flag("web.config.file") == nullptr)
+        report
+            .add({&destination.prometheus, &member}, destination.target.location,
+                formatMessage(I18n::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
+                    asSubject(destination.prometheus.name), asSubject(member.name)))
+            .fix =
+            I18n::tr("Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.");
+}
+
+void reportUnreachedDestination(const DeploymentView& view, const AlertDestination& destination, RuleReporter& report)
+{
+    const ResolvedAddress& resolved = destination.resolved;
+    const deploy::SourceValue& target = destination.target;
+    const deploy::DeployedServer* member = resolved.servers.empty() ? nullptr : resolved.servers.front();
+    // alerts-not-accepted and gossip-port-as-target report these.
+    if (resolved.obstacle == AddressObstacle::OtherNetwork ||
+        (member != nullptr && resolved.port == gossipPortOf(*member) && resolved.port != webPortOf(*member)))
+        return;
+    FindingMessage message = describeObstacle(destination.prometheus, target.value, resolved);
+    message.append(I18n::tr("Alerts sent there are lost."));
+    auto servers = resolved.servers;
+    servers.insert(servers.begin(), &destination.prometheus);
+    CheckFinding& finding = report.add(servers, target.location, message);
+    finding.fix = adviceForObstacle(target.value, resolved);
+    if (finding.fix.empty())
+        finding.fix =
+            I18n::tr("Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.");
+    if (resolved.obstacle == AddressObstacle::HostPortInsideNetwork)
+        finding.repair = view.files().replace(
+            target.location, target.value, parseHostAndPort(target.value).host + ":" + std::to_string(resolved.port));
 }
 
 void checkAlertmanagerUnknown(const DeploymentView& view, RuleReporter& report)
 {
     forEachAlertDestination(view, [&](const AlertDestination& destination) {
-        if (const auto reason = deliveryFailureReason(view, destination); !reason.text.empty())
-            report
-                .add({&destination.prometheus, destination.resolved.servers.front()}, destination.target.location,
-                    reason)
-                .fix = I18n::tr(
-                "Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.");
-        if (!destination.resolved.resolvesToNothing())
-            return;
-        if (isLoopback(parseHostAndPort(destination.target.value).host))
-            report.add({&destination.prometheus}, destination.target.location,
+        const deploy::SourceValue& target = destination.target;
+        if (!destination.resolved.resolvesToNothing()) {
+            if (destination.resolved.reach == AddressReach::Nothing)
+                reportUnreachedDestination(view, destination, report);
+            else if (!view.deployment().isRunning)
+                checkScheme(destination, report);
+        } else if (isLoopback(parseHostAndPort(target.value).host)) {
+            report.add({&destination.prometheus}, target.location,
                 formatMessage(
                     I18n::tr("%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent "
                              "there are lost."),
-                    asSubject(destination.target.value), asSubject(destination.prometheus.name)));
-        else
-            report.add({&destination.prometheus}, destination.target.location,
+                    asSubject(target.value), asSubject(destination.prometheus.name)));
+        } else {
+            report.add({&destination.prometheus}, target.location,
                 formatMessage(
                     I18n::tr("These files contain no server for %1. If it does not exist, alerts sent there are lost."),
-                    asSubject(destination.target.value)));
+                    asSubject(target.value)));
+        }
     });
 }
 
@@ -337,6 +354,16 @@ const LintRule gossipPortAsTarget{
     .breaksLessons = true,
 };
 
+constexpr auto pathPrefixMissingAdvice = std::to_array<SyntaxAdvice>({
+    {deploy::ServerSyntax::Operator,
+        I18n::trNoop(
+            "In the spec of the %1 resource, set pathPrefix below alerting.alertmanagers to the routePrefix of "
+            "the Alertmanagers.")},
+    {deploy::ServerSyntax::StackChart,
+        I18n::trNoop("In the chart's values, set pathPrefix below alertingEndpoints to the routePrefix of the "
+                     "Alertmanagers.")},
+});
+
 const LintRule pathPrefixMissing{
     .id = "path-prefix-missing",
     .severity = Severity::Error,
@@ -350,12 +377,16 @@ const LintRule pathPrefixMissing{
     .requirements = RuleRequirements({needs::complete(needs::alertingSection),
         needs::complete(needs::alertmanager(deploy::ServerAspect::Flags, needs::pathFlags))}),
     .check = checkPathPrefixMissing,
+    .syntaxAdvice = pathPrefixMissingAdvice,
 };
 
 const LintRule alertmanagerUnknown{
     .id = "alertmanager-unknown",
     .severity = Severity::Error,
-    .description = "Prometheus sends its alerts to an address that does not exist in this deployment.",
+    .description =
+        "Prometheus sends its alerts to an address at which it reaches no Alertmanager: a wrong name or port, "
+        "a published port behind a container's name, a server that listens only on loopback, or a Service "
+        "that selects no pod.",
     .consequence =
         "Alerts sent there are dropped. If it is the only address, nobody is ever notified, and the status page "
         "of Prometheus looks normal.",

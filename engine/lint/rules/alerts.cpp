@@ -174,7 +174,7 @@ void checkRangeTooShort(const DeploymentView& view, RuleReporter& report)
                 const auto& selector = *range->selector->as<promql::VectorSelector>();
                 const Duration interval = std::max(shortest, scrapeIntervalOf(view, setup, selector));
                 const Duration length = std::chrono::milliseconds{range->range};
-                if (length < interval && selector.name.find(':') == std::string::npos) // not a recorded series
+                if (length <= interval && selector.name.find(':') == std::string::npos) // not a recorded series
                     report.add({server}, alert.expression.location,
                         formatText(I18n::tr("%1 needs two samples within %2, but the scrape interval is %3."),
                             {alert.name.value, formatDuration(length), formatDuration(interval)}));
@@ -183,8 +183,16 @@ void checkRangeTooShort(const DeploymentView& view, RuleReporter& report)
     }
 }
 
-/// Reports `alert` if its `for` is shorter than two scrape intervals, so that a single scrape can make it fire. A
-/// missing or zero `for` is reported only if the alert tests for down targets.
+/// Returns the time from the first evaluation that finds the alert's condition true to the one at which it fires.
+Duration pendingTimeOf(const deploy::PrometheusSetup& setup, const deploy::AlertRule& alert)
+{
+    const Duration hold = alert.forDuration.value_or(Duration{});
+    const Duration step = alert.groupInterval.value_or(setup.evaluationInterval);
+    return step > Duration{} ? (hold + step - Duration{1}) / step * step : hold;
+}
+
+/// Reports `alert` if it fires before the next scrape replaces the sample that made it pending. A missing or zero `for`
+/// is reported only if the alert tests for down targets.
 void checkForDuration(const DeploymentView& view, const deploy::DeployedServer& server, const deploy::AlertRule& alert,
     RuleReporter& report)
 {
@@ -202,7 +210,7 @@ void checkForDuration(const DeploymentView& view, const deploy::DeployedServer& 
     const bool isAboutUp = findTargetDownSelector(*expression) != nullptr;
     const Duration forDuration = alert.forDuration.value_or(Duration{});
     const bool hasForKey = alert.forLocation.line > 0;
-    if (interval == Duration{} || forDuration >= 2 * interval || (hasForKey && !alert.forDuration) ||
+    if (interval == Duration{} || pendingTimeOf(setup, alert) >= interval || (hasForKey && !alert.forDuration) ||
         (forDuration == Duration{} && !isAboutUp))
         return;
     const auto text = isAboutUp
@@ -296,6 +304,14 @@ void checkRulesNotLoaded(const DeploymentView& view, RuleReporter& report)
             report.add({server}, ignored.key.location,
                 formatText(I18n::tr("No Prometheus selects the PrometheusRule %1, so its alerts never fire."),
                     {ignored.key.value}));
+    for (const deploy::IgnoredSetting& ignored : deployment.ignoredSettings)
+        if (ignored.reason == deploy::IgnoredSetting::Reason::RuleListBesideMap)
+            report
+                .add(ignored.key.location,
+                    I18n::tr(
+                        "The chart ignores additionalPrometheusRules beside additionalPrometheusRulesMap, so these "
+                        "alerts never fire."))
+                .fix = I18n::tr("Move these rules into additionalPrometheusRulesMap.");
     std::set<std::string> loadedAlerts;
     for (const deploy::DeployedServer* server : distinctPrometheusServers(view))
         for (const deploy::AlertRule& alert : server->prometheus->alerts)
@@ -354,7 +370,7 @@ const LintRule forShorterThanAScrape{
     .id = "for-shorter-than-a-scrape",
     .severity = Severity::Warning,
     .description =
-        "A single missed scrape can make an alert fire. Its `for` is shorter than two scrape intervals, or it "
+        "A single missed scrape can make an alert fire. Its `for` ends before the next scrape, or it "
         "checks up and has no `for` at all. The rule also reports targets that are scraped less often than every "
         "two minutes, because queries only look back five minutes.",
     .consequence = "If one of the two servers misses a single scrape, the alert fires and resolves again.",
@@ -419,9 +435,9 @@ const LintRule valueInLabel{
 const LintRule rangeTooShort{
     .id = "range-too-short",
     .severity = Severity::Warning,
-    .description = "An alert uses a function that needs two samples, such as rate(), on a range that is shorter than "
+    .description = "An alert uses a function that needs two samples, such as rate(), on a range that is no longer than "
                    "the scrape interval of its series.",
-    .consequence = "The range never holds two samples, so the function has no result.",
+    .consequence = "The range hardly ever holds two samples, so the function has no result.",
     .fix = I18n::trNoop("Use a range of at least four scrape intervals."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/querying/functions/#rate",
     .requirements = RuleRequirements({needs::prometheusYml, needs::ruleFiles}),

@@ -5,6 +5,7 @@
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 #include <set>
@@ -73,7 +74,9 @@ GossipConnectivity analyzeGossipConnectivity(
             out.isKnown = out.isKnown && resolved.isKnown && !isLoadBalanced;
             bool isFound = false;
             for (const deploy::DeployedServer* other : resolved.servers) {
-                if ((resolved.port != 0 && resolved.port != gossipPortOf(*other)) ||
+                const bool isClosed = resolved.reach == AddressReach::Nothing &&
+                    !(assumePortsOpen && resolved.obstacle == AddressObstacle::PortNotPublished);
+                if ((resolved.port != 0 && resolved.port != gossipPortOf(*other)) || isClosed ||
                     !(assumePortsOpen || isGossipPortOpen(*member, *other)))
                     continue;
                 isFound = true;
@@ -131,13 +134,76 @@ const deploy::DeployedServer* findPodBlockedByPolicy(const DeploymentView& view,
     return found == group.servers.end() ? nullptr : *found;
 }
 
+/// Returns the gossip socket of `server` if it is bound to a loopback address that `peer` does not share.
+std::optional<ServerSocket> findSocketHiddenFrom(
+    const deploy::DeployedServer& server, const deploy::DeployedServer& peer)
+{
+    auto socket = findGossipSocket(server);
+    return socket && isLoopback(socket->host) && &server != &peer && !shareMachineNetwork(server, peer) ? socket
+                                                                                                        : std::nullopt;
+}
+
+void reportGossipOnLoopback(const DeploymentView& view, const std::vector<const deploy::DeployedServer*>& servers,
+    const ServerSocket& socket, const std::string& peer, RuleReporter& report)
+{
+    CheckFinding& finding = report.add(servers, socket.location,
+        formatMessage(I18n::tr("%1 listens for gossip only on %2, which %3 cannot reach. Each of them sends every "
+                               "notification."),
+            asSubject(servers.front()->name), socket.host, asSubject(peer)));
+    finding.fix = I18n::tr("Let the server listen on an address that the sender can reach, such as 0.0.0.0.");
+    finding.repair = view.files().replace(
+        socket.location, "--cluster.listen-address=" + socket.host, "--cluster.listen-address=0.0.0.0");
+}
+
+/// Reports each container that gossips only on its own loopback, and has a peer outside the files.
+void checkLoopbackGossipToUnknownPeer(const DeploymentView& view, RuleReporter& report)
+{
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        const auto socket = findGossipSocket(server);
+        if (!socket || !isLoopback(socket->host) || !hasOwnNetwork(server) || view.deployment().isLab)
+            continue;
+        for (const deploy::SourceValue* peer : server.flagsNamed("cluster.peer"))
+            if (peer->known && !isLoopback(parseHostAndPort(peer->value).host) &&
+                !view.resolveAddress(server, *peer, deploy::ServerKind::Alertmanager).isKnown)
+                reportGossipOnLoopback(view, {&server}, *socket, peer->value, report);
+    }
+}
+
+/// Reports the members that gossip only on loopback. Such a member can join a peer, but that peer never gets an answer
+/// to its probes. Returns true if there is one.
+bool checkGossipOnLoopback(const DeploymentView& view, const ReplicaGroup& group, RuleReporter& report)
+{
+    bool isFound = false;
+    const auto check = [&](const deploy::DeployedServer& server, const deploy::DeployedServer& peer) {
+        const auto socket = findSocketHiddenFrom(server, peer);
+        if (!socket)
+            return;
+        isFound = true;
+        reportGossipOnLoopback(view, {&server, &peer}, *socket, peer.name, report);
+    };
+    if (view.deployment().isLab || view.deployment().isRunning)
+        return false;
+    for (const deploy::DeployedServer* member : group.servers)
+        for (const deploy::SourceValue* peer : member->flagsNamed("cluster.peer"))
+            if (!isLoopback(parseHostAndPort(peer->value).host))
+                for (const auto* other :
+                    view.resolveAddress(*member, *peer, deploy::ServerKind::Alertmanager).servers) {
+                    check(*other, *member);
+                    check(*member, *other);
+                }
+    return isFound;
+}
+
 void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
 {
     checkGossipPortUnpublished(view, report);
+    checkLoopbackGossipToUnknownPeer(view, report);
     for (const ReplicaGroup& group : view.groups()) {
         if (!isAlertmanagerCluster(group) ||
             std::ranges::any_of(
                 group.servers, [](const deploy::DeployedServer* member) { return isGossipOff(*member); }))
+            continue;
+        if (checkGossipOnLoopback(view, group, report))
             continue;
         const GossipConnectivity connectivity = analyzeGossipConnectivity(view, group);
         if (!connectivity.isKnown || connectivity.partitions.size() < 2)
@@ -174,7 +240,8 @@ void checkClusterNotConnected(const DeploymentView& view, RuleReporter& report)
         CheckFinding& finding = report.add(group.servers, unreachable.peer->location,
             formatMessage(I18n::tr("%1 %3 finds no peer at %2."), message, asSubject(unreachable.peer->value),
                 asSubject(unreachable.member->name)));
-        finding.fix = fix;
+        const std::string advice = adviceForObstacle(unreachable.peer->value, unreachable.resolved);
+        finding.fix = advice.empty() ? fix : advice;
         if (!unreachable.resolved.servers.empty() &&
             isGossipPortOpen(*unreachable.member, *unreachable.resolved.servers.front())) {
             const auto host = unreachable.peer->value.substr(0, unreachable.peer->value.rfind(':'));
@@ -272,8 +339,9 @@ const LintRule clusterNotConnected{
     .severity = Severity::Error,
     .description =
         "The Alertmanagers are not all connected with each other, directly or through another one. The flag is "
-        "--cluster.peer. A peer counts as missing if its name or port is wrong, or if its port is closed. Port 6783 "
-        "was the default before 0.15. If peers run on other machines, the gossip port also has to be published.",
+        "--cluster.peer. A peer counts as missing if its name or port is wrong, if its port is closed, or if it "
+        "listens only on loopback. Port 6783 was the default before 0.15. If peers run on other machines, the gossip "
+        "port also has to be published.",
     .consequence =
         "Each Alertmanager is a cluster of its own. Every notification arrives once from each of them, at the "
         "same moment.",

@@ -1,10 +1,9 @@
 // Lint rules for the heartbeat (dead man's switch): an alert that always fires, so that its absence reveals a
 // monitoring failure.
 
-#include "prometheus/rules/heartbeat.h"
-
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "lint/heartbeats.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 
@@ -14,20 +13,21 @@ namespace halab::lint {
 
 namespace {
 
-bool alwaysFires(const DeploymentView& view, const deploy::AlertRule& alert)
+const deploy::AlertRule* findHeartbeatRule(const DeploymentView& view, const deploy::PrometheusSetup& setup)
 {
-    return prometheus::isHeartbeatRule(alert.name.value, view.expressionOf(alert));
+    const auto found = std::ranges::find_if(
+        setup.alerts, [&](const deploy::AlertRule& alert) { return isHeartbeatOf(setup, view.expressionOf(alert)); });
+    return found == setup.alerts.end() ? nullptr : &*found;
 }
 
 void checkHeartbeatMissing(const DeploymentView& view, RuleReporter& report)
 {
-    const auto isHeartbeat = [&](const deploy::AlertRule& alert) { return alwaysFires(view, alert); };
     const deploy::PrometheusSetup* first = nullptr;
     for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         const deploy::PrometheusSetup& setup = *server.prometheus;
-        if (!areAllRulesLoaded(setup) || std::ranges::any_of(setup.alerts, isHeartbeat))
+        if (!areAllRulesLoaded(setup) || findHeartbeatRule(view, setup) != nullptr)
             return;
         if (first == nullptr && maySendAlerts(setup))
             first = &setup;
@@ -103,9 +103,8 @@ void checkHeartbeatMuted(const DeploymentView& view, RuleReporter& report)
     for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
-        const auto alert = std::ranges::find_if(
-            server.prometheus->alerts, [&](const deploy::AlertRule& rule) { return alwaysFires(view, rule); });
-        if (alert == server.prometheus->alerts.end())
+        const deploy::AlertRule* alert = findHeartbeatRule(view, *server.prometheus);
+        if (alert == nullptr)
             continue;
         for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             for (const auto* targets : {&entry.targets.staticTargets, &entry.targets.dnsTargets})

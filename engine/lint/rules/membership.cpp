@@ -5,6 +5,7 @@
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 #include <functional>
@@ -93,9 +94,7 @@ enum class AdvertiseAddressProblem { None, WildcardAddress, Loopback, WebPort, N
 bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group, const deploy::DeployedServer& member)
 {
     const auto sharesLoopback = [&](const deploy::DeployedServer* other) {
-        const bool isSameMachine = !member.machine.empty() && member.machine == other->machine;
-        return isSameMachine && (!isContainer(member) || isOnHostNetwork(member)) &&
-            (!isContainer(*other) || isOnHostNetwork(*other));
+        return shareMachineNetwork(member, *other);
     };
     if (view.deployment().isLab)
         return false; // each lab node has its own address, and all run on one machine

@@ -5,6 +5,7 @@
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "explain/shared_advice.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
@@ -240,7 +241,7 @@ void checkPeerWaitExceedsGroupInterval(const DeploymentView& view, RuleReporter&
                     CheckFinding& finding = report.add(route.groupIntervalLocation,
                         formatText(
                             I18n::tr("The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications "
-                                     "may arrive in the wrong order."),
+                                     "may arrive twice or in the wrong order."),
                             {std::to_string(count), formatDuration(wait), interval}));
                     if (wait < std::chrono::minutes{5})
                         finding.repair = view.files().replace(route.groupIntervalLocation, interval, "5m");
@@ -322,9 +323,10 @@ const LintRule peerWaitExceedsGroupInterval{
     .description =
         "The last Alertmanager of a cluster waits as long as the group_interval of a route, or longer. It waits "
         "one peer timeout for each Alertmanager before it.",
-    .consequence = "The first Alertmanager flushes the group again while the last one is still waiting. A firing "
-                   "notification can then arrive after the resolved one.",
-    .fix = I18n::trNoop("Use a longer group_interval."),
+    .consequence =
+        "The first Alertmanager flushes the group again while the last one is still waiting. Both can "
+        "then send a reminder at the same moment, and a firing notification can arrive after the resolved one.",
+    .fix = explain::advice::lengthenGroupInterval,
     .evidence = "AM#2033 AM#3283 AM#4008 https://github.com/grafana/alerting/pull/417",
     .requirements = RuleRequirements({needs::alertmanagerCluster, needs::alertmanagerYml,
         needs::alertmanager(deploy::ServerAspect::Flags, "cluster.peer-timeout")}),

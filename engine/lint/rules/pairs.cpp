@@ -319,7 +319,7 @@ public:
             std::ranges::any_of(m_scrapersByUnresolvedPort, [&](const auto& entry) {
                 const auto& [kindAndPort, scrapers] = entry;
                 return kindAndPort.first == server.kind && scrapers.containsOtherThan(server) &&
-                    DeploymentView::mayReferTo({.servers = {}, .port = kindAndPort.second, .isKnown = false}, server);
+                    ResolvedAddress{.port = kindAndPort.second, .isKnown = false}.mayReferTo(server);
             });
         return mayBeScraped ? deploy::Tristate::Unknown : deploy::Tristate::No;
     }
@@ -439,7 +439,7 @@ std::vector<ScrapePath> findScrapePaths(
     for (const deploy::ScrapeJob& job : scraper.prometheus->jobs) {
         for (const deploy::SourceValue& target : job.targets.staticTargets)
             if (const ResolvedAddress reach = view.resolveAddress(scraper, target, server.kind);
-                reach.includes(server) || DeploymentView::mayReferTo(reach, server))
+                reach.includes(server) || reach.mayReferTo(server))
                 out.push_back({&job, &target, reach.includes(server)});
         if (!job.targets.discoveryKeys.empty())
             out.push_back({&job, nullptr, false});

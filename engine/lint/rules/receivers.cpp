@@ -1,11 +1,13 @@
-// Lint rules for notifications that reach nobody.
+// Lint rules for notifications that reach nobody, or the same people twice.
 
 #include "base/i18n.h"
 #include "base/url.h"
+#include "explain/shared_advice.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
+#include <map>
 
 namespace halab::lint {
 
@@ -77,7 +79,46 @@ void checkNobodyIsNotified(const DeploymentView& view, RuleReporter& report)
     }
 }
 
+/// Returns true if `text` has a value that stands for a secret, so that equal texts may hide different values.
+bool hidesValue(const std::string& text)
+{
+    return text.find('<') != std::string::npos || text.find("REPLACE-ME") != std::string::npos;
+}
+
+void checkRepeatedIntegration(const DeploymentView& view, RuleReporter& report)
+{
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        if (!server.alertmanager)
+            continue;
+        for (const deploy::DeployedReceiver& receiver : server.alertmanager->receivers) {
+            std::map<std::pair<std::string, std::string>, std::vector<SourceLocation>> locationsByDestination;
+            for (const deploy::DeployedIntegration& integration : receiver.integrations)
+                if (!hidesValue(integration.destination))
+                    locationsByDestination[{integration.type, integration.destination}].push_back(integration.location);
+            for (const auto& [destination, locations] : locationsByDestination)
+                if (locations.size() > 1)
+                    report.add({&server}, locations[1],
+                        formatText(
+                            I18n::tr("The receiver %1 has %2 entries below %3_configs with the same destination. "
+                                     "Each of them sends every notification."),
+                            {receiver.name.value, std::to_string(locations.size()), destination.first}));
+        }
+    }
+}
+
 } // namespace
+
+const LintRule repeatedIntegration{
+    .id = "two-integrations",
+    .severity = Severity::Warning,
+    .description = "A receiver has several integrations of one kind with the same destination. A dash before each key "
+                   "has this effect, because each dash starts a new integration.",
+    .consequence = "Every notification arrives once for each of them.",
+    .fix = explain::advice::mergeIntegrations,
+    .evidence = "https://prometheus.io/docs/alerting/latest/configuration/#receiver",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
+    .check = checkRepeatedIntegration,
+};
 
 const LintRule leftoverLabReceiver{
     .id = "lab-receiver-left",

@@ -2,6 +2,7 @@
 // alerts are lost.
 
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "deploy/setups.h"
 #include "lint/finding_message.h"
 #include "lint/releases.h"
@@ -9,23 +10,61 @@
 #include "lint/server_facts.h"
 
 #include <algorithm>
+#include <map>
 
 namespace halab::lint {
 
 namespace {
 
+/// Collects why servers do not start. Servers with the same reason at the same place share one finding.
+class StartFailures {
+public:
+    /// `reason` continues the sentence "… does not start, because".
+    void add(
+        const deploy::DeployedServer& server, const SourceLocation& location, std::string reason, std::string fix = {})
+    {
+        auto& failure = m_failures.try_emplace(location, Failure{std::move(reason), std::move(fix)}).first->second;
+        if (!containsValue(failure.servers, &server))
+            failure.servers.push_back(&server);
+    }
+
+    void report(RuleReporter& reporter) const
+    {
+        for (const auto& [location, failure] : m_failures) {
+            FindingMessage names(formatServerNames(failure.servers));
+            for (const deploy::DeployedServer* server : failure.servers)
+                names.subjects.push_back(server->name);
+            CheckFinding& finding = reporter.add(failure.servers, location,
+                formatMessage(failure.servers.size() == 1 ? I18n::tr("%1 does not start, because %2")
+                                                          : I18n::tr("%1 do not start, because %2"),
+                    names, failure.reason));
+            if (!failure.fix.empty())
+                finding.fix = failure.fix;
+        }
+    }
+
+private:
+    struct Failure {
+        std::string reason, fix;
+        std::vector<const deploy::DeployedServer*> servers = {};
+    };
+
+    std::map<SourceLocation, Failure> m_failures;
+};
+
 void checkFlagRejected(const DeploymentView& view, RuleReporter& report)
 {
+    StartFailures failures;
     for (const deploy::DeployedServer& server : view.deployment().servers)
         for (const deploy::ServerFlag& flag : server.flags)
             if (const auto reason = flagRejectionReason(server, flag); !reason.empty())
-                report.add({&server}, flag.value.location,
-                    formatMessage(I18n::tr("%1 does not start, because %2 refuses the flag %3. %4"),
-                        asSubject(server.name), releaseName(server), (flag.hasOneDash ? "-" : "--") + flag.name,
-                        reason));
+                failures.add(server, flag.value.location,
+                    formatText(I18n::tr("%1 refuses the flag %2. %3", "after “because”"),
+                        {releaseName(server), (flag.hasOneDash ? "-" : "--") + flag.name, reason}));
+    failures.report(report);
 }
 
-void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
+void reportFileRejection(const FileRejection& rejection, StartFailures& failures, RuleReporter& report)
 {
     using Uncertainty = FileRejection::Uncertainty;
     const deploy::DeployedServer& server = *rejection.server;
@@ -53,37 +92,43 @@ void reportFileRejection(const FileRejection& rejection, RuleReporter& report)
         add(formatMessage(I18n::tr("%1 gets none of the rules of this resource, because %2 refuses them: %3"),
             asSubject(server.name), release, rejection.message));
     } else {
-        CheckFinding& finding =
-            add(formatMessage(I18n::tr("%1 does not start, because %2 refuses its configuration: %3"),
-                asSubject(server.name), release, rejection.message));
-        if (server.isOperatorManaged && rejection.message.starts_with("undefined receiver \"null\""))
-            finding.fix = I18n::tr("Add a receiver with name: \"null\". Helm replaces the chart's list of receivers, "
-                                   "but keeps its route for Watchdog.");
+        const bool lacksNullReceiver =
+            server.isOperatorManaged && rejection.message.starts_with("undefined receiver \"null\"");
+        failures.add(server, rejection.location,
+            formatText(I18n::tr("%1 refuses the configuration: %2", "after “because”"), {release, rejection.message}),
+            lacksNullReceiver ? I18n::tr("Add a receiver with name: \"null\". Helm replaces the chart's list of "
+                                         "receivers, but keeps its route for Watchdog.")
+                              : std::string());
+        for (const deploy::DeployedServer* other : rejection.otherServers)
+            failures.add(*other, rejection.location, {});
     }
 }
 
 void checkConfigKeyRejected(const DeploymentView& view, RuleReporter& report)
 {
+    StartFailures failures;
     for (const deploy::DeployedServer& server : view.deployment().servers)
         if (const deploy::ServerFile* file =
                 server.kind == deploy::ServerKind::Other ? nullptr : deploy::configurationFile(server))
             for (const UnsupportedKey& unsupported : findUnsupportedIntegrations(server, file->document))
-                report.add({&server}, unsupported.key.location,
-                    formatMessage(I18n::tr("%1 does not start, because %2 refuses the key %3. %4"),
-                        asSubject(server.name), releaseName(server), unsupported.key.value,
-                        formatText(I18n::tr("It was added in %1."), {unsupported.addedInRelease})));
+                failures.add(server, unsupported.key.location,
+                    formatText(I18n::tr("%1 refuses the key %2. It was added in %3.", "after “because”"),
+                        {releaseName(server), unsupported.key.value, unsupported.addedInRelease}));
     for (const FileRejection& rejection : view.fileRejections())
         if (rejection.isKeyError)
-            reportFileRejection(rejection, report);
+            reportFileRejection(rejection, failures, report);
+    failures.report(report);
 }
 
 void checkFileRejected(const DeploymentView& view, RuleReporter& report)
 {
+    StartFailures failures;
     for (const FileRejection& rejection : view.fileRejections()) {
         const bool hasOwnRule = rejection.message.ends_with("but got v1") && releaseOf(*rejection.server);
         if (!rejection.isKeyError && !hasOwnRule)
-            reportFileRejection(rejection, report);
+            reportFileRejection(rejection, failures, report);
     }
+    failures.report(report);
 }
 
 constexpr deploy::Version apiV1RemovedIn{.major = 0, .minor = 27}, apiV2AddedIn{.major = 0, .minor = 16};
@@ -135,7 +180,7 @@ const LintRule flagRejected{
     .consequence =
         "The program ends at once with the error \"unknown long flag\", and the container restarts for ever.",
     .isMeasured = true,
-    .fix = I18n::trNoop("Remove the flag, or run a release that knows it."),
+    .fix = I18n::trNoop("Correct the flag or its value, remove it, or run a release that accepts it."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/migration/ "
                 "https://github.com/prometheus/alertmanager/releases",
     .requirements =

@@ -9,6 +9,7 @@
 #include "deploy/yaml_values.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 #include <set>
@@ -52,7 +53,7 @@ void checkTemplateUndefined(const DeploymentView& view, RuleReporter& report)
 void checkReceiverOnLocalhost(const DeploymentView& view, RuleReporter& report)
 {
     for (const deploy::DeployedServer& server : view.deployment().servers) {
-        if (!server.alertmanager || view.deployment().isRunning || !isContainer(server) || isOnHostNetwork(server))
+        if (!server.alertmanager || view.deployment().isRunning || !hasOwnNetwork(server))
             continue;
         for (const deploy::DeployedReceiver& receiver : server.alertmanager->receivers)
             for (const deploy::DeployedIntegration& integration : receiver.integrations)
@@ -125,9 +126,7 @@ const deploy::DeployedServer* findServerAt(
 {
     const auto reach = view.resolveAddress(
         from, {.value = host + ":" + std::to_string(port), .location = {}}, deploy::ServerKind::Other);
-    const auto* server = reach.isKnown && reach.servers.size() == 1 ? reach.servers.front() : nullptr;
-    return server != nullptr && server->kind != deploy::ServerKind::Other && reach.port == webPortOf(*server) ? server
-                                                                                                              : nullptr;
+    return reach.reach == AddressReach::WebSocket && reach.servers.size() == 1 ? reach.servers.front() : nullptr;
 }
 
 std::vector<deploy::SourceValue> findUndefinedTemplates(const deploy::DeployedServer& alertmanager)

@@ -5,6 +5,7 @@
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "lint/sockets.h"
 
 #include <algorithm>
 
@@ -46,7 +47,7 @@ std::string exposedWebAddress(const deploy::DeployedServer& server)
         if (mapping.port == port && mapping.tcp && !isLoopback(mapping.address))
             return (mapping.address.empty() ? I18n::tr("port ") : mapping.address + ":") +
                 std::to_string(mapping.hostPort == 0 ? port : mapping.hostPort);
-    if (isContainer(server) && !isOnHostNetwork(server))
+    if (hasOwnNetwork(server))
         return {};
     const deploy::SourceValue* flagValue = server.flag("web.listen-address");
     const std::string host = flagValue == nullptr ? std::string() : parseHostAndPort(flagValue->value).host;

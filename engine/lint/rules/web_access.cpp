@@ -1,15 +1,12 @@
 #include "lint/rules/web_access.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_values.h"
 #include "host/web/bcrypt.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
-
-#include <algorithm>
 
 namespace halab::lint {
 
@@ -50,18 +47,20 @@ deploy::Tristate hasValidLogin(const yaml::Node& client, const yaml::Node& users
     return web::matchesBcrypt(hash->scalar, password) ? deploy::Tristate::Yes : deploy::Tristate::No;
 }
 
-/// Returns true if `entry` addresses `to` by a name that resolves only on Docker networks which `from` is not on.
-bool isNamedOnOtherNetwork(
-    const deploy::DeployedServer& from, const deploy::AlertmanagerTargets& entry, const deploy::DeployedServer& to)
+void checkAlertTarget(const DeploymentView& view, const deploy::DeployedServer& from,
+    const deploy::AlertmanagerTargets& entry, const deploy::SourceValue& target, RuleReporter& report)
 {
-    const auto isShared = [&](const std::string& network) { return from.dockerNetworks.contains(network); };
-    const auto isServiceName = [&](const deploy::SourceValue& target) {
-        const std::string host = parseHostAndPort(target.value).host;
-        return host.find('.') == std::string::npos && containsValue(to.names, host);
-    };
-    return from.site == to.site && from.machine == to.machine && !from.dockerNetworks.empty() &&
-        !to.dockerNetworks.empty() && std::ranges::none_of(to.dockerNetworks, isShared) &&
-        std::ranges::any_of(entry.targets.staticTargets, isServiceName);
+    const ResolvedAddress resolved = view.resolveAddress(from, target, deploy::ServerKind::Alertmanager);
+    for (const deploy::DeployedServer* to : resolved.servers) {
+        if (resolved.obstacle == AddressObstacle::OtherNetwork)
+            report
+                .add({&from, to}, to->location,
+                    formatMessage(I18n::tr("%1 and %2 share no network, so the alerts cannot be delivered."),
+                        asSubject(from.name), asSubject(to->name)))
+                .fix = adviceForObstacle(target.value, resolved);
+        else if (const auto access = checkAlertAccess(from, entry, *to); access.isAccepted == deploy::Tristate::No)
+            report.add({&from, to}, access.location, access.problem).fix = access.fix;
+    }
 }
 
 void checkAlertsNotAccepted(const DeploymentView& view, RuleReporter& report)
@@ -74,11 +73,7 @@ void checkAlertsNotAccepted(const DeploymentView& view, RuleReporter& report)
                 report.add({&from}, entry.location, entry.discoveryProblem);
             for (const auto* targets : {&entry.targets.staticTargets, &entry.targets.dnsTargets})
                 for (const deploy::SourceValue& target : *targets)
-                    for (const deploy::DeployedServer* to :
-                        view.resolveAddress(from, target, deploy::ServerKind::Alertmanager).servers)
-                        if (const auto access = checkAlertAccess(from, entry, *to);
-                            access.isAccepted == deploy::Tristate::No)
-                            report.add({&from, to}, access.location, access.problem).fix = access.fix;
+                    checkAlertTarget(view, from, entry, target, report);
         }
     }
 }
@@ -97,9 +92,6 @@ AlertAccess checkAlertAccess(
             formatText(I18n::tr("Allow TCP port %1 from the Prometheus pods to the Alertmanager pods."),
                 {std::to_string(webPortOf(to))}),
             policy->second);
-    if (isNamedOnOtherNetwork(from, entry, to))
-        return refuse(I18n::tr("%1 and %2 share no network, so the alerts cannot be delivered."),
-            I18n::tr("Put both services on one network."), to.location);
     if (to.localOnlySetting)
         return refuse(I18n::tr("%2 listens only inside its pod, so %1 cannot reach it."),
             I18n::tr("Remove listenLocal, or add a container that forwards to port 9093."), *to.localOnlySetting);

@@ -275,7 +275,7 @@ std::set<std::string> constantAlertNames(const deploy::Deployment& deployment)
         for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
             const deploy::AlertRule& alert = server.prometheus->alerts[i];
             const auto expression = promql::parseOfAnyRelease(alert.expression.value);
-            if (expression && prometheus::isConstant(*expression) && alert.group != firingRuleGroupName)
+            if (prometheus::isHeartbeat(expression.get()) && alert.group != firingRuleGroupName)
                 out.insert(alert.name.value);
         }
     return out;

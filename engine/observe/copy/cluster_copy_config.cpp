@@ -29,11 +29,11 @@ std::string formatEscapedMapYaml(const std::string& key, const std::map<std::str
     return out.empty() ? out : "    " + key + ":\n" + out;
 }
 
-/// Returns whether the alert's expression is constant, so that its own rule fires it in any lab.
+/// Returns true if the alert's own rule fires it in any lab.
 bool alwaysFires(const AlertFact& alert)
 {
     const auto expression = promql::parseOfAnyRelease(alert.expression);
-    return expression != nullptr && prometheus::isConstant(*expression);
+    return prometheus::isHeartbeat(expression.get());
 }
 
 /// Makes a Slack bot's configuration, as reported by a running Alertmanager, loadable again. Removes the `app_…` and

@@ -2,10 +2,10 @@
 
 #include "base/i18n.h"
 #include "lint/finding_message.h"
+#include "lint/heartbeats.h"
 #include "lint/rule_table.h"
 #include "observe/connection_health.h"
 #include "observe/rules/live_rule.h"
-#include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
 
 #include <algorithm>
@@ -204,12 +204,13 @@ void checkSendsToAllAlertmanagers(const LiveCluster& cluster, RuleReporter& repo
 void checkLostHeartbeat(const LiveCluster& cluster, RuleReporter& report)
 {
     const Duration gracePeriod = alertResendWindow(cluster);
+    const deploy::PrometheusSetup unknownSetup;
     for (const LiveServer& member : cluster.prometheus)
         for (const AlertFact& alert : member.facts.prometheus->alerts) {
             const bool isNew = serverTimeAtPoll(member) - alert.startsAt < gracePeriod;
+            const auto& setup = member.server->prometheus;
             if (alert.state != "firing" || isNew ||
-                !prometheus::isHeartbeatRule(
-                    alert.labels.get("alertname"), promql::parseOfAnyRelease(alert.expression).get()))
+                !lint::isHeartbeatOf(setup ? *setup : unknownSetup, promql::parseOfAnyRelease(alert.expression).get()))
                 continue;
             const auto mayHaveHeartbeat = [&](const LiveServer& candidate) {
                 const auto& alerts = candidate.facts.alertmanager->alerts;

@@ -7,9 +7,9 @@
 #include "base/rfc3339.h"
 #include "deploy/yaml_values.h"
 #include "lint/finding_message.h"
+#include "lint/heartbeats.h"
 #include "lint/server_facts.h"
 #include "observe/rules/live_rule.h"
-#include "prometheus/rules/heartbeat.h"
 
 #include <algorithm>
 #include <functional>
@@ -61,14 +61,14 @@ struct PossibleAlerts {
 };
 
 /// Returns the expression of the first alerting rule called `name`, or nullptr.
-const promql::Expr* findExpression(const LiveCluster& cluster, const std::string& name)
+bool isHeartbeatAlert(const LiveCluster& cluster, const std::string& name)
 {
     for (const LiveServer& member : cluster.prometheus)
         if (const auto& setup = member.server->prometheus)
             for (const deploy::AlertRule& rule : setup->alerts)
                 if (rule.name.value == name)
-                    return cluster.view.expressionOf(rule);
-    return nullptr;
+                    return lint::isHeartbeatOf(*setup, cluster.view.expressionOf(rule));
+    return false;
 }
 
 PossibleAlerts predictAlerts(const LiveCluster& cluster)
@@ -78,8 +78,8 @@ PossibleAlerts predictAlerts(const LiveCluster& cluster)
         const auto& setup = member.server->prometheus;
         out.isComplete = out.isComplete && setup && setup->areRulesKnown;
         for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i)
-            if (auto labels = predictAlertLabels(*member.server, setup->alerts[i]); labels &&
-                !prometheus::isHeartbeatRule(labels->get("alertname"), cluster.view.expressionOf(setup->alerts[i])))
+            if (auto labels = predictAlertLabels(*member.server, setup->alerts[i]);
+                labels && !lint::isHeartbeatOf(*setup, cluster.view.expressionOf(setup->alerts[i])))
                 out.alerts.push_back(std::move(*labels));
     }
     if (out.alerts.empty() || !out.isComplete) {
@@ -225,8 +225,7 @@ void checkBroadInhibitions(const LiveCluster& cluster, const LiveServer& member,
                 .add(member.pageLocation("/#/alerts"),
                     formatMessage(
                         I18n::tr("The alert %1 fires, and inhibits %2 on %3."), name, muted, asSubject(member.name())))
-                .severity =
-                prometheus::isHeartbeatRule(name, findExpression(cluster, name)) ? Severity::Error : Severity::Warning;
+                .severity = isHeartbeatAlert(cluster, name) ? Severity::Error : Severity::Warning;
         }
 }
 

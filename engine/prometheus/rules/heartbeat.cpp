@@ -1,6 +1,7 @@
 #include "prometheus/rules/heartbeat.h"
 
 #include "base/ascii.h"
+#include "promql/engine.h"
 #include "promql/functions.h"
 
 #include <algorithm>
@@ -21,34 +22,96 @@ std::string normalizeAlertName(std::string_view text)
     return out;
 }
 
-/// Returns whether an alert expression looks like a heartbeat, which fires while the system is healthy. The recognized
-/// forms are a plain selector, `… == 1` and `… > 0`. The metric is not examined.
-bool firesWhileHealthy(const promql::Expr& expr)
+/// What the result of an expression depends on.
+struct ExpressionInputs {
+    bool readsUp = false, readsClock = false;
+    bool readsUnavailableData = false; ///< Another metric, or a subquery, whose cost has no useful limit.
+};
+
+void collectInputs(const promql::Expr& expr, ExpressionInputs& out)
 {
-    const auto& inner = promql::unwrapParens(expr);
-    const auto* comparison = inner.as<promql::Binary>();
-    if (comparison == nullptr)
-        return inner.as<promql::VectorSelector>() != nullptr;
-    const auto* number = promql::unwrapParens(*comparison->right).as<promql::NumberLiteral>();
-    return number != nullptr &&
-        ((comparison->op == promql::Token::EqualEqual && number->value == 1) ||
-            (comparison->op == promql::Token::Greater && number->value == 0));
+    constexpr int heightMax = 100;
+    if (expr.height > heightMax || expr.as<promql::Subquery>() != nullptr) {
+        out.readsUnavailableData = true;
+        return;
+    }
+    if (const auto* range = expr.as<promql::MatrixSelector>())
+        return collectInputs(*range->selector, out);
+    if (const auto* selector = expr.as<promql::VectorSelector>())
+        (selector->name == "up" ? out.readsUp : out.readsUnavailableData) = true;
+    if (const auto* call = expr.as<promql::Call>())
+        out.readsClock = out.readsClock || call->arguments.empty() || call->function->name == "timestamp";
+    for (const promql::ExprPtr* child : promql::childrenOf(expr))
+        collectInputs(**child, out);
+}
+
+/// Evenly spaced moments, in milliseconds since the epoch.
+struct EvaluationTimes {
+    std::int64_t start = 0, step = 0, count = 0;
+};
+
+constexpr std::int64_t minuteMs = 60'000, dayMs = 1440 * minuteMs;
+constexpr std::int64_t year2000Ms = 946'684'800'000;
+
+/// Returns the number of `times` at which the most persistent series of the result exists. An error counts as 0.
+std::int64_t countFiringTimes(const promql::Expr& expr, const tsdb::Head& head, const EvaluationTimes& times)
+{
+    const promql::Engine engine({.semantics = promql::Semantics::newest()});
+    const auto result = engine.range(head, expr, times.start, times.start + (times.count - 1) * times.step, times.step);
+    std::int64_t out = 0;
+    for (std::size_t i = 0; result && i < result->size(); ++i)
+        out = std::max<std::int64_t>(out, std::ssize((*result)[i].points));
+    return out;
+}
+
+bool firesAtAllTimes(const promql::Expr& expr)
+{
+    // Each minute of a day, each day of four years, and about each month of a century.
+    constexpr std::array schedules{EvaluationTimes{year2000Ms, minuteMs, 1440},
+        EvaluationTimes{year2000Ms, dayMs, 1461}, EvaluationTimes{year2000Ms, 30 * dayMs, 1218}};
+    const tsdb::Head empty;
+    return std::ranges::all_of(
+        schedules, [&](const EvaluationTimes& times) { return countFiringTimes(expr, empty, times) == times.count; });
+}
+
+/// Returns the number of `times` at which `expr` fires, if `up` of all targets has had `value` for an hour.
+std::int64_t countFiringTimesWithUp(
+    const promql::Expr& expr, std::vector<model::Labels> targets, double value, const EvaluationTimes& times)
+{
+    tsdb::Head head;
+    for (model::Labels& labels : targets)
+        labels.set("__name__", "up");
+    for (std::int64_t t = times.start - 60 * minuteMs; t < times.start + times.count * times.step; t += minuteMs) {
+        tsdb::Appender appender(head);
+        for (const model::Labels& labels : targets)
+            appender.append(0, labels, t, value);
+        (void)appender.commit(); // a head without a log cannot fail
+    }
+    return countFiringTimes(expr, head, times);
 }
 
 } // namespace
 
-bool isConstant(const promql::Expr& expr)
+bool isHeartbeat(const promql::Expr* expr, const TargetLabelSource& targets)
 {
-    if (expr.as<promql::VectorSelector>() != nullptr || expr.as<promql::MatrixSelector>() != nullptr)
+    ExpressionInputs inputs{.readsUnavailableData = expr == nullptr};
+    if (expr != nullptr)
+        collectInputs(*expr, inputs);
+    if (inputs.readsUnavailableData || (inputs.readsUp && (inputs.readsClock || !targets)))
         return false;
-    if (const auto* call = expr.as<promql::Call>()) {
-        constexpr std::array<std::string_view, 8> calendarFunctions{
-            "hour", "minute", "month", "year", "day_of_month", "day_of_week", "day_of_year", "days_in_month"};
-        if (std::ranges::find(calendarFunctions, call->function->name) != calendarFunctions.end())
-            return false;
-    }
-    return std::ranges::all_of(
-        promql::childrenOf(expr), [](const promql::ExprPtr* child) { return isConstant(**child); });
+    if (inputs.readsClock)
+        return firesAtAllTimes(*expr);
+    constexpr EvaluationTimes once{year2000Ms, minuteMs, 1};
+    const bool firesWithoutData = countFiringTimes(*expr, tsdb::Head(), once) > 0;
+    if (!inputs.readsUp || firesWithoutData)
+        return !inputs.readsUp && firesWithoutData;
+    const auto labels = targets();
+    return countFiringTimesWithUp(*expr, labels, 0, once) == 0 && countFiringTimesWithUp(*expr, labels, 1, once) > 0;
+}
+
+bool hasHeartbeatName(std::string_view alertName)
+{
+    return std::ranges::find(heartbeatNames, normalizeAlertName(alertName)) != heartbeatNames.end();
 }
 
 bool mentionsHeartbeat(std::string_view text)
@@ -56,13 +119,6 @@ bool mentionsHeartbeat(std::string_view text)
     return std::ranges::any_of(heartbeatNames, [normalized = normalizeAlertName(text)](std::string_view name) {
         return normalized.find(name) != std::string::npos;
     });
-}
-
-bool isHeartbeatRule(std::string_view alertName, const promql::Expr* expr)
-{
-    if (expr == nullptr)
-        return std::ranges::find(heartbeatNames, normalizeAlertName(alertName)) != heartbeatNames.end();
-    return isConstant(*expr) || (mentionsHeartbeat(alertName) && firesWhileHealthy(*expr));
 }
 
 } // namespace halab::prometheus

@@ -2,22 +2,28 @@
 
 // Recognizes heartbeat alerts, which always fire so that their absence signals a failure.
 
+#include "model/labels.h"
 #include "promql/ast.h"
 
+#include <functional>
 #include <string_view>
+#include <vector>
 
 namespace halab::prometheus {
 
-/// Returns true if the PromQL expression has neither a series selector nor a calendar function such as hour(). A call
-/// to time() is allowed.
-bool isConstant(const promql::Expr& expr);
+/// Returns the labels of a server's scrape targets. It is called only for an expression that reads `up`.
+using TargetLabelSource = std::function<std::vector<model::Labels>()>;
 
-/// Returns true if `text` contains a typical name of a heartbeat alert, such as "Watchdog". `text` may be a longer name
-/// or a matcher. A match is only a hint, so combine it with other evidence.
+/// Evaluates an alert's expression, and returns true if it fires in a healthy system and keeps firing. The only data is
+/// `up` of the given targets, so an expression that reads another metric is an ordinary alert. So is one that also
+/// fires when those targets are down or gone. Returns false for nullptr.
+bool isHeartbeat(const promql::Expr* expr, const TargetLabelSource& targets = {});
+
+/// Returns true for "Watchdog" or "dead_mans_switch", but not for "HeartbeatMissing". Use it only where no rule is at
+/// hand, and never to decide a verdict or a route.
+bool hasHeartbeatName(std::string_view alertName);
+
+/// Returns true if `text`, such as a longer name or a matcher, contains a typical name of a heartbeat alert.
 bool mentionsHeartbeat(std::string_view text);
-
-/// Guesses whether an alert is meant to fire all the time. Pass the expression of its rule wherever that is known.
-/// Without it, the name decides: "Watchdog" and "dead_mans_switch" are heartbeats, but "HeartbeatMissing" is not.
-bool isHeartbeatRule(std::string_view alertName, const promql::Expr* expr = nullptr);
 
 } // namespace halab::prometheus

@@ -130,8 +130,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("no YAML") << QByteArray("route:\n  receiver: [a\nreceivers: []\n") << "alertmanager.yml:";
-        QTest::newRow("a key that nobody knows")
-            << QByteArray("route: {receiver: a, group_wit: 1s}\nreceivers: [{name: a}]\n") << "group_wit";
+        QTest::newRow("no such receiver")
+            << QByteArray("route: {receiver: pagr}\nreceivers: [{name: pager}]\n") << "pagr";
         QTest::newRow("nothing about alerts") << QByteArray("hello: world\n") << "no file here describes";
     }
 

@@ -241,8 +241,9 @@ private Q_SLOTS:
         QVERIFY(offersUndo("Take alertmanager-2 out of the gossip") && wereMarksCleared);
         QVERIFY(finishesWeakSpots());
         const auto items = weakSpots().list().items();
-        QCOMPARE(items.back().title, QStringLiteral("Without any failure"));
-        Q_EMIT weakSpots().list().watchRequested(std::size_t(items.size() - 1));
+        const auto duplicate = std::ranges::find(items, "Without any failure", &WeakSpotList::Item::title);
+        QVERIFY(duplicate != items.end());
+        Q_EMIT weakSpots().list().watchRequested(std::size_t(duplicate - items.begin()));
         const auto recording = [&] { return m_lab->window().runFiles().page(); };
         QVERIFY(m_student->waitFor([&] { return recording() && recording()->isVisible(); }));
         m_lab->pictures("drawing-watch");

@@ -36,7 +36,7 @@ Result<std::vector<model::Matcher>> parseMatchers(const QString& text)
 /// Nobody wants to silence the heartbeat.
 void addMatcher(QStringList& matchers, const std::string& alert)
 {
-    if (!alert.empty() && !prometheus::isHeartbeatRule(alert) && alert.find_first_of("\"\\") == std::string::npos)
+    if (!alert.empty() && !prometheus::hasHeartbeatName(alert) && alert.find_first_of("\"\\") == std::string::npos)
         matchers << QStringLiteral("alertname=\"%1\"").arg(sanitizeLine(alert));
 }
 

@@ -156,6 +156,7 @@ Status OwnFiles::analyze()
     m_input =
         deploy::readDeployment(deploy::InputFiles{.texts = m_texts, .unread = m_unread, .individualFiles = m_alone});
     m_findings = lint::keepTriedRepairs(m_input, lint::checkDeployment(m_input));
+    convert::keepFindingsOfSelection(m_input, m_findings);
     return {};
 }
 

@@ -44,7 +44,11 @@ void DrillDetailsView::addCause(QList<Block>& blocks, const rootcause::RootCause
             (sanitizeLine(locationText(location)) + u'\n' + sanitizeLine(trimmed(line))).trimmed(), codeRole};
     if (cause.advice.empty())
         return;
-    blocks << Block{tr("What helps"), sectionRole} << Block{sanitizeText(cause.advice)};
+    blocks << Block{cause.isAdviceProven() ? tr("What helps")
+                      : cause.repair       ? tr("What was tried")
+                                           : tr("What may help (not tried)"),
+                  sectionRole}
+           << Block{sanitizeText(cause.advice)};
     if (!cause.repair)
         return;
     for (const auto& lines : cause.repair->changedLines) {
@@ -74,7 +78,7 @@ void DrillDetailsView::showFinding(
             time.toString(time.hour() > 0 ? QStringLiteral("h:mm:ss") : QStringLiteral("mm:ss"))};
     }
     if (finding.isUnavoidable())
-        blocks << Block{tr("No configuration can prevent this"), sectionRole}
+        blocks << Block{tr("This is expected of any pair"), sectionRole}
                << Block{sanitizeText(describeExemption(finding.exemption))};
     else if (const auto* cause = result.causeOf(index))
         addCause(blocks, *cause);

@@ -151,7 +151,7 @@ void DrillPage::showSelection()
     m_buttons->setVisible(!isLimits && !isAlerts && count > 0);
     for (auto* button : {m_watchButton, m_copyLinkButton})
         button->setVisible(finding && m_lastUpdate.scenario);
-    m_fixButton->setVisible(cause != nullptr && cause->repair && cause->repair->isEffective);
+    m_fixButton->setVisible(cause != nullptr && cause->isAdviceProven() && cause->repair->hasEdits());
     m_nextFindingButton->setVisible(count > (finding ? 1 : 0));
     m_nextFindingButton->setText(finding ? tr("Next (%1 of %2)").arg(*finding + 1).arg(count) : tr("First finding"));
 }

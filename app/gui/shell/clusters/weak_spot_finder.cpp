@@ -35,9 +35,12 @@ QString weakSpotMarkText(WeakSpot::Harm harm, const WeakSpot::Place& place)
         return WeakSpotFinder::tr("! failure loses all alerts");
     case WeakSpot::Harm::LosesAlerts:
         return WeakSpotFinder::tr("! failure loses alerts");
-    default:
+    case WeakSpot::Harm::DelaysAlerts:
         return WeakSpotFinder::tr("! failure delays alerts");
+    case WeakSpot::Harm::NotifiesWrongly:
+        break;
     }
+    return WeakSpotFinder::tr("! failure sends wrong notifications");
 }
 
 std::string placeName(const WeakSpot::Place& place)
@@ -120,7 +123,10 @@ void WeakSpotFinder::show(const DrillUpdate& update)
         else if (cause && triedRepairOf(spot))
             item.fix = sanitizeText(cause->advice);
         if (cause && !designFix) {
-            item.text += u' ' + sanitizeText(cause->explanation.text + (item.fix.isEmpty() ? " " + cause->advice : ""));
+            item.text += u' ' + sanitizeText(cause->explanation.text);
+            if (item.fix.isEmpty() && !cause->advice.empty())
+                item.text += u' ' +
+                    (cause->repair ? QStringLiteral("%1") : tr("Not tried: %1")).arg(sanitizeText(cause->advice));
             if (const auto exercise = explain::formatExerciseReference(cause->keyword); !exercise.empty())
                 item.text += u' ' + sanitizeText(exercise);
         }
@@ -146,9 +152,11 @@ void WeakSpotFinder::showStatus()
     if (!m_spots.empty()) {
         heading = sanitizeLine(I18n::tr("%n weak spot|%n weak spots", nullptr, int(m_spots.size())));
         role = "error";
-    } else if (m_update.isFinished && report.isComplete && tried > 0) {
+    } else if (m_update.isFinished && report.isComplete &&
+        report.outcome == drill::DrillReport::Outcome::NothingFound) {
         heading = tr("No weak spot found");
         role = "ok";
+        progress += u' ' + tr("Only the drill tries whether somebody learns of a failure.");
     } else if (m_update.isFinished) {
         heading = tr("This cluster cannot be judged");
         progress = sanitizeText(report.headline) + u' ' + progress;
@@ -161,7 +169,7 @@ void WeakSpotFinder::showStatus()
 const rootcause::DrillRepair* WeakSpotFinder::triedRepairOf(const WeakSpot& spot) const
 {
     const auto* cause = m_update.result.causeOf(spot.findingIndex);
-    return cause && cause->repair && cause->repair->isEffective ? &*cause->repair : nullptr;
+    return cause && cause->isAdviceProven() && cause->repair->hasEdits() ? &*cause->repair : nullptr;
 }
 
 std::optional<lab::DesignEdit> WeakSpotFinder::designFixOf(const WeakSpot& spot) const

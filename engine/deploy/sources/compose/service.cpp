@@ -31,6 +31,8 @@ public:
     {
         if (const auto* image = member("image"))
             m_service.image = interpolate(*image);
+        if (const auto* user = member("user"))
+            m_service.user = interpolate(*user);
         readBuild();
         readPlatformSettings();
         readCommand("entrypoint", m_service.entrypoint);

@@ -42,6 +42,7 @@ struct ComposeService {
     /// Maps each network to the service's aliases and static address on it.
     std::map<std::string, std::vector<std::string>> networks;
     std::string networkMode, containerName, hostName;
+    SourceValue user;
     /// (host name, address) pairs from `extra_hosts` and `links`. The address is empty if unknown.
     std::vector<std::pair<std::string, std::string>> extraHosts;
     std::map<std::string, std::string> labels;

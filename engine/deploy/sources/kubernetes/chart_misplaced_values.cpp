@@ -54,6 +54,20 @@ void fixKeyCase(const std::string& file, Node& values, std::vector<IgnoredSettin
 
 } // namespace
 
+void findIgnoredRuleLists(const HelmRelease& release, std::vector<IgnoredSetting>& ignored)
+{
+    constexpr char listKey[] = "additionalPrometheusRules";
+    const auto hasMap = [](const ValuesLayer& layer) {
+        return isNonEmpty(memberOf(&layer.values, "additionalPrometheusRulesMap"));
+    };
+    for (const ValuesLayer& layer : release.layers)
+        if (isNonEmpty(memberOf(&layer.values, listKey)) && std::ranges::any_of(release.layers, hasMap))
+            ignored.push_back({.reason = IgnoredSetting::Reason::RuleListBesideMap,
+                .key = {.value = listKey,
+                    .location = locationOf(keyNodeOf(layer.values, listKey), layer.document.location.file)},
+                .subject = {}});
+}
+
 void fixMisplacedValues(const std::string& file, Node& values, std::vector<IgnoredSetting>& ignored)
 {
     fixKeyCase(file, values, ignored);

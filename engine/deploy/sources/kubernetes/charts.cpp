@@ -157,6 +157,8 @@ void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vect
         if (isStack)
             fixMisplacedValues(layer.document.location.file, layer.values, ignored);
     }
+    if (isStack)
+        findIgnoredRuleLists(release, ignored);
     cluster.gaps.insert(cluster.gaps.end(), release.gaps.begin(), release.gaps.end());
     addUnemulatedValueGaps(release, cluster);
     if (isStack)

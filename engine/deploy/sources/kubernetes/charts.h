@@ -95,6 +95,8 @@ HelmRelease mergeLayers(const HelmRelease& release, std::string_view path);
 /// Finds Helm values that kube-prometheus-stack ignores, and adds them to `ignored`. To avoid follow-up findings, also
 /// corrects two mistakes in `values`: a spec block in the wrong place, and a key in the wrong letter case.
 void fixMisplacedValues(const std::string& file, yaml::Node& values, std::vector<IgnoredSetting>& ignored);
+/// Adds each additionalPrometheusRules that kube-prometheus-stack ignores, because additionalPrometheusRulesMap is set.
+void findIgnoredRuleLists(const HelmRelease& release, std::vector<IgnoredSetting>& ignored);
 void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);
 void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster);

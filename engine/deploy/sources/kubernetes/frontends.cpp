@@ -78,6 +78,9 @@ void addServiceFrontend(ClusterContext& site, const Manifest& manifest)
     frontend.publishesNotReadyAddresses =
         isTrue(memberOf(spec, "publishNotReadyAddresses")) ? Tristate::Yes : Tristate::No;
     frontend.location = nameLocation(manifest);
+    // A chart's Service is only imitated, and may have more ports.
+    frontend.areServersKnown = backends && site.cluster.isComplete && manifest.document != nullptr;
+    frontend.arePortsKnown = frontend.areServersKnown && !isHeadless && !backends->empty();
     for (const PodGroup* pods : backends.value_or(std::vector<const PodGroup*>{})) {
         for (const auto index : pods->serverIndexes)
             frontend.servers.push_back(site.deployment.servers[index].name);
@@ -85,8 +88,10 @@ void addServiceFrontend(ClusterContext& site, const Manifest& manifest)
             const auto* target = memberOf(&port, "targetPort");
             const auto servicePort = numberOf(memberOf(&port, "port"));
             const auto targetPort = resolvePort(target != nullptr ? target : memberOf(&port, "port"), *pods);
-            if (!servicePort || targetPort == 0)
+            if (!servicePort || targetPort == 0) {
+                frontend.arePortsKnown = false;
                 continue;
+            }
             if (!isHeadless)
                 frontend.ports[static_cast<std::uint16_t>(*servicePort)] = targetPort;
             const bool isUdp = memberText(&port, "protocol") == "UDP";
@@ -151,7 +156,8 @@ void addIngressBackend(ClusterContext& site, const Manifest& ingress, const yaml
         .hasSessionAffinity = hasStickySessions(ingress),
         .servers = service->servers,
         .ports = {},
-        .location = hasHost ? locationOf(*host, ingress.location.file) : nameLocation(ingress)};
+        .location = hasHost ? locationOf(*host, ingress.location.file) : nameLocation(ingress),
+        .isProxy = true};
     if (targetPort != service->ports.end())
         frontend.ports = {{http, targetPort->second}, {https, targetPort->second}};
     site.deployment.frontends.push_back(std::move(frontend));

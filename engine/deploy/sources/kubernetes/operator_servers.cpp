@@ -342,6 +342,7 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         server.kind = kind;
         server.isOperatorManaged = true;
         server.syntax = syntaxOf(manifest);
+        server.mayHaveSidecars = true; // the operator adds one that reloads the configuration
         setUniqueName(server, site, name, manifest.nameSpace);
         server.site = site.cluster.site;
         server.resource = site.deployment.resources.back().name;

@@ -113,6 +113,10 @@ void addAlertmanagerTargets(
     }
     if (out.targets.staticTargets.empty())
         markDiscovered(); // its pods are not among the files
+    if (frontend->servers.empty() && frontend->areServersKnown &&
+        !site.deployment.serversOfKind(ServerKind::Alertmanager).empty())
+        out.discoveryProblem = formatText(
+            I18n::tr("The selector of the Service %1 matches no pod, so Prometheus finds no Alertmanager."), {service});
 }
 
 void setAlerting(const ClusterContext& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
@@ -128,8 +132,8 @@ void setAlerting(const ClusterContext& site, const Manifest& manifest, const yam
         }
         targets.relabelsTargets = memberOf(&entry, "relabelings") != nullptr;
         targets.isAlertRelabellingKnown = memberOf(&entry, "alertRelabelings") == nullptr;
-        addAlertmanagerTargets(site, manifest, entry, targets);
         targets.discoveryProblem = findDiscoveryProblem(site, manifest, entry);
+        addAlertmanagerTargets(site, manifest, entry, targets);
         setup.alertmanagers.push_back(std::move(targets));
     }
     if (const auto* additional = memberOf(spec, "additionalAlertManagerConfigs")) {
@@ -323,11 +327,17 @@ void addReconciliationGaps(
             I18n::tr("The operator does not configure this Prometheus, because scrapeTimeout exceeds scrapeInterval."));
 }
 
-/// Adds a gap if the files bind the server's service account only in another namespace. Without its permissions,
+/// Adds a gap if the files show that the server's service account may have no role. Without its permissions,
 /// Prometheus finds no Alertmanager.
 void addServiceAccountGap(const ClusterContext& site, const Manifest& manifest, std::vector<Gap>& gaps)
 {
-    const std::string account = memberText(memberOf(manifest.root.get(), "spec"), "serviceAccountName");
+    const auto* named = memberAt(manifest.root.get(), "spec.serviceAccountName");
+    const std::string account = named != nullptr ? named->scalar : "default";
+    const auto addGap = [&](const SourceLocation& location, const std::string& text) {
+        gaps.push_back({.location = location, .text = formatText(text, {account}), .impact = AlertingImpact::Delivery});
+    };
+    if (manifest.chartValues || isTemplate(account)) // a chart creates the account and its role
+        return;
     std::optional<SourceLocation> otherNamespace;
     for (const Manifest& binding : site.cluster.objects)
         for (const auto& subject :
@@ -341,13 +351,18 @@ void addServiceAccountGap(const ClusterContext& site, const Manifest& manifest, 
                 return;
             otherNamespace = locationOf(subject, binding.location.file);
         }
+    const auto isAccountNearby = [&](const Manifest& object) {
+        return object.kind == "ServiceAccount" && mayBeSameNamespace(object.nameSpace, manifest.nameSpace);
+    };
     if (otherNamespace)
-        gaps.push_back({.location = *otherNamespace,
-            .text =
-                formatText(I18n::tr("These files bind the ServiceAccount %1 only in another namespace. Without a role, "
-                                    "Prometheus finds no target and no Alertmanager."),
-                    {account}),
-            .impact = AlertingImpact::Delivery});
+        addGap(*otherNamespace,
+            I18n::tr("These files bind the ServiceAccount %1 only in another namespace. Without a role, "
+                     "Prometheus finds no target and no Alertmanager."));
+    else if (site.cluster.find("ServiceAccount", manifest.nameSpace, account) == nullptr &&
+        std::ranges::any_of(site.cluster.objects, isAccountNearby))
+        addGap(named != nullptr ? locationOf(*named, manifest.location.file) : nameLocation(manifest),
+            I18n::tr("Prometheus runs with the ServiceAccount %1, to which these files give no role. Without one, it "
+                     "finds no target and no Alertmanager."));
 }
 
 /// Returns the part of the setup that all replicas share: intervals, remote write, rules and jobs.

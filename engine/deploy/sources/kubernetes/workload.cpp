@@ -164,6 +164,21 @@ std::vector<SourceDocument> readPodFiles(const ClusterContext& site, const Manif
     return out;
 }
 
+/// Returns a gap if the workload's selector does not match its own pods, which the API server refuses.
+std::vector<Gap> findSelectorMismatch(const Manifest& manifest)
+{
+    const auto* required = memberAt(manifest.root.get(), "spec.selector.matchLabels");
+    auto labels = stringMapOf(memberAt(manifest.root.get(), "spec.template.metadata.labels"));
+    labels.insert(manifest.podLabels.begin(), manifest.podLabels.end());
+    if (required == nullptr || matchesLabels(stringMapOf(required), labels) != Tristate::No)
+        return {};
+    return {{.location = locationOf(*required, manifest.location.file),
+        .text = formatText(
+            I18n::tr("Kubernetes refuses the %1 %2, because its selector does not match the labels of its pods."),
+            {manifest.kind, manifest.name}),
+        .impact = AlertingImpact::Delivery}};
+}
+
 void addUnmodelledFieldGaps(
     const Manifest& manifest, const yaml::Node& pod, const yaml::Node& container, DeployedServer& server)
 {
@@ -172,7 +187,8 @@ void addUnmodelledFieldGaps(
     const std::string& file = manifest.location.file;
     const auto* workload = manifest.kind == "Pod" ? nullptr : memberOf(manifest.root.get(), "spec");
     for (const auto& gaps : {fields::workloadSpec().findGaps(workload, file), fields::podSpec().findGaps(&pod, file),
-             fields::serverContainer().findGaps(&container, file), findStrayProbes(container, file, server)})
+             fields::serverContainer().findGaps(&container, file), findStrayProbes(container, file, server),
+             findSelectorMismatch(manifest)})
         server.gaps.insert(server.gaps.end(), gaps.begin(), gaps.end());
 }
 
@@ -191,6 +207,8 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     out.location = nameLocation(manifest);
     out.site = site.cluster.site;
     out.flags = readFlags(command.words);
+    out.mayHaveSidecars = manifest.unreadValues || itemsOf(memberOf(&pod, "containers")).size() > 1 ||
+        !itemsOf(memberOf(&pod, "initContainers")).empty();
     if (out.kind == ServerKind::Other)
         return out;
     out.platform = readWorkloadPlatform(manifest, pod, container);

@@ -1,4 +1,4 @@
-#include "rootcause/rejected_settings.h"
+#include "convert/rejected_settings.h"
 
 #include "base/i18n.h"
 #include "base/regex.h"
@@ -18,7 +18,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::convert {
 
 namespace {
 
@@ -67,8 +67,7 @@ bool eraseRejectedKey(deploy::DeployedServer& server, const deploy::Gap& rejecti
     bool isErased = false;
     if (rejection.location.file == deploy::configurationFile(server)->document.location.file &&
         keyError.expandFirst(rejection.text, "${1}", key))
-        convert::editConfiguration(
-            server, [&](yaml::Node& root) { isErased = eraseMemberAt(root, key, rejection.location); });
+        editConfiguration(server, [&](yaml::Node& root) { isErased = eraseMemberAt(root, key, rejection.location); });
     if (isErased)
         keys.insert(key);
     return isErased;
@@ -126,7 +125,7 @@ std::vector<deploy::Gap> removeRejectedKeysAndRules(deploy::DeployedServer& serv
             } else if (eraseRejectedRule(edited, gap.location)) {
                 gap.key = rejectedRuleGap;
                 gap.aspect = deploy::ServerAspect::Rules; // the rule may be the one that reports a failure
-                rules.insert(convert::formatFileAndLine(gap.location));
+                rules.insert(formatFileAndLine(gap.location));
             } else {
                 continue;
             }
@@ -135,14 +134,14 @@ std::vector<deploy::Gap> removeRejectedKeysAndRules(deploy::DeployedServer& serv
         if (out.size() == previousCount)
             break;
     }
-    if (out.empty() || !convert::canStart(edited))
+    if (out.empty() || !canStart(edited))
         return {};
     server = std::move(edited);
     if (!keys.empty())
-        caveats.push_back(formatText(I18n::tr("%1 has unknown or repeated keys, which the drill leaves out: %2."),
-            {deploy::configurationFile(server)->document.location.file, convert::joinAbbreviated(keys)}));
+        caveats.push_back(formatText(I18n::tr("%1 has unknown or repeated keys, which HA Lab leaves out: %2."),
+            {deploy::configurationFile(server)->document.location.file, joinAbbreviated(keys)}));
     if (!rules.empty())
-        caveats.push_back(formatText(I18n::tr("The drill leaves out the invalid rules or groups at %1."),
+        caveats.push_back(formatText(I18n::tr("HA Lab leaves out the invalid rules or groups at %1."),
             {drill::formatShortList({rules.begin(), rules.end()})}));
     return out;
 }
@@ -158,7 +157,7 @@ std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, 
             return flag.name == "web.external-url" && !lint::flagRejectionReason(server, flag).empty();
         });
         if (server.kind == deploy::ServerKind::Other || deploy::configurationFile(server) == nullptr ||
-            convert::canStart(server))
+            canStart(server))
             continue;
         const auto gaps = removeRejectedKeysAndRules(server, caveats);
         out.insert(out.end(), gaps.begin(), gaps.end());
@@ -167,4 +166,4 @@ std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, 
     return out;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::convert

@@ -1,14 +1,14 @@
 #pragma once
 
-// Lets a drill go on despite an unknown or repeated key, an invalid rule or a rejected flag. The server would not
-// start, which reviewBaseline() reports as a finding. The failures are tried without that setting.
+// Lets a lab, a diagram or a drill go on despite an unknown or repeated key, an invalid rule or a rejected flag. The
+// server would not start, which the caller reports. The copy runs without that setting.
 
 #include "deploy/deployment.h"
 
 #include <string>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::convert {
 
 /// The Gap::key values of the gaps that removeRejectedSettings() returns, and the keywords of their findings.
 inline constexpr char rejectedKeyGap[] = "key-refused", rejectedRuleGap[] = "file-refused";
@@ -17,4 +17,4 @@ inline constexpr char rejectedKeyGap[] = "key-refused", rejectedRuleGap[] = "fil
 /// the server's error for each. Also removes an external URL that the lint rule flag-refused reports.
 std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, std::vector<std::string>& caveats);
 
-} // namespace halab::rootcause
+} // namespace halab::convert

@@ -1,0 +1,86 @@
+#include "lint/machine_addresses.h"
+
+#include "deploy/paths.h"
+#include "deploy/sources/folders.h"
+#include "lint/server_facts.h"
+#include "lint/sockets.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+namespace halab::lint {
+
+namespace {
+
+/// Returns the IP addresses that the files give the server's machine.
+std::set<std::string> machineAddressesOf(const deploy::DeployedServer& server)
+{
+    std::set<std::string> out;
+    const auto add = [&](const std::string& host) {
+        if (isIpLiteral(host) && !isLoopback(host) && host != "0.0.0.0" && host != "::")
+            out.insert(host);
+    };
+    for (const deploy::PublishedPort& port : server.publishedPorts)
+        add(port.address);
+    const auto addFlag = [&](std::string_view name) {
+        if (const deploy::SourceValue* flagValue = server.flag(name); flagValue != nullptr && flagValue->known)
+            add(parseHostAndPort(flagValue->value).host);
+    };
+    const bool isIsolated = hasOwnNetwork(server);
+    const auto isGossip = [&](const deploy::PublishedPort& port) {
+        return port.port == 0 || port.port == gossipPortOf(server);
+    };
+    if (!isIsolated || std::ranges::any_of(server.publishedPorts, isGossip))
+        addFlag("cluster.advertise-address");
+    if (!isIsolated) {
+        addFlag("cluster.listen-address");
+        addFlag("web.listen-address");
+        for (const std::string& name : server.names)
+            add(name);
+    }
+    return out;
+}
+
+} // namespace
+
+MachineAddresses::MachineAddresses(const deploy::Deployment& deployment)
+{
+    std::map<std::string, std::vector<const deploy::DeployedServer*>> serversByMachine;
+    for (const deploy::DeployedServer& server : deployment.servers)
+        if (server.kind != deploy::ServerKind::Other && !server.machine.empty())
+            serversByMachine[globalMachineKey(server)].push_back(&server);
+    for (const auto& [machine, servers] : serversByMachine) {
+        std::set<std::string> addresses;
+        for (const deploy::DeployedServer* server : servers) {
+            addresses.merge(machineAddressesOf(*server));
+            // The folder of an only machine is named after the project.
+            if (const auto folder = deploy::stripGenericFolders(folderOf(server->location.file));
+                !folder.empty() && serversByMachine.size() > 1)
+                addresses.emplace(fileNameOf(folder));
+        }
+        for (const std::string& address : addresses)
+            for (const deploy::DeployedServer* server : servers)
+                m_servers.emplace(address, server);
+    }
+}
+
+std::vector<const deploy::DeployedServer*> MachineAddresses::findServers(std::string_view host) const
+{
+    auto [first, last] = m_servers.equal_range(host);
+    if (first == last && !isIpLiteral(host)) // Match "mon1.example.org" to "mon1".
+        std::tie(first, last) = m_servers.equal_range(host.substr(0, host.find('.')));
+    std::vector<const deploy::DeployedServer*> out;
+    for (auto it = first; it != last; ++it)
+        out.push_back(it->second);
+    return out;
+}
+
+/// The key includes the site only if the machine's name is ambiguous without it. Always including the site would split
+/// a machine whose containers are on separate networks.
+std::string globalMachineKey(const deploy::DeployedServer& server)
+{
+    return server.site.starts_with(server.machine) ? server.machine : server.site + "|" + server.machine;
+}
+
+} // namespace halab::lint

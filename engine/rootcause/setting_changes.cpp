@@ -1,0 +1,108 @@
+#include "rootcause/setting_changes.h"
+
+#include "base/gotext.h"
+#include "convert/server_node.h"
+#include "deploy/sources/kubernetes/patch.h"
+#include "deploy/yaml_serializer.h"
+#include "deploy/yaml_values.h"
+
+#include <algorithm>
+
+namespace halab::rootcause {
+
+namespace {
+
+using deploy::kubernetes::ensureMember, deploy::kubernetes::setScalar;
+
+void setKey(yaml::Node& map, const SettingChange& change) { setScalar(ensureMember(map, change.key), change.value); }
+
+std::string textAt(const yaml::Node& map, std::string_view key)
+{
+    return deploy::scalarOf(deploy::memberOf(&map, key), {}).value;
+}
+
+void changeRoutes(yaml::Node& route, std::string receiver, const SettingChange& change)
+{
+    if (const std::string own = textAt(route, "receiver"); !own.empty())
+        receiver = own;
+    if (receiver == change.subject)
+        setKey(route, change);
+    if (deploy::memberOf(&route, "routes") != nullptr)
+        for (yaml::Node& child : ensureMember(route, "routes").items)
+            changeRoutes(child, receiver, change);
+}
+
+void changeFirstRoute(yaml::Node& root, const SettingChange& change)
+{
+    const std::string matcher = "alertname=" + goQuote(change.alert);
+    yaml::Node& routes = ensureMember(root, "routes");
+    routes.kind = yaml::Node::Kind::Sequence;
+    const auto isOwnRoute = [&](const yaml::Node& route) {
+        const auto& matchers = deploy::itemsOf(deploy::memberOf(&route, "matchers"));
+        return matchers.size() == 1 && matchers.front().scalar == matcher;
+    };
+    if (routes.items.empty() || !isOwnRoute(routes.items.front())) {
+        const auto route = yaml::load(
+            "{matchers: [" + yaml::quoteScalar(matcher) + "], receiver: " + yaml::quoteScalar(change.subject) + "}",
+            {});
+        if (!route)
+            return;
+        routes.items.insert(routes.items.begin(), *route);
+    }
+    setKey(routes.items.front(), change);
+}
+
+void changeRules(yaml::Node& groups, const SettingChange& change)
+{
+    for (yaml::Node& group : groups.items) {
+        bool hasRule = false;
+        for (yaml::Node& rule : ensureMember(group, "rules").items) {
+            const bool isSubject = textAt(rule, "alert") == change.subject;
+            hasRule = hasRule || isSubject;
+            if (isSubject && change.scope == SettingChange::Scope::Rule)
+                setKey(rule, change);
+        }
+        if (hasRule && change.scope == SettingChange::Scope::RuleGroup)
+            setKey(group, change);
+    }
+}
+
+void changeFile(std::string& text, const SettingChange& change)
+{
+    using enum SettingChange::Scope;
+    const char* section = change.scope == Route || change.scope == NewRoute ? "route" : "groups";
+    const deploy::SourceDocument document = deploy::makeDocument(text, {});
+    if (deploy::memberOf(document.root.get(), section) == nullptr)
+        return;
+    yaml::Node root = *document.root;
+    if (change.scope == Route)
+        changeRoutes(ensureMember(root, section), {}, change);
+    else if (change.scope == NewRoute)
+        changeFirstRoute(ensureMember(root, section), change);
+    else
+        changeRules(ensureMember(root, section), change);
+    text = deploy::toBlockYaml(root);
+}
+
+} // namespace
+
+drill::DrillCluster withSettings(drill::DrillCluster cluster, const std::vector<SettingChange>& changes)
+{
+    using enum SettingChange::Scope;
+    for (const SettingChange& change : changes) {
+        const bool isForAlertmanager =
+            change.scope == AlertmanagerFlag || change.scope == Route || change.scope == NewRoute;
+        for (lab::NodeSpec& node : cluster.nodes) {
+            if (node.kind != (isForAlertmanager ? lab::NodeKind::Alertmanager : lab::NodeKind::Prometheus))
+                continue;
+            if (change.scope == AlertmanagerFlag || change.scope == PrometheusFlag)
+                convert::setFlag(node, change.key, {change.value});
+            else
+                for (auto& [path, text] : node.files)
+                    changeFile(text, change);
+        }
+    }
+    return cluster;
+}
+
+} // namespace halab::rootcause
