@@ -53,6 +53,8 @@ Tristate acceptsArrival(const DeployedServer& server, const std::string& bound, 
 {
     if (bound.empty())
         return Tristate::Yes;
+    if (!arrival.empty() && addressOfName(server, arrival) == addressOfName(server, bound))
+        return Tristate::Yes;
     if (isLoopback(arrival))
         return isSameLoopback(arrival, bound)            ? Tristate::Yes
             : isIpLiteral(bound) || bound == "localhost" ? Tristate::No
@@ -63,8 +65,6 @@ Tristate acceptsArrival(const DeployedServer& server, const std::string& bound, 
         return containsValue(server.names, bound) && !server.machineNames.contains(bound) ? Tristate::Yes
                                                                                           : Tristate::Unknown;
     const std::string_view address = addressOfName(server, arrival);
-    if (address == addressOfName(server, bound))
-        return Tristate::Yes;
     // With one known address, every name of the machine stands for it. With several, NAT may connect them.
     const auto isOtherAddress = [&](const std::string& name) {
         return isIpLiteral(name) && !isLoopback(name) && name != bound;
@@ -204,7 +204,7 @@ std::optional<ResolvedAddress> AddressResolver::resolveAlias(const Request& requ
 ResolvedAddress AddressResolver::resolveLoopback(const Request& request) const
 {
     const DeployedServer& from = request.from;
-    const ResolvedAddress unknown{.port = request.port, .isKnown = false};
+    const auto unknown = [&] { return ResolvedAddress{.port = request.port, .isKnown = false}; };
     if (!hasOwnNetwork(from))
         for (const DeployedServer& server : m_deployment.servers)
             if (server.kind == request.wantedKind && dedicatedLoopbackOf(server) == request.host &&
@@ -215,7 +215,7 @@ ResolvedAddress AddressResolver::resolveLoopback(const Request& request) const
         if (isOwnPort && from.kind == request.wantedKind)
             return connect(request, from, request.host, request.port);
         if (!hasOwnNetwork(from) || from.mayHaveSidecars || !from.areFlagsKnown)
-            return unknown;
+            return unknown();
         return withObstacle(
             {.port = request.port}, isOwnPort ? AddressObstacle::NoServer : AddressObstacle::OwnLocalhost);
     }
@@ -224,7 +224,7 @@ ResolvedAddress AddressResolver::resolveLoopback(const Request& request) const
         if (server.machine == from.machine && server.kind == request.wantedKind)
             onMachine.push_back(&server);
     const ResolvedAddress out = resolveOnMachine(request, onMachine);
-    return out.servers.empty() ? unknown : out;
+    return out.servers.empty() ? unknown() : out;
 }
 
 std::optional<ResolvedAddress> AddressResolver::resolveFrontend(const Request& request) const
