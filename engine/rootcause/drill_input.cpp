@@ -83,6 +83,19 @@ void setLabLocations(
                 flag.name);
 }
 
+/// Loads a lab. Unless `timing` names one, a user's cluster keeps the intervals of its files.
+Result<lab::Exercise> loadDrilledLab(const Disk& disk, const std::string& folder, const std::string& timing)
+{
+    auto exercise = lab::loadExercise(disk, folder, timing);
+    if (!exercise || !exercise->isCluster() || !timing.empty())
+        return exercise;
+    auto nodes = lab::loadNodes(disk, folder);
+    HALAB_TRY(nodes);
+    exercise->nodes = std::move(*nodes);
+    exercise->timing.clear();
+    return exercise;
+}
+
 /// Builds the drill input from a loaded exercise. `folder` is the lab's path as the user gave it.
 Result<DrillInput> drillInputFromExercise(Result<lab::Exercise> exercise, const std::string& folder)
 {
@@ -115,7 +128,7 @@ Result<DrillInput> drillInputFromLabTexts(const edit::FileTexts& texts, const Dr
     for (const auto& [name, text] : texts)
         HALAB_TRY(disk.replace(deploy::resolvePath(memoryFolder, name), text));
     auto exercise =
-        lab::loadExercise(disk, deploy::resolvePath(memoryFolder, lab.folder.empty() ? "." : lab.folder), lab.timing);
+        loadDrilledLab(disk, deploy::resolvePath(memoryFolder, lab.folder.empty() ? "." : lab.folder), lab.timing);
     if (!exercise)
         if (const std::string name(deploy::relativeToFolder(memoryFolder, exercise.error().file)); !name.empty())
             exercise.error().file = name;
@@ -222,7 +235,7 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
 
 Result<DrillInput> loadLabDrillInput(const Disk& disk, const std::string& folder, const std::string& timing)
 {
-    return drillInputFromExercise(lab::loadExercise(disk, folder, timing), folder);
+    return drillInputFromExercise(loadDrilledLab(disk, folder, timing), folder);
 }
 
 Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& files, const std::string& timing)

@@ -48,7 +48,8 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source);
 /// Fails if a server's configuration was not read.
 Result<DrillInput> makeDrillInput(deploy::Deployment deployment, convert::ClusterNodes cluster);
 
-/// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the lab's first timing preset. Returns
+/// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects an exercise's first timing preset, and
+/// none for a cluster. Returns
 /// the lab loader's errors.
 Result<DrillInput> loadLabDrillInput(const Disk& disk, const std::string& folder, const std::string& timing = {});
 /// Loads an in-memory lab folder (ClusterFiles::files). The result's `source.files` holds only the files that the lab

@@ -318,6 +318,19 @@ private Q_SLOTS:
         QCOMPARE(causes_test::causeOfDuplicate(texts, {}), std::string("labels-differ"));
     }
 
+    void drillsClusterWithTheIntervalsOfItsFiles()
+    {
+        auto texts = causes_test::labTexts();
+        texts["lab.yaml"] += "timings:\n  classroom: {files: {/horn.yml: {route.group_wait: 2s}}}\n";
+        const auto hasShortWait = [&](const char* timing) {
+            const auto input = rootcause::loadLabDrillInput(texts, timing).value();
+            return std::ranges::find(input.cluster.nodes, "horn-east", &lab::NodeSpec::name)
+                       ->files.at("/horn.yml")
+                       .find("group_wait") != std::string::npos;
+        };
+        QVERIFY(!hasShortWait("") && hasShortWait("classroom"));
+    }
+
     void diagnosesReceiverWithTwoAddresses()
     {
         const causes_test::Flaw flaw{"", "west", "bell.example", "gong.example",

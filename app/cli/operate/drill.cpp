@@ -339,7 +339,8 @@ int drillDeployment(const Arguments& arguments)
         "budget", options.timeBudget, "End after this time, such as 5m, and say what was not tried. 0s: no limit.");
     flags.string("shard", shard, "I/N: do only part I of N, to split a drill among the jobs of a pipeline.");
     flags.integer("cores", cores, 0, maxConcurrentBranches, "How many runs at once. 0: one for each core.");
-    flags.string("timing", request.timing, "For a lab: its timing, such as workshop or classroom. Default: its first.");
+    flags.string("timing", request.timing,
+        "For a lab: its timing, such as workshop or classroom. Default: its first; for a cluster, none.");
     request.queryOptions.registerFlags(flags);
     request.fileOptions.registerFlags(flags);
     flags.arguments("PATH", request.inputs,
