@@ -1,8 +1,10 @@
 // Assigns the exported servers to machines and zones.
 
 #include "base/display_escape.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "export/plan.h"
+#include "lint/machine_addresses.h"
 
 #include <algorithm>
 #include <cctype>
@@ -12,6 +14,16 @@ namespace halab::exports {
 
 namespace {
 
+/// Replaces the characters that mean something in a shell or a path. Letters of all scripts stay.
+std::string asShellWord(const std::string& name)
+{
+    constexpr unsigned char asciiEnd = 0x80;
+    std::string out = escapeLineForDisplay(name);
+    std::ranges::replace_if(
+        out, [](unsigned char c) { return c < asciiEnd && std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
+    return out;
+}
+
 /// Returns the machine and zone that the server has in a cluster designed in HA Lab, with sanitized names. Returns an
 /// empty placement for any other server, because the export is meant to improve on an existing deployment's placement.
 deploy::ServerPlacement designedPlacement(const PlannedServer& member)
@@ -19,8 +31,7 @@ deploy::ServerPlacement designedPlacement(const PlannedServer& member)
     const bool isDesigned =
         member.server != nullptr && member.server->placement.source == deploy::ServerPlacement::Source::Design;
     deploy::ServerPlacement out = isDesigned ? member.server->placement : deploy::ServerPlacement{};
-    const auto isUnsafe = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
-    std::ranges::replace_if(out.zone, isUnsafe, '-'); // the zone may appear in a shell script
+    out.zone = asShellWord(out.zone);
     out.machine = escapeLineForDisplay(out.machine);
     return out;
 }
@@ -70,9 +81,7 @@ std::vector<std::string> chooseMachineNames(const std::vector<deploy::ServerPlac
     std::set<std::string> taken{"", "hosts", "etc", "secrets"}; // these mean something else in an export
     std::vector<std::string> out;
     for (const deploy::ServerPlacement& machine : machines) {
-        std::string name = machine.machine;
-        std::ranges::replace_if(
-            name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
+        std::string name = asShellWord(machine.machine);
         name.erase(0, name.find_first_not_of("-."));
         out.push_back(taken.insert(name).second ? name : "");
     }
@@ -80,6 +89,24 @@ std::vector<std::string> chooseMachineNames(const std::vector<deploy::ServerPlac
         for (std::size_t number = i + 1; out[i].empty(); ++number)
             if (const std::string name = "machine-" + std::to_string(number); taken.insert(name).second)
                 out[i] = name;
+    return out;
+}
+
+/// Returns the address of each machine: one that the input gives a server on it, or else an example.
+std::vector<std::string> chooseMachineAddresses(const ExportPlan& plan)
+{
+    std::vector<std::string> out(plan.machineCount());
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : plan.isLab ? std::vector<PlannedServer>() : group->members)
+            for (const std::string& address :
+                member.server != nullptr ? lint::machineAddressesOf(*member.server) : std::set<std::string>())
+                if (out[member.machineIndex].empty() && !containsValue(out, address))
+                    out[member.machineIndex] = address;
+    constexpr std::size_t firstExampleHost = 11;
+    for (std::size_t i = 0; i < out.size(); ++i)
+        for (std::size_t host = firstExampleHost + i; out[i].empty(); ++host)
+            if (const std::string address = "192.0.2." + std::to_string(host); !containsValue(out, address))
+                out[i] = address;
     return out;
 }
 
@@ -97,16 +124,21 @@ void assignMachines(ExportPlan& plan)
     assignGroupToMachines(plan.prometheus, plan.machinePlacements);
     assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
     plan.machineNames = chooseMachineNames(plan.machinePlacements);
+    plan.machineAddresses = chooseMachineAddresses(plan);
 }
 
-std::vector<std::string> exportedMachineNames(const deploy::Deployment& deployment)
+std::vector<ExportedMachine> listExportedMachines(const deploy::Deployment& deployment)
 {
     ExportPlan plan;
+    plan.isLab = deployment.isLab;
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const deploy::DeployedServer* server : deployment.serversOfKind(group->kind))
             group->members.push_back({.server = server, .name = {}, .host = {}});
     assignMachines(plan);
-    return plan.machineNames;
+    std::vector<ExportedMachine> out(plan.machineCount());
+    for (std::size_t i = 0; i < out.size(); ++i)
+        out[i] = {.name = plan.machineNames[i], .defaultAddress = plan.machineAddresses[i]};
+    return out;
 }
 
 void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out)

@@ -58,9 +58,8 @@ void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits&
 Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
 {
     const std::size_t count = plan.machineCount();
-    plan.machineAddresses = options.machineAddresses;
-    for (std::size_t i = plan.machineAddresses.size(); options.machineAddresses.empty() && i < count; ++i)
-        plan.machineAddresses.push_back("192.0.2." + std::to_string(11 + i));
+    if (!options.machineAddresses.empty())
+        plan.machineAddresses = options.machineAddresses;
     if (plan.machineAddresses.size() != count)
         return fail(ErrorKind::InvalidInput,
             std::to_string(count) + " machines are needed, but the number of addresses is " +
@@ -217,6 +216,21 @@ Status verifyConfigsAreKnown(const ServerGroup& group)
     return {};
 }
 
+/// Returns an error if the servers divide their targets, and the export would give each of them all targets.
+Status verifyShardsSurvive(const deploy::Deployment& deployment, const PlatformTraits& platform)
+{
+    std::set<std::string> shards;
+    for (const deploy::DeployedServer* server : deployment.serversOfKind(deploy::ServerKind::Prometheus))
+        if (platform.isKubernetes || server->isOperatorManaged) // otherwise each keeps its own prometheus.yml
+            shards.insert(server->shard);
+    if (shards.size() > 1)
+        return fail(ErrorKind::Unsupported,
+            "your Prometheus has " + std::to_string(shards.size()) +
+                " shards, which this export cannot keep: each server would scrape all targets; export one shard, if it "
+                "can carry that load");
+    return {};
+}
+
 /// Returns an error if two files of a server get the same path in the export.
 Status verifyDistinctPaths(const ServerGroup& group)
 {
@@ -230,8 +244,6 @@ Status verifyDistinctPaths(const ServerGroup& group)
     return {};
 }
 
-/// Returns the name of the user's heartbeat alert, or std::nullopt. If there are several heartbeat alerts, prefers a
-/// well-known name.
 /// Returns the name of the user's heartbeat alert. Without one, returns a name that none of their alerts has.
 std::string chooseHeartbeatName(const ServerGroup& group)
 {
@@ -265,8 +277,16 @@ const deploy::DeployedServer& originalSender(const ExportPlan& plan)
 
 std::string exportedAddress(const ExportPlan& plan, std::string_view address)
 {
-    const deploy::DeployedServer* server =
-        plan.originalAddresses->findIntendedServer(originalSender(plan), std::string(address));
+    const lint::AddressResolver& addresses = *plan.originalAddresses;
+    const deploy::DeployedServer* server = addresses.findIntendedServer(originalSender(plan), std::string(address));
+    for (const auto kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager}) {
+        // A Service in front of one server is another name for it.
+        const auto resolved =
+            addresses.resolve(originalSender(plan), {.value = std::string(address), .location = {}}, kind);
+        if (resolved.reach == lint::AddressReach::WebSocket && resolved.servers.size() == 1 &&
+            resolved.frontend != nullptr && !resolved.frontend->isProxy)
+            server = resolved.servers.front();
+    }
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (server != nullptr && member.server == server)
@@ -277,6 +297,7 @@ std::string exportedAddress(const ExportPlan& plan, std::string_view address)
 Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor)
 {
+    HALAB_TRY(verifyShardsSurvive(deployment, platform));
     ExportPlan plan;
     plan.options = &options;
     plan.platform = platform;

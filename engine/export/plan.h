@@ -200,6 +200,7 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
 void planArguments(
     ServerGroup& group, const PlatformTraits& platform, bool isLab, std::vector<std::string>& omissionNotes);
 /// Assigns each server to a machine. Follows the lab's design, except that no machine gets two servers of one kind.
+/// A machine keeps the address that it has in the input, or else gets an example address.
 void assignMachines(ExportPlan& plan);
 /// Adds notes to `out` on how the export's server placement differs from the lab's: which servers moved to another
 /// machine, and which machines were renamed.
@@ -273,14 +274,14 @@ std::vector<const deploy::DeployedServer*> serversOfFirstSite(
 /// Returns the name of an alert in `files` that notifies somebody when a Prometheus stops. Simulates the outage of each
 /// server in turn. Returns an empty string if any of these outages goes unnoticed.
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files);
-/// Returns a PromQL selector for the `up` series of all Prometheus servers under this configuration.
-std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& configuration);
+/// Returns the PromQL matchers, without braces, that select the group's own series under this configuration.
+std::string matchersForServers(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& configuration);
 /// Parameters of the generated self-monitoring rules.
 struct HaRuleOptions {
     std::size_t alertmanagerCount = 0; ///< Number of Alertmanagers that the servers send alerts to.
-    /// The PromQL selector for the `up` series of the Prometheus servers, from prometheusUpSelector(). Empty if no
-    /// PrometheusDown alert is needed.
-    std::string upSelector = {};
+    std::string prometheusMatchers = {}, alertmanagerMatchers = {}; ///< From matchersForServers().
+    bool needsDownAlert = false; ///< True if none of the user's rules reports a stopped Prometheus.
+    bool hasRemoteWrite = false;
     Duration forDuration{}; ///< How long a Prometheus must be down before the alert fires.
 };
 /// Returns the rule file with which the exported servers monitor each other. Omits the Watchdog alert if the user's

@@ -109,8 +109,12 @@ std::span<const ExportTarget> exportTargets();
 /// Returns the target with this name, or nullptr.
 const ExportTarget* findExportTarget(std::string_view name);
 
+struct ExportedMachine {
+    std::string name, defaultAddress;
+};
+
 /// Returns the machines for which ExportOptions::machineAddresses needs an address, in that order.
-std::vector<std::string> exportedMachineNames(const deploy::Deployment& deployment);
+std::vector<ExportedMachine> listExportedMachines(const deploy::Deployment& deployment);
 
 /// Reads the exported files like those of any user, without the secrets.
 deploy::DeploymentInput readExportBack(const ExportResult& exported);

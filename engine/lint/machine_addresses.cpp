@@ -11,9 +11,6 @@
 
 namespace halab::lint {
 
-namespace {
-
-/// Returns the IP addresses that the files give the server's machine.
 std::set<std::string> machineAddressesOf(const deploy::DeployedServer& server)
 {
     std::set<std::string> out;
@@ -41,8 +38,6 @@ std::set<std::string> machineAddressesOf(const deploy::DeployedServer& server)
     }
     return out;
 }
-
-} // namespace
 
 MachineAddresses::MachineAddresses(const deploy::Deployment& deployment)
 {

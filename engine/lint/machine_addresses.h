@@ -7,6 +7,7 @@
 #include "deploy/deployment.h"
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,9 @@ private:
     /// The servers, keyed by each address or name of their machine.
     std::multimap<std::string, const deploy::DeployedServer*, std::less<>> m_servers;
 };
+
+/// Returns the IP addresses that the files give the server's machine.
+std::set<std::string> machineAddressesOf(const deploy::DeployedServer& server);
 
 /// Returns a key that identifies the server's machine across all sites.
 std::string globalMachineKey(const deploy::DeployedServer& server);

@@ -11367,6 +11367,18 @@
         <source>It is not known whether %1 listens on port %2. Its definition names only other ports.</source>
         <translation>Es ist nicht bekannt, ob %1 auf Port %2 lauscht. Seine Definition nennt nur andere Ports.</translation>
     </message>
+    <message>
+        <source>Prometheus 3 stores le=&quot;1&quot; as le=&quot;1.0&quot;, so the old matcher would select nothing.</source>
+        <translation>Prometheus 3 speichert le=&quot;1&quot; als le=&quot;1.0&quot;, also würde der alte Matcher nichts auswählen.</translation>
+    </message>
+    <message>
+        <source>Debian&apos;s Prometheus has no labels for a whole group, so each rule gets them.</source>
+        <translation>Debians Prometheus kennt keine Labels für eine ganze Gruppe, also bekommt jede Regel sie.</translation>
+    </message>
+    <message>
+        <source>Without it, the heartbeat would inherit the longer interval of your alerts.</source>
+        <translation>Ohne das würde der Heartbeat das längere Intervall deiner Alarme erben.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -310,7 +310,7 @@ private Q_SLOTS:
                  {"kubernetes", 2, pairs}, {"operator", 2, "zone-a: a; zone-a: ap; zone-b: ap"},
                  {"helm", 2, "zone-a: a; zone-a: ap; zone-b: ap"}}) {
             const auto design = designedDeployment({.machines = testCase.machines, .zones = 2});
-            QCOMPARE(int(exports::exportedMachineNames(design).size()), testCase.machines);
+            QCOMPARE(int(exports::listExportedMachines(design).size()), testCase.machines);
             const auto exported =
                 convert::exportWithDiagram(design, *exports::findExportTarget(testCase.target), answers);
             QVERIFY2(exported, testCase.target);

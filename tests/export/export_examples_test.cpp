@@ -40,6 +40,8 @@ private Q_SLOTS:
         auto expectedFiles = examples::filesForTarget("current/" + target);
         expectedFiles.merge(examples::filesForTarget(target));
         expectedFiles.erase("namespace.yaml");
+        const auto isOwnRules = [](const auto& file) { return file.first.ends_with("/ha.yml"); }; // see ha.test.yml
+        QCOMPARE(std::erase_if(texts, isOwnRules), std::erase_if(expectedFiles, isOwnRules));
         expectedFiles[".gitignore"] = "secrets/\n";
         for (auto& [name, expected] : expectedFiles) {
             replaceAll(expected, "v3.13.2", exports::versions::prometheus);

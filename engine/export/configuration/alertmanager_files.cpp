@@ -52,6 +52,18 @@ Duration durationAt(const deploy::YamlEditor& file, const deploy::YamlPath& path
     return value != nullptr ? parseDuration(value->scalar).value_or(fallback) : fallback;
 }
 
+/// Writes `value` into each heartbeat route below `route` that inherits `key` from it.
+Status pinHeartbeatInterval(deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route,
+    const std::string& key, const std::string& value)
+{
+    for (std::size_t i = 0; i < deploy::itemsOf(file.at(route / "routes")).size(); ++i)
+        if (const deploy::YamlPath child = route / "routes" / i; file.at(child / key) == nullptr)
+            HALAB_TRY(isHeartbeatRoute(file, plan, child)
+                    ? file.addMembers(child, key + ": " + value + "\n", reasons::heartbeatInterval)
+                    : pinHeartbeatInterval(file, plan, child, key, value));
+    return {};
+}
+
 /// Sets the root route's intervals to production values in two cases:
 /// - The configuration comes from a lab, and the interval is unrealistically short.
 /// - repeat_interval is at least as long as --data.retention, which cannot work.
@@ -70,6 +82,9 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan)
         if (!isLabTiming && !exceedsRetention)
             continue;
         const deploy::EditReason& reason = exceedsRetention ? reasons::notificationRetention : timing.reason;
+        if (isLabTiming && timing.key != "group_wait")
+            HALAB_TRY(pinHeartbeatInterval(file, plan, {"route"}, std::string(timing.key),
+                formatDuration(std::max<Duration>(current, minutes{1}))));
         HALAB_TRY(file.replace(path, timing.productionValue, reason));
         if (!timing.comment.empty())
             file.addCommentAbove(path, fillPlaceholders(timing.comment, {{"R", retention}}), reason);

@@ -174,18 +174,21 @@ std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& co
     return alertName;
 }
 
-std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& configuration)
+std::string matchersForServers(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& configuration)
 {
+    if (plan.platform.isForChart()) // its monitors find the pods by their addresses, and scrape a sidecar, too
+        return matcherForAny("namespace", {plan.platform.nameSpace}) + ", pod=~\"" +
+            plan.platform.statefulSetOf(group.kind) + R"(-[0-9]+", endpoint="http-web")";
     const auto series = upSeriesByAddress(configuration);
     std::set<std::string> jobs, instances;
-    for (const PlannedServer& member : plan.prometheus.members) {
-        const std::string address = member.host + ":" + std::to_string(defaultWebPort(deploy::ServerKind::Prometheus));
+    for (const PlannedServer& member : group.members) {
+        const std::string address = member.host + ":" + std::to_string(defaultWebPort(group.kind));
         const auto found = series.find(address);
         instances.emplace(found == series.end() ? address : found->second.get("instance"));
         if (found != series.end())
             jobs.emplace(found->second.get("job"));
     }
-    return "up{" + (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances) + "}";
+    return (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances);
 }
 
 } // namespace halab::exports

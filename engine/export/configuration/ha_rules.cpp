@@ -30,7 +30,8 @@ constexpr std::string_view watchdogRule = R"(  - alert: @HEARTBEAT@
 )";
 
 constexpr std::string_view prometheusDownRuleTemplate = R"(  - alert: PrometheusDown
-    expr: @STOPPED@
+    expr: |-
+      up{@PROMETHEUS@} == 0
     for: @HOLDS@
     labels:
       severity: @SEVERITY@
@@ -40,7 +41,9 @@ constexpr std::string_view prometheusDownRuleTemplate = R"(  - alert: Prometheus
 )";
 
 constexpr std::string_view alertmanagerRulesTemplate = R"(  - alert: AlertmanagerAlone
-    expr: max_over_time(alertmanager_cluster_members[5m]) < @N@
+    expr: |-
+      max_over_time(alertmanager_cluster_members{@ALERTMANAGER@}[5m]) < @N@
+      @UNLESS-PROMETHEUS-DOWN@
     for: 5m
     labels:
       severity: @SEVERITY@
@@ -48,7 +51,10 @@ constexpr std::string_view alertmanagerRulesTemplate = R"(  - alert: Alertmanage
       summary: "{{ $labels.instance }} sees {{ $value }} of @N@ members of its cluster: notifications may come twice."
 
   - alert: AlertmanagerCannotNotify
-    expr: sum by (instance, integration) (increase(alertmanager_notifications_failed_total[15m])) > 0
+    expr: |-
+      sum by (instance, integration) (
+        increase(alertmanager_notifications_failed_total{@ALERTMANAGER@}[15m])
+      ) > 0
     for: 1m
     labels:
       severity: @SEVERITY@
@@ -56,7 +62,8 @@ constexpr std::string_view alertmanagerRulesTemplate = R"(  - alert: Alertmanage
       summary: "{{ $labels.instance }} has given up a notification by {{ $labels.integration }}."
 
   - alert: AlertmanagerConfigsDiffer
-    expr: count(count_values("config_hash", alertmanager_config_hash)) > 1
+    expr: |-
+      count(count_values("config_hash", alertmanager_config_hash{@ALERTMANAGER@})) > 1
     for: 20m
     labels:
       severity: @SEVERITY@
@@ -65,8 +72,20 @@ constexpr std::string_view alertmanagerRulesTemplate = R"(  - alert: Alertmanage
 
 )";
 
-constexpr std::string_view alertDeliveryRulesTemplate = R"(  - alert: PrometheusMissesAlertmanagers
-    expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < @N@
+constexpr std::string_view alertmanagerReloadRuleTemplate = R"(  - alert: AlertmanagerReloadFailed
+    expr: |-
+      alertmanager_config_last_reload_successful{@ALERTMANAGER@} == 0
+    for: 10m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} has refused its files. It runs with the old ones, and would not start again."
+
+)";
+
+constexpr std::string_view prometheusRulesTemplate = R"(  - alert: PrometheusMissesAlertmanagers
+    expr: |-
+      max_over_time(prometheus_notifications_alertmanagers_discovered{@PROMETHEUS@}[5m]) < @N@
     for: 10m
     labels:
       severity: @SEVERITY@
@@ -74,13 +93,54 @@ constexpr std::string_view alertDeliveryRulesTemplate = R"(  - alert: Prometheus
       summary: "{{ $labels.instance }} knows {{ $value }} of @N@ Alertmanagers."
 
   - alert: PrometheusCannotNotify
-    expr: rate(prometheus_notifications_errors_total[5m]) > 0
+    expr: |-
+      rate(prometheus_notifications_errors_total{@PROMETHEUS@}[5m]) > 0
+      @UNLESS-MEMBER-MISSING@
     for: 15m
     labels:
       severity: @SEVERITY@
     annotations:
       summary: "{{ $labels.instance }} cannot deliver alerts to {{ $labels.alertmanager }}."
+
+  - alert: PrometheusReloadFailed
+    expr: |-
+      prometheus_config_last_reload_successful{@PROMETHEUS@} == 0
+    for: 10m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} has refused its files. It runs with the old ones, and would not start again."
+
+  - alert: PrometheusRulesFail
+    expr: |-
+      sum by (instance, rule_group) (
+        increase(prometheus_rule_evaluation_failures_total{@PROMETHEUS@}[10m])
+      ) > 0
+    for: 15m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} cannot evaluate a rule of {{ $labels.rule_group }}, so that rule cannot fire."
+
 )";
+
+constexpr std::string_view remoteWriteRuleTemplate = R"(  - alert: PrometheusCannotWrite
+    expr: |-
+      sum by (instance, remote_name) (
+        rate(prometheus_remote_storage_samples_failed_total{@PROMETHEUS@}[5m]) > 0
+        or rate(prometheus_remote_storage_samples_retried_total{@PROMETHEUS@}[5m]) > 0
+      )
+    for: 15m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} cannot write samples to the remote store {{ $labels.remote_name }}."
+)";
+
+// A dead machine has three symptoms. These lines leave it to the first alert, so that it pages once.
+constexpr std::string_view unlessPrometheusDown = "      unless on () count(up{@PROMETHEUS@} == 1) < @SERVERS@\n";
+constexpr std::string_view unlessMemberMissing =
+    "      unless on () min(alertmanager_cluster_members{@ALERTMANAGER@}) < @N@\n";
 
 /// Common values of the severity label, most urgent first.
 constexpr std::array<std::string_view, 14> severitiesByUrgency{"page", "critical", "crit", "emergency", "disaster",
@@ -128,15 +188,20 @@ std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
     const std::size_t members = plan.alertmanager.size();
     std::string out(haRulesHeader);
     out.append(plan.hasOwnHeartbeat || members == 0 ? "" : watchdogRule)
-        .append(options.upSelector.empty() ? "" : prometheusDownRuleTemplate)
+        .append(options.needsDownAlert ? prometheusDownRuleTemplate : "")
         .append(members > 1 ? alertmanagerRulesTemplate : "")
-        .append(options.alertmanagerCount > 0 ? alertDeliveryRulesTemplate : "");
+        .append(members > 0 ? alertmanagerReloadRuleTemplate : "")
+        .append(options.alertmanagerCount > 0 ? prometheusRulesTemplate : "")
+        .append(options.alertmanagerCount > 0 && options.hasRemoteWrite ? remoteWriteRuleTemplate : "");
     while (out.ends_with("\n\n"))
         out.pop_back();
     return fillPlaceholders(out,
-        {{"N", std::to_string(options.alertmanagerCount)}, {"SEVERITY", yaml::quoteScalar(plan.severity)},
-            {"STOPPED", yaml::quoteScalar(options.upSelector + " == 0")},
-            {"HOLDS", formatDuration(options.forDuration)}, {"HEARTBEAT", yaml::quoteScalar(plan.heartbeatAlert)}});
+        {{"UNLESS-PROMETHEUS-DOWN", std::string(plan.prometheus.size() > 1 ? unlessPrometheusDown : "")},
+            {"UNLESS-MEMBER-MISSING", std::string(members > 1 ? unlessMemberMissing : "")},
+            {"N", std::to_string(options.alertmanagerCount)}, {"SERVERS", std::to_string(plan.prometheus.size())},
+            {"SEVERITY", yaml::quoteScalar(plan.severity)}, {"HOLDS", formatDuration(options.forDuration)},
+            {"HEARTBEAT", yaml::quoteScalar(plan.heartbeatAlert)}, {"PROMETHEUS", options.prometheusMatchers},
+            {"ALERTMANAGER", options.alertmanagerMatchers}});
 }
 
 } // namespace halab::exports

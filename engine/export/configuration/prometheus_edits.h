@@ -63,4 +63,7 @@ private:
 /// server_monitors.cpp.
 Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor);
 
+/// Returns true if a rule selects series by the name of this job. See server_monitors.cpp.
+bool isJobNamedByRules(const deploy::PrometheusSetup& setup, const std::string& job);
+
 } // namespace halab::exports

@@ -6,10 +6,12 @@
 #include "deploy/yaml_values.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
+#include "export/configuration/rule_migrations.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
 #include "export/targets/writers.h"
+#include "lint/releases.h"
 
 #include <algorithm>
 #include <map>
@@ -30,6 +32,8 @@ Result<deploy::AnnotatedLines> adaptReferencedYamlFile(
     if (!editor)
         editor.error().message += "; Prometheus 2 and 3 need this file in YAML";
     HALAB_TRY(editor);
+    if (plan.platform.isForDebian)
+        HALAB_TRY(moveGroupLabelsIntoRules(*editor));
     const yaml::Node* groups = editor->at({"groups"});
     for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
         const deploy::YamlPath path = deploy::YamlPath{"groups"} / i / "rules";
@@ -55,22 +59,9 @@ Duration scrapeInterval(const deploy::YamlEditor& file)
     return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
 }
 
-/// Renames holt_winters() to its Prometheus 3.0 name, and enables the experimental feature that it needs there.
-void migrateHoltWinters(deploy::AnnotatedLines& lines, ExportPlan& plan)
+bool mayBeForPrometheus2(const deploy::DeployedServer& server)
 {
-    constexpr std::string_view oldName = "holt_winters(", newName = "double_exponential_smoothing(";
-    const std::string flag = "--enable-feature=promql-experimental-functions";
-    for (deploy::AnnotatedLine& line : lines)
-        for (auto at = line.text.find(oldName); at != std::string::npos;
-             at = line.text.find(oldName, at + newName.size())) {
-            if (line.origin == deploy::AnnotatedLine::Origin::Unchanged)
-                line.originalText = line.text;
-            line.origin = deploy::AnnotatedLine::Origin::Changed;
-            line.reason = reasons::obsoleteSetting;
-            line.text.replace(at, oldName.size(), newName);
-            if (auto& arguments = plan.prometheus.arguments; std::ranges::find(arguments, flag) == arguments.end())
-                arguments.push_back(flag);
-        }
+    return !server.version || server.version->major < 3 || lint::isReleaseAssumed(server);
 }
 
 /// Returns the number of exported Alertmanagers. If none is exported, counts the external Alertmanagers listed in
@@ -114,8 +105,8 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
         redactRemainingSecrets(*lines, plan, path);
         if (isRules && plan.platform.isForDebian && deploy::memberOf(file->document.root.get(), "groups") != nullptr)
             commentOutKeysUnknownToDebian(*lines, plan, deploy::ServerKind::Prometheus, path);
-        else if (isRules && !plan.platform.isForDebian)
-            migrateHoltWinters(*lines, plan);
+        else if (isRules && !plan.platform.isForDebian && mayBeForPrometheus2(server))
+            migrateToPrometheus3(*lines, plan);
         out.push_back({.path = path, .lines = std::move(*lines), .isGenerated = false});
     }
     PrometheusConfigEditor editor{.deployment = deployment,
@@ -150,19 +141,22 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
         HALAB_TRY(editor.addRuleFile(haRulesFile));
     HALAB_TRY(keepLabelsOfServerMonitors(editor));
     HALAB_TRY(editor.addSelfMonitoringTargets());
+    ruleOptions.prometheusMatchers = matchersForServers(plan, plan.prometheus, editor.file.root());
+    ruleOptions.alertmanagerMatchers = matchersForServers(plan, plan.alertmanager, editor.file.root());
+    ruleOptions.hasRemoteWrite = !deploy::itemsOf(editor.file.at({"remote_write"})).empty();
     if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
         plan.prometheusDownAlert =
             ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1 ? "PrometheusDown" : "";
     } else if (ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1) {
         plan.prometheusDownAlert = findPrometheusDownAlert(plan, editor.file.root(), out);
-        ruleOptions.upSelector = plan.prometheusDownAlert.empty() ? prometheusUpSelector(plan, editor.file.root()) : "";
+        ruleOptions.needsDownAlert = plan.prometheusDownAlert.empty();
         plan.prometheusDownAlert = plan.prometheusDownAlert.empty() ? "PrometheusDown" : plan.prometheusDownAlert;
     } else if (plan.prometheus.size() > 1 && findPrometheusDownAlert(plan, editor.file.root(), out).empty()) {
         // visible only on the servers' /alerts pages
-        ruleOptions.upSelector = prometheusUpSelector(plan, editor.file.root());
+        ruleOptions.needsDownAlert = true;
         HALAB_TRY(editor.addRuleFile(haRulesFile));
     }
-    if (ruleOptions.alertmanagerCount > 0 || !ruleOptions.upSelector.empty())
+    if (ruleOptions.alertmanagerCount > 0 || ruleOptions.needsDownAlert)
         out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(renderHaRules(plan, ruleOptions))});
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
     HALAB_TRY(moveSecretsToFiles(editor.file, plan, server.kind, ownFolder));

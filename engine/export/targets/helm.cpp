@@ -2,6 +2,7 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
+#include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/targets/operator_fields.h"
@@ -217,15 +218,10 @@ bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
 std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>& jobs)
 {
     const auto& setup = plan.prometheus.members.front().server->prometheus;
-    const std::string expressions = !setup ? ""
-                                           : joined(setup->recordingRules) +
-            joined(setup->alerts, "\n", [](const deploy::AlertRule& rule) { return rule.expression.value; });
     std::string out;
-    for (const EmbeddedJob& job : jobs) {
-        const auto isNamed = [&](char before) { return expressions.find(before + job.name) != std::string::npos; };
-        if (!isSelfMonitoringJob(plan, job.node) || std::ranges::any_of(std::string_view("\"'|*"), isNamed))
+    for (const EmbeddedJob& job : jobs)
+        if (!isSelfMonitoringJob(plan, job.node) || (setup && isJobNamedByRules(*setup, job.name)))
             out += deploy::textOf(job.lines);
-    }
     return out.empty() ? out : "additionalScrapeConfigs:\n" + out;
 }
 
@@ -289,8 +285,9 @@ deploy::AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
     bool countsServers = false; // an earlier export may have added the alert
     for (const EmbeddedRuleFile& file : files) {
         names.insert(file.name);
-        countsServers =
-            countsServers || deploy::textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos;
+        countsServers = countsServers ||
+            (!file.isGenerated &&
+                deploy::textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos);
     }
     if (plan.prometheus.size() > 1 && !countsServers)
         files.push_back({.name = claimResourceName("servers", names),

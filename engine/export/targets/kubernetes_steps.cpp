@@ -79,10 +79,15 @@ void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const Kuberne
             continue;
         runbook.prerequisites.push_back(describePodNeeds(*group));
         wait += (wait.empty() ? "" : " && ") + waitForPodsCommand(plan, *group);
-        if (const std::string program = programName(group->kind); platform.hasOperator && !group->secretFiles.empty())
-            runbook.installation.push_back({kubectl + "create secret generic " + program + "-" + platform.name +
-                    "-secrets --from-file=secrets/" + program + "/",
-                "Stores the secrets of " + lint::kindName(group->kind, 1) + "."});
+        if (!platform.hasOperator || group->secretFiles.empty())
+            continue;
+        const std::string folder = "secrets/" + programName(group->kind) + "/";
+        const std::string create = kubectl + "create secret generic " + programName(group->kind) + "-" + platform.name +
+            "-secrets --from-file=" + folder;
+        runbook.installation.push_back({create, "Stores the secrets of " + lint::kindName(group->kind, 1) + "."});
+        runbook.reload.push_back({create + " --dry-run=client --output=yaml | " + kubectl +
+                "apply --server-side --force-conflicts --filename -",
+            "After a change in " + folder + ": stores the secrets again."});
     }
     runbook.installation.push_back({commands.install, "Creates the objects."});
     runbook.reload.push_back({commands.update, "After a change in this folder: applies it."});

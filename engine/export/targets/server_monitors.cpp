@@ -6,6 +6,8 @@
 #include "export/configuration/reasons.h"
 #include "export/targets/writers.h"
 #include "export/targets/yaml_nodes.h"
+#include "lint/expressions.h"
+#include "promql/engine.h"
 
 #include <algorithm>
 #include <map>
@@ -48,6 +50,20 @@ std::string renderServerJob(const ServerGroup& group, const std::string& name, c
 
 } // namespace
 
+bool isJobNamedByRules(const deploy::PrometheusSetup& setup, const std::string& job)
+{
+    for (const deploy::AlertRule& rule : setup.alerts)
+        if (const auto expression = promql::parseOfAnyRelease(rule.expression.value))
+            for (const promql::VectorSelector* selector : lint::allSelectors(*expression))
+                for (const model::Matcher& matcher : selector->matchers)
+                    if (matcher.name() == "job" && matcher.value().find(job) != std::string::npos)
+                        return true;
+    // Recording rules are available only as text.
+    const std::string recorded = joined(setup.recordingRules);
+    return std::ranges::any_of(
+        std::string_view("\"'|*("), [&](char before) { return recorded.find(before + job) != std::string::npos; });
+}
+
 Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)
 {
     if (!editor.server.prometheus)
@@ -62,13 +78,11 @@ Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)
             std::ranges::find_if(items, [&](const yaml::Node& job) { return memberText(&job, "job_name") == name; });
         return found == items.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - items.begin()));
     };
-    const std::string expressions = joined(setup.recordingRules) +
-        joined(setup.alerts, "\n", [](const deploy::AlertRule& rule) { return rule.expression.value; });
     bool hasAdded = false;
     for (const auto& [key, labels] : findMonitoredServers(editor)) {
         const auto& [job, kind] = key;
         const bool isChartJob = plan.platform.isForChart() && job == plan.platform.instanceOf(kind);
-        if (job.empty() || isChartJob || indexOfJob(job) || expressions.find(job) == std::string::npos)
+        if (job.empty() || isChartJob || indexOfJob(job) || !isJobNamedByRules(setup, job))
             continue;
         const std::string text =
             renderServerJob(kind == deploy::ServerKind::Prometheus ? plan.prometheus : plan.alertmanager, job, labels);

@@ -68,7 +68,7 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
         return false;
     }
     m_deployment = std::move(*deployment);
-    m_settingsForm->setMachines(exports::exportedMachineNames(m_deployment));
+    m_settingsForm->setMachines(exports::listExportedMachines(m_deployment));
     std::set<std::string> machines;
     for (const auto& server : m_deployment.servers)
         machines.insert(server.placement.machine);

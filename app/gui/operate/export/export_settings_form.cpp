@@ -130,13 +130,12 @@ void ExportSettingsForm::showFieldsOfTarget()
     m_namespaceField->setVisible(target().hasNamespace);
 }
 
-void ExportSettingsForm::setMachines(const std::vector<std::string>& names)
+void ExportSettingsForm::setMachines(const std::vector<exports::ExportedMachine>& machines)
 {
-    const int count = int(names.size());
-    constexpr int firstExampleHost = 11;
+    const int count = int(machines.size());
     while (m_machineFields.size() < count) {
         const int number = int(m_machineFields.size());
-        auto* field = makeField("", {}, QStringLiteral("192.0.2.%1").arg(firstExampleHost + number), m_machinesBox);
+        auto* field = makeField("", {}, {}, m_machinesBox);
         field->setObjectName(QStringLiteral("exportMachine%1").arg(number + 1));
         auto* label = new QLabel(m_machinesBox);
         m_machineGrid->addWidget(label, number, 0);
@@ -152,7 +151,9 @@ void ExportSettingsForm::setMachines(const std::vector<std::string>& names)
         delete labelAt(int(m_machineFields.size()));
     }
     for (int row = 0; row < count; ++row) {
-        const auto name = sanitizeLine(names[std::size_t(row)]);
+        const exports::ExportedMachine& machine = machines[std::size_t(row)];
+        const auto name = sanitizeLine(machine.name);
+        m_machineFields[row]->setPlaceholderText(sanitizeLine(machine.defaultAddress));
         labelAt(row)->setText(name);
         m_machineFields[row]->setAccessibleName(tr("Address of %1").arg(name));
     }

@@ -28,7 +28,7 @@ public:
     const exports::ExportTarget& target() const;
     /// Creates an address field for each machine. The fields are shown only if the selected export platform
     /// needs such addresses.
-    void setMachines(const std::vector<std::string>& names);
+    void setMachines(const std::vector<exports::ExportedMachine>& machines);
     /// Selects the target `name`, unless the user has already chosen one.
     void suggestTarget(const QString& name);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address

@@ -121,7 +121,9 @@ additionalPrometheusRulesMap:
           summary: Alerting works from end to end.
 
       - alert: AlertmanagerAlone
-        expr: max_over_time(alertmanager_cluster_members[5m]) < 3
+        expr: |-
+          max_over_time(alertmanager_cluster_members{namespace="monitoring", pod=~"alertmanager-monitoring-kube-prometheus-alertmanager-[0-9]+", endpoint="http-web"}[5m]) < 3
+          unless on () count(up{namespace="monitoring", pod=~"prometheus-monitoring-kube-prometheus-prometheus-[0-9]+", endpoint="http-web"} == 1) < 2
         for: 5m
         labels:
           severity: page
@@ -129,7 +131,10 @@ additionalPrometheusRulesMap:
           summary: "{{ $labels.instance }} sees {{ $value }} of 3 members of its cluster: notifications may come twice."
 
       - alert: AlertmanagerCannotNotify
-        expr: sum by (instance, integration) (increase(alertmanager_notifications_failed_total[15m])) > 0
+        expr: |-
+          sum by (instance, integration) (
+            increase(alertmanager_notifications_failed_total{namespace="monitoring", pod=~"alertmanager-monitoring-kube-prometheus-alertmanager-[0-9]+", endpoint="http-web"}[15m])
+          ) > 0
         for: 1m
         labels:
           severity: page
@@ -137,15 +142,26 @@ additionalPrometheusRulesMap:
           summary: "{{ $labels.instance }} has given up a notification by {{ $labels.integration }}."
 
       - alert: AlertmanagerConfigsDiffer
-        expr: count(count_values("config_hash", alertmanager_config_hash)) > 1
+        expr: |-
+          count(count_values("config_hash", alertmanager_config_hash{namespace="monitoring", pod=~"alertmanager-monitoring-kube-prometheus-alertmanager-[0-9]+", endpoint="http-web"})) > 1
         for: 20m
         labels:
           severity: page
         annotations:
           summary: The Alertmanagers run with different configurations.
 
+      - alert: AlertmanagerReloadFailed
+        expr: |-
+          alertmanager_config_last_reload_successful{namespace="monitoring", pod=~"alertmanager-monitoring-kube-prometheus-alertmanager-[0-9]+", endpoint="http-web"} == 0
+        for: 10m
+        labels:
+          severity: page
+        annotations:
+          summary: "{{ $labels.instance }} has refused its files. It runs with the old ones, and would not start again."
+
       - alert: PrometheusMissesAlertmanagers
-        expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < 3
+        expr: |-
+          max_over_time(prometheus_notifications_alertmanagers_discovered{namespace="monitoring", pod=~"prometheus-monitoring-kube-prometheus-prometheus-[0-9]+", endpoint="http-web"}[5m]) < 3
         for: 10m
         labels:
           severity: page
@@ -153,12 +169,34 @@ additionalPrometheusRulesMap:
           summary: "{{ $labels.instance }} knows {{ $value }} of 3 Alertmanagers."
 
       - alert: PrometheusCannotNotify
-        expr: rate(prometheus_notifications_errors_total[5m]) > 0
+        expr: |-
+          rate(prometheus_notifications_errors_total{namespace="monitoring", pod=~"prometheus-monitoring-kube-prometheus-prometheus-[0-9]+", endpoint="http-web"}[5m]) > 0
+          unless on () min(alertmanager_cluster_members{namespace="monitoring", pod=~"alertmanager-monitoring-kube-prometheus-alertmanager-[0-9]+", endpoint="http-web"}) < 3
         for: 15m
         labels:
           severity: page
         annotations:
           summary: "{{ $labels.instance }} cannot deliver alerts to {{ $labels.alertmanager }}."
+
+      - alert: PrometheusReloadFailed
+        expr: |-
+          prometheus_config_last_reload_successful{namespace="monitoring", pod=~"prometheus-monitoring-kube-prometheus-prometheus-[0-9]+", endpoint="http-web"} == 0
+        for: 10m
+        labels:
+          severity: page
+        annotations:
+          summary: "{{ $labels.instance }} has refused its files. It runs with the old ones, and would not start again."
+
+      - alert: PrometheusRulesFail
+        expr: |-
+          sum by (instance, rule_group) (
+            increase(prometheus_rule_evaluation_failures_total{namespace="monitoring", pod=~"prometheus-monitoring-kube-prometheus-prometheus-[0-9]+", endpoint="http-web"}[10m])
+          ) > 0
+        for: 15m
+        labels:
+          severity: page
+        annotations:
+          summary: "{{ $labels.instance }} cannot evaluate a rule of {{ $labels.rule_group }}, so that rule cannot fire."
   rules:
     groups:
     - name: core

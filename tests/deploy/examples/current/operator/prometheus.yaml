@@ -94,7 +94,9 @@ spec:
         summary: Alerting works from end to end.
 
     - alert: AlertmanagerAlone
-      expr: max_over_time(alertmanager_cluster_members[5m]) < 3
+      expr: |-
+        max_over_time(alertmanager_cluster_members{job="prometheus", instance=~"alertmanager-ha-0.alertmanager-operated:9093|alertmanager-ha-1.alertmanager-operated:9093|alertmanager-ha-2.alertmanager-operated:9093"}[5m]) < 3
+        unless on () count(up{job="prometheus", instance=~"prometheus-ha-0.prometheus-operated:9090|prometheus-ha-1.prometheus-operated:9090"} == 1) < 2
       for: 5m
       labels:
         severity: page
@@ -102,7 +104,10 @@ spec:
         summary: "{{ $labels.instance }} sees {{ $value }} of 3 members of its cluster: notifications may come twice."
 
     - alert: AlertmanagerCannotNotify
-      expr: sum by (instance, integration) (increase(alertmanager_notifications_failed_total[15m])) > 0
+      expr: |-
+        sum by (instance, integration) (
+          increase(alertmanager_notifications_failed_total{job="prometheus", instance=~"alertmanager-ha-0.alertmanager-operated:9093|alertmanager-ha-1.alertmanager-operated:9093|alertmanager-ha-2.alertmanager-operated:9093"}[15m])
+        ) > 0
       for: 1m
       labels:
         severity: page
@@ -110,15 +115,26 @@ spec:
         summary: "{{ $labels.instance }} has given up a notification by {{ $labels.integration }}."
 
     - alert: AlertmanagerConfigsDiffer
-      expr: count(count_values("config_hash", alertmanager_config_hash)) > 1
+      expr: |-
+        count(count_values("config_hash", alertmanager_config_hash{job="prometheus", instance=~"alertmanager-ha-0.alertmanager-operated:9093|alertmanager-ha-1.alertmanager-operated:9093|alertmanager-ha-2.alertmanager-operated:9093"})) > 1
       for: 20m
       labels:
         severity: page
       annotations:
         summary: The Alertmanagers run with different configurations.
 
+    - alert: AlertmanagerReloadFailed
+      expr: |-
+        alertmanager_config_last_reload_successful{job="prometheus", instance=~"alertmanager-ha-0.alertmanager-operated:9093|alertmanager-ha-1.alertmanager-operated:9093|alertmanager-ha-2.alertmanager-operated:9093"} == 0
+      for: 10m
+      labels:
+        severity: page
+      annotations:
+        summary: "{{ $labels.instance }} has refused its files. It runs with the old ones, and would not start again."
+
     - alert: PrometheusMissesAlertmanagers
-      expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < 3
+      expr: |-
+        max_over_time(prometheus_notifications_alertmanagers_discovered{job="prometheus", instance=~"prometheus-ha-0.prometheus-operated:9090|prometheus-ha-1.prometheus-operated:9090"}[5m]) < 3
       for: 10m
       labels:
         severity: page
@@ -126,12 +142,34 @@ spec:
         summary: "{{ $labels.instance }} knows {{ $value }} of 3 Alertmanagers."
 
     - alert: PrometheusCannotNotify
-      expr: rate(prometheus_notifications_errors_total[5m]) > 0
+      expr: |-
+        rate(prometheus_notifications_errors_total{job="prometheus", instance=~"prometheus-ha-0.prometheus-operated:9090|prometheus-ha-1.prometheus-operated:9090"}[5m]) > 0
+        unless on () min(alertmanager_cluster_members{job="prometheus", instance=~"alertmanager-ha-0.alertmanager-operated:9093|alertmanager-ha-1.alertmanager-operated:9093|alertmanager-ha-2.alertmanager-operated:9093"}) < 3
       for: 15m
       labels:
         severity: page
       annotations:
         summary: "{{ $labels.instance }} cannot deliver alerts to {{ $labels.alertmanager }}."
+
+    - alert: PrometheusReloadFailed
+      expr: |-
+        prometheus_config_last_reload_successful{job="prometheus", instance=~"prometheus-ha-0.prometheus-operated:9090|prometheus-ha-1.prometheus-operated:9090"} == 0
+      for: 10m
+      labels:
+        severity: page
+      annotations:
+        summary: "{{ $labels.instance }} has refused its files. It runs with the old ones, and would not start again."
+
+    - alert: PrometheusRulesFail
+      expr: |-
+        sum by (instance, rule_group) (
+          increase(prometheus_rule_evaluation_failures_total{job="prometheus", instance=~"prometheus-ha-0.prometheus-operated:9090|prometheus-ha-1.prometheus-operated:9090"}[10m])
+        ) > 0
+      for: 15m
+      labels:
+        severity: page
+      annotations:
+        summary: "{{ $labels.instance }} cannot evaluate a rule of {{ $labels.rule_group }}, so that rule cannot fire."
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1,0 +1,112 @@
+// Tests that an export keeps the addresses, names and results of its input, although the platform or release changes.
+
+#include "deploy/operator_inputs.h"
+#include "support/registry.h"
+
+using namespace halab;
+using namespace halab::test;
+
+class ExportKeepsTest : public QObject {
+    Q_OBJECT
+
+    static QString exportedText(const FileTextsByPath& files, const char* target, const char* path)
+    {
+        return QString::fromStdString(textsOf(exportFiles(files, target).value()).at(path));
+    }
+
+    static FileTextsByPath pairWithRules(const std::string& rules)
+    {
+        return composePairFiles({.prometheusConfig = "rule_files: [rules.yml]\n", .rules = rules});
+    }
+
+private Q_SLOTS:
+    static void adaptsBucketBoundsToPrometheus3_data()
+    {
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("a{le=\"1\"}") << "a{le=~\"1|1.0\"}";
+        QTest::newRow("a{job=\"b\", le!=\"5\"} / a{quantile=\"1\"}")
+            << "a{job=\"b\", le!~\"5|5.0\"} / a{quantile=~\"1|1.0\"}";
+        QTest::newRow("a{le=~\"1|2.5\"}") << "a{le=~\"1|2.5|1.0\"}";
+        QTest::newRow("a{le=\"1000000\"}") << "a{le=~\"1000000|1e[+]06\"}";
+        QTest::newRow("\"a{le=\\\"1\\\"}\"") << "\"a{le=~\\\"1|1.0\\\"}\"";
+        for (const char* unchanged : {"a{le=\"0.5\"}", "a{le=\"+Inf\"}", "a{table=\"1\"}", "a{le=~\"1|1.0\"}"})
+            QTest::newRow(unchanged) << unchanged;
+    }
+    static void adaptsBucketBoundsToPrometheus3()
+    {
+        QFETCH(const QString, expected);
+        const auto files = pairWithRules(
+            std::string("groups:\n- name: a\n  rules:\n  - alert: Slow\n    expr: ") + QTest::currentDataTag() + "\n");
+        const QString rules = exportedText(files, "compose", "conf/rules.yml");
+        QVERIFY2(rules.contains("expr: " + expected + "\n"), qPrintable(rules));
+    }
+
+    static void movesGroupLabelsIntoRulesForDebian()
+    {
+        const auto files = pairWithRules("groups:\n- name: a\n  labels: {team: db, tier: back}\n  rules:\n"
+                                         "  - {alert: One, expr: a > 1}\n"
+                                         "  - alert: Two\n    expr: a > 2\n    labels:\n      tier: front\n");
+        const auto exported = exports::readExportBack(exportFiles(files, "debian").value());
+        std::map<std::string, std::string> labels;
+        for (const auto& alert :
+            exported.deployment.serversOfKind(deploy::ServerKind::Prometheus).at(0)->prometheus->alerts)
+            if (alert.labels.contains("team"))
+                labels[alert.name.value] = alert.labels.at("team") + " " + alert.labels.at("tier");
+        QVERIFY((labels == std::map<std::string, std::string>{{"One", "db back"}, {"Two", "db front"}}));
+    }
+
+    static void keepsMachineAddresses_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::newRow("compose-two-machines") << "machine-2.env";
+        QTest::newRow("debian") << "machine-2/etc/default/prometheus";
+    }
+    static void keepsMachineAddresses()
+    {
+        QFETCH(const QString, path);
+        exports::ExportOptions options;
+        options.machineAddresses = {"10.1.0.7", "10.1.0.5"};
+        const auto first = textsOf(exportFiles(composePairFiles({}), QTest::currentDataTag(), options).value());
+        QVERIFY(exportedText(first, QTest::currentDataTag(), qPrintable(path)).contains("10.1.0.5"));
+    }
+
+    static void refusesToTurnShardsIntoReplicas()
+    {
+        const FileTextsByPath files{{"values.yaml", "prometheus:\n  prometheusSpec: {shards: 2, replicas: 2}\n"}};
+        for (const char* target : {"helm", "compose"}) {
+            const auto exported = exportFiles(files, target);
+            QVERIFY2(!exported && exported.error().message.find("2 shards") != std::string::npos, target);
+        }
+    }
+
+    static void keepsIntervalsOfHeartbeatAndNamesOfZones()
+    {
+        auto deployment = readLabDeployment("lose-one-prometheus").value();
+        for (deploy::DeployedServer& server : deployment.servers) {
+            const bool isFirst = server.name.ends_with('1');
+            server.placement = {.machine = isFirst ? "北" : "南", .zone = isFirst ? "東京" : "大阪"};
+            server.placement.source = deploy::ServerPlacement::Source::Design;
+            if (server.kind == deploy::ServerKind::Alertmanager)
+                server.files.front().document =
+                    deploy::makeDocument("route:\n  receiver: a\n  repeat_interval: 5m\n  routes:\n"
+                                         "  - {receiver: b, matchers: [alertname=Watchdog]}\nreceivers:\n"
+                                         "- {name: a, webhook_configs: [{url: 'http://webhook:8080/'}]}\n"
+                                         "- {name: b, webhook_configs: [{url: 'http://webhook:8080/beat'}]}\n",
+                        {});
+        }
+        const auto texts = textsOf(
+            exports::exportDeployment(deployment, *exports::findExportTarget("compose-two-machines"), {}).value());
+        QVERIFY(texts.at("南.env").find("AVAILABILITY_ZONE=大阪\n") != std::string::npos);
+        const std::string& routes = texts.at("conf/alertmanager.yml");
+        QVERIFY2(routes.find("[alertname=Watchdog], repeat_interval: 5m}") != std::string::npos, routes.c_str());
+    }
+
+    static void reloadStoresSecretsAgain()
+    {
+        const QString readme = exportedText(composePairFiles({}), "operator", "README.md");
+        QVERIFY(readme.section("## Reload", 1).section("\n## ", 0, 0).contains("--from-file=secrets/alertmanager/"));
+    }
+};
+
+HALAB_TEST(ExportKeepsTest, "export_keeps")
+#include "export_keeps_test.moc"
