@@ -6,6 +6,7 @@
 #include "convert/server_node.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/sources/source.h"
 #include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
 #include "drill/texts.h"

@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "convert/server_node.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/sources/source.h"
 #include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
 

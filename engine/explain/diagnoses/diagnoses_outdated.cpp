@@ -72,12 +72,6 @@ Duration estimateSenderWait(const RepeatedNotification& repeat, const SentNotifi
                  : Duration{};
 }
 
-bool isResolvedFlush(const HistoryEvent& flush)
-{
-    return flush.isAllResolved.value_or(
-        !flush.alerts.empty() && std::ranges::none_of(flush.alerts, &AlertRef::isFiring));
-}
-
 /// Looks for an Alertmanager start or configuration reload that reset the alert group's timer shortly before a flush.
 /// Checks the senders of both notifications in `repeat`. Returns the latest such event, or nullptr.
 const HistoryEvent* findGroupTimerReset(const RepeatedNotification& repeat)

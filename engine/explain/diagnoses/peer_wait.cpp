@@ -63,6 +63,16 @@ SenderOrder orderSenders(const RepeatedNotification& repeat)
         .firstResponseTime = estimateResponseTime(repeat, first)};
 }
 
+namespace {
+
+bool isResolvedFlush(const HistoryEvent& flush)
+{
+    return flush.isAllResolved.value_or(
+        !flush.alerts.empty() && std::ranges::none_of(flush.alerts, &AlertRef::isFiring));
+}
+
+} // namespace
+
 const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const HistoryEvent& flush)
 {
     const auto& events = repeat.history.events;
@@ -72,8 +82,7 @@ const HistoryEvent* findPreviousFlush(const RepeatedNotification& repeat, const 
         });
     // A group's timer restarts after a reload, and after all its alerts were resolved.
     const auto* loaded = repeat.cluster.lastStartOrReload(flush.member, flush.at);
-    return found == events.rend() || diagnoses::isResolvedFlush(**found) ||
-            (loaded != nullptr && loaded->at > (*found)->at)
+    return found == events.rend() || isResolvedFlush(**found) || (loaded != nullptr && loaded->at > (*found)->at)
         ? nullptr
         : *found;
 }
