@@ -11368,16 +11368,16 @@
         <translation>Es ist nicht bekannt, ob %1 auf Port %2 lauscht. Seine Definition nennt nur andere Ports.</translation>
     </message>
     <message>
-        <source>Prometheus 3 stores le=&quot;1&quot; as le=&quot;1.0&quot;, so the old matcher would select nothing.</source>
-        <translation>Prometheus 3 speichert le=&quot;1&quot; als le=&quot;1.0&quot;, also würde der alte Matcher nichts auswählen.</translation>
-    </message>
-    <message>
         <source>Debian&apos;s Prometheus has no labels for a whole group, so each rule gets them.</source>
         <translation>Debians Prometheus kennt keine Labels für eine ganze Gruppe, also bekommt jede Regel sie.</translation>
     </message>
     <message>
         <source>Without it, the heartbeat would inherit the longer interval of your alerts.</source>
         <translation>Ohne das würde der Heartbeat das längere Intervall deiner Alarme erben.</translation>
+    </message>
+    <message>
+        <source>Prometheus 3 stores the bound 1 as 1.0, so the old matcher would select nothing.</source>
+        <translation>Prometheus 3 speichert die Grenze 1 als 1.0, also würde der alte Matcher nichts auswählen.</translation>
     </message>
 </context>
 <context>

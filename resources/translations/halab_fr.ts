@@ -11368,16 +11368,16 @@
         <translation>On ne sait pas si %1 écoute sur le port %2. Sa définition ne nomme que d&apos;autres ports.</translation>
     </message>
     <message>
-        <source>Prometheus 3 stores le=&quot;1&quot; as le=&quot;1.0&quot;, so the old matcher would select nothing.</source>
-        <translation>Prometheus 3 enregistre le=&quot;1&quot; sous la forme le=&quot;1.0&quot;, donc l&apos;ancien matcher ne sélectionnerait rien.</translation>
-    </message>
-    <message>
         <source>Debian&apos;s Prometheus has no labels for a whole group, so each rule gets them.</source>
         <translation>Le Prometheus de Debian n&apos;a pas de labels pour tout un groupe, donc chaque règle les reçoit.</translation>
     </message>
     <message>
         <source>Without it, the heartbeat would inherit the longer interval of your alerts.</source>
         <translation>Sans cela, le signal de vie hériterait de l&apos;intervalle plus long de vos alertes.</translation>
+    </message>
+    <message>
+        <source>Prometheus 3 stores the bound 1 as 1.0, so the old matcher would select nothing.</source>
+        <translation>Prometheus 3 enregistre la borne 1 sous la forme 1.0, donc l&apos;ancien matcher ne sélectionnerait rien.</translation>
     </message>
 </context>
 <context>

@@ -58,7 +58,7 @@ inline constexpr deploy::EditReason notInOperator{
     I18n::trNoop("The operator does not know this, and would start no Alertmanager.")};
 inline constexpr deploy::EditReason obsoleteSetting{I18n::trNoop("Current releases no longer accept the old one.")};
 inline constexpr deploy::EditReason normalizedBound{
-    I18n::trNoop("Prometheus 3 stores le=\"1\" as le=\"1.0\", so the old matcher would select nothing.")};
+    I18n::trNoop("Prometheus 3 stores the bound 1 as 1.0, so the old matcher would select nothing.")};
 inline constexpr deploy::EditReason groupLabel{
     I18n::trNoop("Debian's Prometheus has no labels for a whole group, so each rule gets them.")};
 inline constexpr deploy::EditReason heartbeatInterval{
