@@ -117,7 +117,12 @@ TargetLossEffect effectOfTargetLoss(const Expr& expr, const deploy::ScrapeJob& j
 /// longer targets. X supplies the expected instances, from another metric or an earlier sample.
 bool isUnlessUp(const promql::Binary& binary, const deploy::ScrapeJob& job)
 {
-    return binary.op == Token::Unless && selectsCurrentUp(*binary.right, job) && !selectsCurrentUp(*binary.left, job);
+    // "unless count(up) < 2" does the opposite: it is quiet once a target is gone.
+    const auto* right = binary.right->as<promql::Binary>();
+    const bool appearsWithLoss =
+        right != nullptr && right->op == Token::Less && effectOfTargetLoss(*right->left, job).falls;
+    return binary.op == Token::Unless && selectsCurrentUp(*binary.right, job) && !selectsCurrentUp(*binary.left, job) &&
+        !appearsWithLoss;
 }
 
 /// Returns true if the comparison can start to match when targets disappear, for example count(up) < 2, 2 > count(up)
@@ -182,6 +187,8 @@ bool detectsMissingJob(const promql::Expr& expr, const deploy::ScrapeJob& job)
     const auto* binary = expr.as<promql::Binary>();
     if (binary != nullptr && (comparisonDetectsTargetLoss(*binary, job) || isUnlessUp(*binary, job)))
         return true;
+    if (binary != nullptr && binary->op == Token::Unless) // a result on the right side only suppresses the alert
+        return detectsMissingJob(*binary->left, job);
     return std::ranges::any_of(
         promql::childrenOf(expr), [&](const promql::ExprPtr* child) { return detectsMissingJob(**child, job); });
 }

@@ -235,8 +235,11 @@ private Q_SLOTS:
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));
             QVERIFY(written.at("README.md").find("cp machine-3.env .env") != std::string::npos);
         }
-        for (const auto& [name, text] : written) // only the report may mention the old address
-            QVERIFY2(name == "REPORT.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
+        const bool keepsAddress = !isUnequal && exports::findExportTarget(target.toStdString())->needsMachineAddresses;
+        const auto hasAddress = [](const auto& file) {
+            return file.first != "REPORT.md" && file.second.find("10.7.0.1") != std::string::npos;
+        };
+        QCOMPARE(std::ranges::any_of(written, hasAddress), keepsAddress);
     }
 
     void reportListsChangedValueWithoutItsComment()
