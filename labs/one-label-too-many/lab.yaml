@@ -13,7 +13,8 @@ picture: [phone]
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
 # The two servers notice a failure up to one evaluation apart. group_wait is longer, so that in “What if” both
-# alerts share a notification.
+# alerts share a notification. The peer timeout is longer still: after the repair, resolved alerts keep a group alive
+# in alertmanager-2, which can flush when the next alert arrives. With equal waits, both would then send at once.
 timings:
   workshop:
     values: {group_wait: 30 s}
@@ -25,7 +26,7 @@ timings:
       /etc/prometheus/rules.yml: {"groups.0.rules.0.for": 2s}
       /etc/alertmanager/config.yml: {route.group_wait: 3s, route.group_interval: 5s}
     args:
-      alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 3s}
+      alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 3500ms}
       prometheus: {rules.alert.resend-delay: 2s}
 
 # This flaw is the lesson.

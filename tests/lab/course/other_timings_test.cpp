@@ -21,7 +21,22 @@ private Q_SLOTS:
         lt::verifySolutionPasses(*session, 60min);
         lt::verifyPredictionsAreRight(session->snapshot().guide);
     }
+
+    static void peerTimeoutDiffersFromGroupWait_data() { lt::addLabAndTimingRows(); }
+
+    /// If they are equal, a group that only the second Alertmanager still has can notify at the same instant as the
+    /// first one's new group. Over real sockets, both then send.
+    static void peerTimeoutDiffersFromGroupWait()
+    {
+        QFETCH(const QString, lab);
+        QFETCH(const QString, timing);
+        const auto session = lt::openSimulated(lab, timing);
+        QVERIFY(session);
+        const auto intervals = halab::lab::intervalsOf(session->exercise());
+        QVERIFY(intervals.groupWait != intervals.peerTimeout);
+    }
 };
 
 HALAB_TEST(OtherTimingsTest, "other_timings")
+#include "lab/loading/theory.h"
 #include "other_timings_test.moc"
