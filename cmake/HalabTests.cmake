@@ -73,9 +73,13 @@ function(halab_test_class folder file)
     endif()
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/tests/support/with_originals.sh
         ${CMAKE_SOURCE_DIR}/tests/support/own_network.sh $<TARGET_FILE:${program}> ${class} ${ARG_FUNCTIONS})
-    # The timeout is only meant to stop a test that hangs.
-    set_tests_properties(${name} PROPERTIES
-        TIMEOUT 900 LABELS "${labels}" SKIP_RETURN_CODE 77 ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=900000")
+    # The timeout is only meant to stop a test that hangs. The build with sanitizers is several times slower.
+    set(timeout 900)
+    if(HALAB_SANITIZE)
+        set(timeout 7200)
+    endif()
+    set_tests_properties(${name} PROPERTIES TIMEOUT ${timeout} LABELS "${labels}" SKIP_RETURN_CODE 77
+        ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=${timeout}000")
 endfunction()
 
 # halab_tests(NAME [SPLIT] [PCH name] [BATCH_SIZE files] [DEPENDS target...]): builds tests/NAME as the executable
