@@ -49,7 +49,7 @@ halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availa
 halab_module(drill PCH pch_labs DEPENDS halab::cluster)
 halab_module(deploy PCH pch_labs DEPENDS halab::cluster)
 halab_module(lint PCH pch_labs DEPENDS halab::deploy)
-halab_module(export PCH pch_labs DEPENDS halab::lint)
+halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill)
 halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
         runner/runner_attempts runner/runner_view)

@@ -9,7 +9,7 @@ halab_exclude_from_quick_tier(external
     "oracle\\..*" "web\\..*" ".*_oracle"
     app.course_day app.decimal_comma app.recordings app.worlds base.workbook export.debian_runs export.export_checks
     deploy.fields export.export_cluster export.export_operator
-    export.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
+    export.export_programs export.export_proof host.loopback host.program_world installed.completion installed.pages lab.guest
     prometheus.web_pages scripts.lint_selection scripts.namespaces scripts.test_run terminal.real_terminal)
 
 # This tests the web app's reader of Debian's time zone files. Those of conda-forge lack the future transitions.

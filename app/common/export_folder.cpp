@@ -1,5 +1,8 @@
 #include "common/export_folder.h"
 
+#include "deploy/sources/source.h"
+#include "host/world.h"
+
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
@@ -33,6 +36,11 @@ Result<PreservedEdits> writeExportFiles(const exports::ExportResult& exported, c
     // A container mounts a folder below secrets/. So that one keeps other users out, and the files can be readable.
     const QDir dir(QString::fromStdString(folder));
     const auto owner = QFile::ReadOwner | QFile::WriteOwner;
+    for (const exports::ExportedFile& file : exported.files) // The umask must not keep a container out of a folder.
+        for (auto end = file.path.find('/'); end != std::string::npos; end = file.path.find('/', end + 1))
+            if (file.path.substr(0, end + 1) != exports::exportSecretsFolder)
+                QFile::setPermissions(dir.filePath(QString::fromStdString(file.path.substr(0, end))),
+                    owner | QFile::ExeOwner | QFile::ReadGroup | QFile::ExeGroup | QFile::ReadOther | QFile::ExeOther);
     for (const exports::ExportedFile& file : exported.files)
         if (file.isSecret() &&
             QFile::setPermissions(
@@ -59,6 +67,19 @@ ExportFolderState exportFolderState(const std::string& folder)
         readme.readLine(200).trimmed() ==
             QByteArray(exports::exportReadmeMarker.data(), qsizetype(exports::exportReadmeMarker.size()));
     return hasExportMark ? ExportFolderState::HoldsExport : ExportFolderState::Occupied;
+}
+
+exports::ReleaseChoice readExportedReleases(const std::string& folder)
+{
+    if (exportFolderState(folder) != ExportFolderState::HoldsExport)
+        return {};
+    const auto machine = makeMachineHost();
+    auto files = deploy::collectFiles(machine->host().disk(), {folder});
+    if (!files)
+        return {};
+    std::erase_if(
+        files->texts, [](const auto& file) { return file.first.find(outputBackupName) != std::string::npos; });
+    return exports::releasesOf(deploy::readDeployment(std::move(*files)).deployment);
 }
 
 Result<SavedExport> saveExport(const exports::ExportResult& exported, const std::string& folder, bool mayReplace)

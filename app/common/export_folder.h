@@ -18,6 +18,9 @@ enum class ExportFolderState {
 };
 ExportFolderState exportFolderState(const std::string& folder);
 
+/// Returns the releases of the export in `folder`. They are empty if it holds none.
+exports::ReleaseChoice readExportedReleases(const std::string& folder);
+
 struct SavedExport {
     PreservedEdits edits;
     std::vector<std::string> leftovers; ///< Files in the folder that are not part of this export.

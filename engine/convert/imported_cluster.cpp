@@ -66,8 +66,11 @@ Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, c
     std::erase_if(
         out.servers, [](const deploy::DeployedServer& server) { return server.kind != deploy::ServerKind::Other; });
     for (const deploy::DeployedServer& node : cluster.servers) {
-        if (node.kind == deploy::ServerKind::Other)
+        if (node.kind == deploy::ServerKind::Other) {
+            if (opened->server(node.name) == nullptr) // The user has added this target or receiver.
+                out.servers.push_back(node);
             continue;
+        }
         const auto siblings = opened->serversOfKind(node.kind); // a new node is a copy of one of them
         const auto same = std::ranges::find(siblings, node.name, &deploy::DeployedServer::name);
         const deploy::DeployedServer* before = same != siblings.end() ? *same

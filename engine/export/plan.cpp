@@ -6,9 +6,7 @@
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/file_index.h"
-#include "export/versions.h"
 #include "lint/heartbeats.h"
-#include "lint/releases.h"
 #include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
@@ -50,7 +48,10 @@ void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits&
         servers.resize(platform.minAlertmanagers, nullptr);
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const bool hasName = servers[i] != nullptr && isPlainName(servers[i]->name);
-        const std::string name = platform.serverNameOf(group.kind, hasName ? servers[i]->name : "", i);
+        const std::size_t shard = i % group.shardCount, replica = i / group.shardCount;
+        const std::string name = shard == 0
+            ? platform.serverNameOf(group.kind, hasName ? servers[i]->name : "", replica)
+            : platform.statefulSetOf(group.kind) + "-shard-" + std::to_string(shard) + "-" + std::to_string(replica);
         group.members.push_back({.server = servers[i], .name = name, .host = platform.hostNameOf(group.kind, name)});
     }
 }
@@ -66,30 +67,11 @@ Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
                 std::to_string(plan.machineAddresses.size()));
     if (std::set(plan.machineAddresses.begin(), plan.machineAddresses.end()).size() != count)
         return fail(ErrorKind::InvalidInput, "two machines have the same address; give each its own");
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (PlannedServer& member : group->members)
+            if (plan.platform.isForDebian) // DNS may have failed, and cloud-init rewrites /etc/hosts
+                member.host = plan.machineHost(member.machineIndex);
     return {};
-}
-
-/// Adds a note to `omissionNotes` if the user's container image has a different version than the export uses. Adds one
-/// note per distinct version in `group`.
-void reportVersionChanges(
-    const ServerGroup& group, const PlatformTraits& platform, std::vector<std::string>& omissionNotes)
-{
-    const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
-    const std::string exportedVersion(isPrometheus ? versions::prometheus : versions::alertmanager);
-    std::set<std::string> reportedVersions;
-    for (const PlannedServer& member : group.members) {
-        if (member.server == nullptr || !member.server->version || member.server->image.empty() ||
-            (member.server->isOperatorManaged && lint::isReleaseAssumed(*member.server)))
-            continue;
-        const auto& version = *member.server->version;
-        const std::string originalVersion = "v" + std::to_string(version.major) + "." + std::to_string(version.minor) +
-            "." + std::to_string(version.patch);
-        if (originalVersion != exportedVersion && reportedVersions.insert(originalVersion).second)
-            omissionNotes.push_back("`" + member.server->image + "`: the export uses " +
-                (platform.isForDebian ? "the packages of Debian"
-                                      : exportedVersion + ", for which its files were written") +
-                ". To keep your version, change it in the exported files.");
-    }
 }
 
 /// Collects the values that might be file paths: all non-empty scalars under `node`, except those of `*_file` keys.
@@ -109,6 +91,11 @@ void collectPathCandidates(const yaml::Node& node, std::string_view key, std::ve
 } // namespace
 
 std::uint16_t defaultWebPort(deploy::ServerKind kind) { return kind == deploy::ServerKind::Prometheus ? 9090 : 9093; }
+
+std::string ServerGroup::addressOf(const PlannedServer& member) const
+{
+    return member.host + ":" + std::to_string(defaultWebPort(kind));
+}
 
 std::string bothOrAll(std::size_t count) { return count == 2 ? "both" : "all"; }
 
@@ -216,19 +203,24 @@ Status verifyConfigsAreKnown(const ServerGroup& group)
     return {};
 }
 
-/// Returns an error if the servers divide their targets, and the export would give each of them all targets.
-Status verifyShardsSurvive(const deploy::Deployment& deployment, const PlatformTraits& platform)
+/// Returns the number of shards for the operator. Fails if the export would give each shard all targets.
+Result<std::size_t> countShards(const deploy::Deployment& deployment, const PlatformTraits& platform)
 {
-    std::set<std::string> shards;
-    for (const deploy::DeployedServer* server : deployment.serversOfKind(deploy::ServerKind::Prometheus))
-        if (platform.isKubernetes || server->isOperatorManaged) // otherwise each keeps its own prometheus.yml
+    std::set<std::string> shards, resources;
+    const auto servers = deployment.serversOfKind(deploy::ServerKind::Prometheus);
+    for (const deploy::DeployedServer* server : servers)
+        if (platform.isKubernetes || server->isOperatorManaged) { // otherwise each keeps its own prometheus.yml
             shards.insert(server->shard);
-    if (shards.size() > 1)
-        return fail(ErrorKind::Unsupported,
-            "your Prometheus has " + std::to_string(shards.size()) +
-                " shards, which this export cannot keep: each server would scrape all targets; export one shard, if it "
-                "can carry that load");
-    return {};
+            resources.insert(server->isOperatorManaged ? server->resource : server->name);
+        }
+    if (shards.size() <= 1)
+        return 1U;
+    if (platform.hasOperator && resources.size() == 1)
+        return shards.size();
+    return fail(ErrorKind::Unsupported,
+        "your Prometheus has " + std::to_string(shards.size()) +
+            " shards, which this export cannot keep: each server would scrape all targets; " +
+            (resources.size() == 1 ? "use the target operator or helm" : "export each shard by itself"));
 }
 
 /// Returns an error if two files of a server get the same path in the export.
@@ -290,15 +282,18 @@ std::string exportedAddress(const ExportPlan& plan, std::string_view address)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (server != nullptr && member.server == server)
-                return member.host + ":" + std::to_string(defaultWebPort(group->kind));
+                return group->addressOf(member);
     return {};
 }
 
 Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor)
 {
-    HALAB_TRY(verifyShardsSurvive(deployment, platform));
+    const auto shardCount = countShards(deployment, platform);
+    HALAB_TRY(shardCount);
     ExportPlan plan;
+    plan.prometheus.shardCount = *shardCount;
+    plan.inputReleases = releasesOf(deployment);
     plan.options = &options;
     plan.platform = platform;
     plan.redactor = std::move(redactor);
@@ -317,8 +312,8 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
     plan.severity = findPagingSeverity(deployment);
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         HALAB_TRY(verifyConfigsAreKnown(*group));
+        group->release = chooseRelease(plan, group->kind);
         planArguments(*group, platform, plan.isLab, plan.omissionNotes);
-        reportVersionChanges(*group, platform, plan.omissionNotes);
         planSizing(plan, *group);
         HALAB_TRY(planWebSecurity(plan, *group));
     }

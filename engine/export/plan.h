@@ -47,6 +47,8 @@ struct PlatformTraits {
     /// The servers are managed by prometheus-operator.
     bool hasOperator = false;
     bool isForDebian = false; ///< Uses the packages of Debian 12 or later.
+    bool usesCompose = false;
+    bool hasMachines = false; ///< The user installs the export on each of several machines.
     /// True if the export includes a test receiver: a container that prints the notifications it gets.
     bool hasTestReceiver = false;
 
@@ -69,7 +71,8 @@ struct PlatformTraits {
 struct PlannedServer {
     const deploy::DeployedServer* server = nullptr; ///< The original server, or nullptr if the export adds this one.
     std::string name; ///< The server's name in the export, such as "prometheus-1".
-    std::string host; ///< The host name by which the other exported servers reach this server.
+    /// The host by which the other exported servers reach this server: a name, or on Debian the machine's address.
+    std::string host;
     /// The machine on which this server runs, as an index into ExportPlan::machineAddresses. A machine has at most one
     /// server of each kind.
     std::size_t machineIndex = 0;
@@ -92,6 +95,7 @@ struct WebSecurity {
     bool mayNeedCredentials = false; ///< Clients need a password or a certificate, or the settings are unknown.
     std::string clientYaml = {}; ///< The scheme, TLS settings and credentials with which Prometheus connects.
 
+    bool isProtected() const { return hasTls || mayNeedCredentials; }
     std::string urlPrefix() const { return hasTls ? "https://" : "http://"; }
 };
 
@@ -99,6 +103,8 @@ struct WebSecurity {
 struct ServerGroup {
     deploy::ServerKind kind = deploy::ServerKind::Other;
     std::vector<PlannedServer> members = {};
+    ExportRelease release = {};
+    std::size_t shardCount = 1; ///< The operator divides the targets among so many sets of replicas.
     /// The user's own flags, such as "--log.level=debug". They are added to the flags that the export sets for the
     /// chosen platform.
     std::vector<std::string> arguments = {};
@@ -116,6 +122,9 @@ struct ServerGroup {
 
     std::size_t size() const { return members.size(); }
     bool empty() const { return members.empty(); }
+    std::size_t replicaCount() const { return size() / shardCount; }
+    /// Returns the "host:port" of a member's web port.
+    std::string addressOf(const PlannedServer& member) const;
     bool areFilesShared() const { return files.size() == 1; }
     const ConfigFiles& filesOf(std::size_t member) const { return files[areFilesShared() ? 0 : member]; }
     /// Returns the member on the machine with this index, or nullptr if there is none.
@@ -139,6 +148,13 @@ struct GivenSecret {
     std::string reference;
 };
 
+/// Rules that the export adds, and their unit tests for promtool.
+struct AddedRules {
+    std::string path; ///< Relative to the configuration folder.
+    std::string text;
+    std::string tests; ///< The content of a test file, without `rule_files`.
+};
+
 /// Everything that an export target needs to write its files.
 struct ExportPlan {
     const ExportOptions* options = nullptr;
@@ -148,6 +164,7 @@ struct ExportPlan {
     ServerGroup prometheus{.kind = deploy::ServerKind::Prometheus},
         alertmanager{.kind = deploy::ServerKind::Alertmanager};
     bool isLab = false; ///< The source is a lab, whose intervals are shortened for teaching.
+    ReleaseChoice inputReleases;
     std::string clusterName; ///< The value of the external label `cluster`, if the export adds that.
     std::string labReceiverHost; ///< Host name of the lab's notification receiver.
     /// Host names of the deployment's services other than Prometheus and Alertmanager.
@@ -172,6 +189,8 @@ struct ExportPlan {
     /// The name of the always-firing heartbeat alert. The alert is either the user's own or added by the export.
     std::string heartbeatAlert = "Watchdog";
     bool hasOwnHeartbeat = false; ///< One of the user's exported rule files defines `heartbeatAlert`.
+    bool addsHeartbeatRoute = false; ///< The export sends the heartbeat to a receiver of its own.
+    std::vector<AddedRules> addedRules; ///< For each of `prometheus.files`. The text is empty if there are none.
     std::string severity = "page"; ///< Severity label of generated alerts, chosen to match the user's routes.
     /// Name of the alert that fires when a Prometheus stops. Empty if nobody would be notified.
     std::string prometheusDownAlert;
@@ -181,6 +200,8 @@ struct ExportPlan {
     {
         return kind == deploy::ServerKind::Prometheus ? prometheus : alertmanager;
     }
+    /// Returns true if the chart's own monitors scrape the servers for the added rules. With shards, a fixed list does.
+    bool usesChartMonitors() const { return platform.isForChart() && prometheus.shardCount == 1; }
     /// Returns a machine's address for use before a port: an IPv6 address is in brackets.
     std::string machineHost(std::size_t machine) const;
 };
@@ -195,7 +216,7 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
 // The steps of makeExportPlan().
 
 /// Fills `group.arguments` with the command-line flags to export. A flag is exported only if every server in the group
-/// has it and the releases used on `platform` support it. If `isLab` is true, the cluster timing flags are dropped,
+/// has it and the group's release supports it. If `isLab` is true, the cluster timing flags are dropped,
 /// because they were shortened for teaching. See arguments.cpp.
 void planArguments(
     ServerGroup& group, const PlatformTraits& platform, bool isLab, std::vector<std::string>& omissionNotes);
@@ -256,9 +277,10 @@ std::string storeIfSecret(
 void redactFlags(deploy::Deployment& deployment, redact::Redactor& redactor);
 /// Replaces all remaining secrets in one of the user's files by `secretPlaceholder`.
 void redactRemainingSecrets(deploy::AnnotatedLines& lines, ExportPlan& plan, const std::string& path);
-/// Comments out settings that Debian's older releases do not support. `displayName` names the file in messages.
-void commentOutKeysUnknownToDebian(
-    deploy::AnnotatedLines& lines, ExportPlan& plan, deploy::ServerKind kind, const std::string& displayName);
+/// Comments out the settings and rules that `release` does not know, if it may lack any. `displayName` names the file
+/// in messages. See unknown_settings.cpp.
+void commentOutUnknownSettings(
+    deploy::AnnotatedLines& lines, ExportPlan& plan, const ExportRelease& release, const std::string& displayName);
 /// Names of the external labels whose values differ between the Prometheus servers.
 struct DistinguishingLabels {
     /// Names of the external labels that tell apart servers with the same scrape targets. These labels must be dropped
@@ -274,19 +296,27 @@ std::vector<const deploy::DeployedServer*> serversOfFirstSite(
 /// Returns the name of an alert in `files` that notifies somebody when a Prometheus stops. Simulates the outage of each
 /// server in turn. Returns an empty string if any of these outages goes unnoticed.
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files);
-/// Returns the PromQL matchers, without braces, that select the group's own series under this configuration.
-std::string matchersForServers(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& configuration);
+/// Identifies the series of a group's own servers.
+struct ServerSeries {
+    std::string matchers = {}; ///< The PromQL matchers, without braces, that select them.
+    std::vector<model::Labels> labels = {}; ///< The target labels of each server.
+};
+ServerSeries findServerSeries(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& configuration);
 /// Parameters of the generated self-monitoring rules.
 struct HaRuleOptions {
     std::size_t alertmanagerCount = 0; ///< Number of Alertmanagers that the servers send alerts to.
-    std::string prometheusMatchers = {}, alertmanagerMatchers = {}; ///< From matchersForServers().
+    ServerSeries prometheus = {}, alertmanager = {};
     bool needsDownAlert = false; ///< True if none of the user's rules reports a stopped Prometheus.
     bool hasRemoteWrite = false;
     Duration forDuration{}; ///< How long a Prometheus must be down before the alert fires.
 };
-/// Returns the rule file with which the exported servers monitor each other. Omits the Watchdog alert if the user's
-/// rules already have an always-firing heartbeat alert.
-std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options);
+/// Returns the rules with which the exported servers monitor each other, without a path. Omits the Watchdog alert if
+/// the user's rules already have an always-firing heartbeat alert.
+AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options);
+/// Returns the list of rule groups with which a release of the chart notices a stopped Prometheus.
+AddedRules renderChartDownRule(const ExportPlan& plan);
+/// Returns true if an export adds a rule of this name to watch the servers.
+bool isAddedAlert(std::string_view name);
 /// Guesses the severity that pages someone, for example "critical". Picks the most urgent value that the deployment
 /// uses, or "page" if it uses none.
 std::string findPagingSeverity(const deploy::Deployment& deployment);

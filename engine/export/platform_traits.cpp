@@ -71,6 +71,7 @@ PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions&
     out.namePrefix = out.name == target.defaultName ? "" : out.name + "-";
     out.nameSpace = options.nameSpace.empty() ? defaultExportNamespace : options.nameSpace;
     out.isKubernetes = target.hasNamespace;
+    out.hasMachines = target.needsMachineAddresses;
     if (target.name == "kubernetes") {
         out.secretsFolder = "/etc/@PROGRAM@/secrets/";
     } else if (out.isKubernetes) {
@@ -85,6 +86,7 @@ PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions&
         out.isForDebian = true;
         out.secretsFolder = "/etc/prometheus/secrets/@PROGRAM@/";
     } else {
+        out.usesCompose = target.name != "docker";
         out.hasTestReceiver = target.name != "compose-two-machines";
     }
     return out;

@@ -16,7 +16,7 @@ std::string describePromise(ExportPromise promise)
         I18n::trNoop("When a Prometheus stops, you get one notification."),
         I18n::trNoop("When it starts again, you get one notification that the alert is resolved."),
         I18n::trNoop("When an Alertmanager stops, a test alert still gives one notification."),
-        I18n::trNoop("The heartbeat arrives.")};
+        I18n::trNoop("The heartbeat arrives, and repeats.")};
     return I18n::tr(sentences.at(static_cast<std::size_t>(promise)));
 }
 

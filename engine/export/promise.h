@@ -29,8 +29,8 @@ struct TrialPlan {
     std::string prometheusDownAlert; ///< Name of the alert that fires when a Prometheus stops.
     std::string severity; ///< Severity label of test alerts.
     std::string heartbeatAlert = {};
-    /// The receivers whose address is dead or still to be filled in, each with a sentence that says so. A notification
-    /// to one of them keeps no promise.
+    /// The receivers whose address is dead or still to be filled in, each with a sentence that says so. The trial
+    /// has stand-ins for them.
     std::map<std::string, std::string> unreachableReceivers = {};
 };
 
@@ -40,9 +40,7 @@ struct PromiseOutcome {
 
     ExportPromise promise = ExportPromise::ServersStart;
     Verdict verdict = Verdict::NotTried;
-    /// How long the simulated export took to keep the promise. If only the receiver's address kept it from being tried,
-    /// the time until Alertmanager sends the notification.
-    Duration elapsed{};
+    Duration elapsed{}; ///< How long the simulated export took to keep the promise.
     /// Details of the test result, in complete sentences. They say who was notified, or why the guarantee failed or was
     /// not tested.
     std::string detail = {};

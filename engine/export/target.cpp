@@ -5,6 +5,8 @@
 #include "base/text.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
+#include "export/documents/markdown.h"
+#include "export/documents/shipped_tests.h"
 #include "export/plan.h"
 #include "export/review/changes.h"
 #include "export/review/lost_alerts.h"
@@ -94,6 +96,11 @@ Status verifyOptionsFitTarget(const ExportTarget& target, const ExportOptions& o
         return fail(ErrorKind::InvalidInput, subject + " has no namespace; leave it out");
     if (target.defaultName.empty() && !options.name.empty())
         return fail(ErrorKind::InvalidInput, subject + " takes no name; leave it out");
+    const bool isForDebian = platformTraitsOf(target).isForDebian;
+    if (isForDebian && (options.releases.prometheus || options.releases.alertmanager))
+        return fail(ErrorKind::InvalidInput, subject + " runs the releases of its packages; choose Debian 12 or 13");
+    if (!isForDebian && (options.releases.needsDebian13 || options.needsDebian12))
+        return fail(ErrorKind::InvalidInput, subject + " does not use the packages of Debian; leave their release out");
     return {};
 }
 
@@ -126,6 +133,48 @@ Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
         if (!file.isSecret())
             HALAB_TRY(secrets.verifyAbsent(deploy::textOf(file.lines), file.path));
     return {};
+}
+
+/// Returns true if the export has no alert but the heartbeat that a receiver with an integration could get.
+bool notifiesNobody(const ExportPlan& plan, const deploy::Deployment& exported, const AlertingSetup& setup)
+{
+    if (plan.alertmanager.empty())
+        return std::ranges::all_of(exported.servers, [](const deploy::DeployedServer& server) {
+            return !server.prometheus || server.prometheus->alertmanagers.empty();
+        });
+    auto examples = setup.exampleLabelsOfRoutes();
+    std::erase_if(examples,
+        [&](const model::Labels& labels) { return labels.get(model::alertNameLabel) == plan.heartbeatAlert; });
+    for (const deploy::DeployedServer* server : exported.serversOfKind(deploy::ServerKind::Alertmanager))
+        for (const model::Labels& labels : examples) {
+            const auto& routing = server->alertmanager;
+            const auto routes = routing ? routing->matchingRoutes({labels.begin(), labels.end()})
+                                        : std::vector<const deploy::DeployedRoute*>();
+            const auto notifies = [&](const deploy::DeployedRoute* route) {
+                const deploy::DeployedReceiver* receiver = routing->receiver(route->receiver.value);
+                return receiver == nullptr || !receiver->integrations.empty();
+            };
+            if (routes.empty() || std::ranges::any_of(routes, notifies))
+                return false;
+        }
+    return !examples.empty();
+}
+
+/// Takes back the promise of a resolved notification if the receivers of the alert do not ask for one.
+void dropResolvedPromiseIfUnsent(const ExportPlan& plan, const AlertingSetup& exported, Runbook& runbook)
+{
+    const auto& rules = exported.rulesNamed(plan.prometheusDownAlert);
+    const auto step = std::ranges::find(runbook.verification, ExportPromise::PrometheusReturns, &RunbookStep::promise);
+    if (rules.empty() || step == runbook.verification.end())
+        return;
+    auto receivers = exported.deliver(rules.front(), predictSeriesLabels(rules.front().text)).receivers;
+    std::erase_if(receivers, [](const auto& entry) { return entry.second.integrations.empty(); });
+    if (receivers.empty() ||
+        std::ranges::any_of(receivers, [](const auto& entry) { return entry.second.sendsResolved; }))
+        return;
+    step->promise.reset();
+    step->description = "Start it again. No notification says so, unless you give the receiver " +
+        markdownCode(receivers.begin()->first) + " `send_resolved: true`.";
 }
 
 /// Returns the texts of the servers' files.
@@ -218,7 +267,6 @@ Result<ExportResult> exportDeployment(
         .heartbeatAlert = plan->heartbeatAlert};
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
-    addPromises(*plan, out);
     completeRunbook(target, *plan, out.runbook);
     out.missingValues = findMissingValues(*plan, out.files);
     out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
@@ -236,7 +284,15 @@ Result<ExportResult> exportDeployment(
     const auto exported = withoutOperator(readBack.deployment);
     HALAB_TRY(exported);
     reportChanges(source, *exported, *plan, out);
-    out.alertVerdicts = judgeAlerts(source, *exported, *plan, out);
+    const AlertingSetup before(source, plan->heartbeatAlert);
+    const AlertingSetup after(*exported, plan->heartbeatAlert, plan->prometheus.release);
+    out.alertVerdicts = judgeAlerts(before, after, *plan,
+        findSeriesSources(source, *exported, *plan, out.missingValues), out.trialPlan.unreachableReceivers);
+    out.alertVerdicts.losesChartAlerts = !plan->platform.isForChart() && hasChartAlerts(source);
+    out.notifiesNobody = notifiesNobody(*plan, *exported, after);
+    dropResolvedPromiseIfUnsent(*plan, after, out.runbook);
+    addPromises(*plan, out);
+    addShippedTests(*plan, after, out);
     writeExportDocuments(out);
     HALAB_TRY(verifyNoSecrets(out, *plan));
     return out;

@@ -8,6 +8,7 @@
 #include "deploy/deployment.h"
 #include "export/documents/runbook.h"
 #include "export/promise.h"
+#include "export/releases.h"
 #include "export/review/alert_fate.h"
 #include "lint/finding.h"
 
@@ -37,6 +38,9 @@ struct ExportOptions {
     std::string heartbeatUrl;
     std::string name = {}; ///< Tells this export from others in the same place. If empty, ExportTarget::defaultName.
     std::string nameSpace = {}; ///< The Kubernetes namespace. If empty, defaultExportNamespace.
+    ReleaseChoice releases = {};
+    bool needsDebian12 = false; ///< The user asks for Debian 12, even if the input or an existing export needs 13.
+    ReleaseChoice existingReleases = {}; ///< Those of the export that this one replaces. It is not downgraded unasked.
 };
 
 /// Returns an error unless `address` is an IPv4 or IPv6 address. The message does not repeat the value.
@@ -83,6 +87,7 @@ struct ExportResult {
     /// The errors of the exported files that the input does not have. If there are any, the export has failed.
     std::vector<std::string> newErrors;
     std::size_t serverCount = 0;
+    bool notifiesNobody = false; ///< No alert but the heartbeat can reach a receiver with an integration.
     TrialPlan trialPlan; ///< The expected behaviours to verify in a simulated test run of the export.
     /// The result of testing each high-availability guarantee on the exported files. Empty if they have not been
     /// tested.
@@ -123,7 +128,8 @@ deploy::DeploymentInput readExportBack(const ExportResult& exported);
 Result<ExportResult> exportDeployment(
     const deploy::Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 
-/// Adds README.md and REPORT.md, or replaces them. Call it again after changing the outcomes or the runbook.
+/// Adds README.md, RECIPES.md and REPORT.md, or replaces them. Call it again after changing the outcomes or the
+/// runbook.
 void writeExportDocuments(ExportResult& exported);
 
 /// The start of every exported README.md. A folder with a different README.md is not an earlier export.

@@ -1,7 +1,7 @@
 #pragma once
 
-// The pinned image and chart versions that exports use. With "latest", two replicas could end up on different versions
-// after one replica pulls again.
+// The image and chart versions that an export uses if its input names none. With "latest", two replicas could end up on
+// different versions after one replica pulls again.
 
 #include <string_view>
 

@@ -54,6 +54,7 @@ AlertDelay longestAlertDelay(const deploy::Deployment& deployment, const std::st
         for (const deploy::DeployedRoute* route : alertmanagers.front()->alertmanager->matchingRoutes(labels)) {
             out.inNewGroup = std::max(out.inNewGroup, firing + route->groupWait);
             out.inExistingGroup = std::max({out.inExistingGroup, out.inNewGroup, firing + route->groupInterval});
+            out.untilRepeated = std::max(out.untilRepeated, route->repeatInterval + route->groupInterval);
         }
     }
     return out;

@@ -13,6 +13,7 @@ namespace halab::export_trial {
 struct AlertDelay {
     Duration inNewGroup{};
     Duration inExistingGroup{}; ///< An aggregation group that has notified before waits for its group_interval.
+    Duration untilRepeated{}; ///< From one notification to its reminder.
 };
 
 /// Adds up the scrape and evaluation intervals, the ranges and `for` of the rules named `alert`, and the waits of their

@@ -21,8 +21,7 @@ TrialSteps readBackAndBeginTrial(const exports::ExportResult& exported, const Tr
     for (deploy::DeployedServer& server : deployment.servers) {
         count += server.prometheus || server.alertmanager ? 1 : 0;
         if (!server.version && server.image.empty()) // Assume the packages of Debian 13.
-            server.version = server.kind == deploy::ServerKind::Prometheus ? deploy::Version{.major = 2, .minor = 53}
-                                                                           : deploy::Version{.minor = 28};
+            server.version = exports::debianReleaseOf(server.kind, true).version;
     }
     if (count == exported.serverCount)
         return beginTrial(deployment, exported.trialPlan, progress);

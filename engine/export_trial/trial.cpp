@@ -35,11 +35,18 @@ constexpr Duration clusterFormationTimeout = minutes{3};
 constexpr Duration stopDurationMin = minutes{4};
 constexpr Duration alertDelayMax = std::chrono::hours{3}; ///< A promise whose alert takes longer is not tried.
 constexpr Duration resolvedNotificationTimeout = minutes{40};
+constexpr Duration heartbeatRepeatMax = minutes{70}; ///< A heartbeat that repeats less often is not awaited.
 constexpr char trialAlertName[] = "TryIt";
 
 exports::PromiseOutcome failedOutcome(std::string reason)
 {
     return {.verdict = Verdict::Failed, .detail = std::move(reason)};
+}
+exports::PromiseOutcome deliveredOutcome(const std::string& alert, const std::string& receivers, Duration elapsed)
+{
+    return {.verdict = Verdict::Held,
+        .elapsed = elapsed,
+        .detail = formatText(I18n::tr("%1 goes to the receiver %2."), {alert, receivers})};
 }
 exports::PromiseOutcome notTriedOutcome(std::string reason)
 {
@@ -112,10 +119,6 @@ private:
     /// Builds the success outcome for the latest run, without checking anything. It reports the delay and the receivers
     /// of the last test alert.
     exports::PromiseOutcome testAlertDelivery();
-    /// Returns the outcome of a promise whose notifications went to `receivers`. It holds unless one of them has an
-    /// address at which only a stand-in would answer.
-    exports::PromiseOutcome deliveredOutcome(
-        const std::set<std::string>& receivers, Duration elapsed, std::string detail) const;
     /// Calls the progress callback. Returns false if this simulated test of the exported files has been cancelled.
     bool shouldContinue();
 
@@ -124,7 +127,8 @@ private:
     convert::ClusterNodes m_cluster;
     rootcause::DrillInput m_drillInput;
     std::map<exports::ExportPromise, std::string> m_untriedReasons;
-    Duration m_downAlertDelay{}, m_heartbeatDelay{};
+    Duration m_downAlertDelay{};
+    AlertDelay m_heartbeatDelay;
     std::vector<std::string> m_prometheus, m_alertmanagers; ///< The names of the servers' nodes.
     exports::ExportPromise m_currentPromise = exports::ExportPromise::ServersStart;
     std::vector<exports::PromiseOutcome> m_outcomes;
@@ -158,12 +162,12 @@ Trial::Trial(const deploy::Deployment& deployment, convert::ClusterNodes cluster
     , m_cluster(std::move(cluster))
     , m_untriedReasons(findUntriedPromises(deployment, m_cluster))
     , m_downAlertDelay(longestAlertDelay(deployment, m_plan.prometheusDownAlert).inExistingGroup)
-    , m_heartbeatDelay(longestAlertDelay(deployment, m_plan.heartbeatAlert).inNewGroup)
+    , m_heartbeatDelay(longestAlertDelay(deployment, m_plan.heartbeatAlert))
     , m_stage(m_cluster.nodes)
     , m_startTime(m_stage.now())
 {
     for (const auto& [promise, delay] : {std::pair(exports::ExportPromise::PrometheusStops, m_downAlertDelay),
-             std::pair(exports::ExportPromise::HeartbeatArrives, m_heartbeatDelay)})
+             std::pair(exports::ExportPromise::HeartbeatArrives, m_heartbeatDelay.inNewGroup)})
         if (delay > alertDelayMax)
             m_untriedReasons.try_emplace(promise,
                 formatText(I18n::tr("The alert can take %1, and the trial waits at most %2."),
@@ -190,15 +194,6 @@ bool Trial::shouldContinue()
     m_isCancelled =
         m_isCancelled || (m_progress && !m_progress(m_currentPromise, m_outcomes.size(), m_plan.promises.size()));
     return !m_isCancelled;
-}
-
-exports::PromiseOutcome Trial::deliveredOutcome(
-    const std::set<std::string>& receivers, Duration elapsed, std::string detail) const
-{
-    for (const std::string& receiver : receivers)
-        if (const auto reason = m_plan.unreachableReceivers.find(receiver); reason != m_plan.unreachableReceivers.end())
-            return {.verdict = Verdict::NotTried, .elapsed = elapsed, .detail = reason->second};
-    return {.verdict = Verdict::Held, .elapsed = elapsed, .detail = std::move(detail)};
 }
 
 exports::PromiseOutcome Trial::testClusterFormation()
@@ -300,8 +295,7 @@ exports::PromiseOutcome Trial::testAlertDelivery()
             elapsed = receivers.empty() ? notification.at - last->startsAt : elapsed;
             receivers.insert(notification.receiver);
         }
-    return deliveredOutcome(
-        receivers, elapsed, formatText(I18n::tr("%1 goes to the receiver %2."), {trialAlertName, joined(receivers)}));
+    return deliveredOutcome(trialAlertName, joined(receivers), elapsed);
 }
 
 /// Tests that a test alert is notified exactly once when nothing fails. This simulation is the baseline for the runs
@@ -315,7 +309,7 @@ exports::PromiseOutcome Trial::testNotification()
         return *(m_baselineOutcome = notTriedOutcome(scenario.error().message));
     const Duration at = m_scenario.emplace(std::move(*scenario)).failuresAt;
     // No test alert takes longer than the wait before the failures.
-    const Duration end = std::max<Duration>(2 * at + minutes{2}, std::min(m_heartbeatDelay, alertDelayMax));
+    const Duration end = std::max<Duration>(2 * at + minutes{2}, std::min(m_heartbeatDelay.inNewGroup, alertDelayMax));
     simulate({.failures = {}, .failureStart = at, .failureEnd = end, .end = end});
     m_judges.emplace(*m_scenario, m_player->result(), drill::deliveryDeadline);
     m_baselineOutcome = m_judges->expectedNotifications().empty()
@@ -346,9 +340,7 @@ exports::PromiseOutcome Trial::testPrometheusStop()
     if (!m_stopNotification)
         return failedOutcome(formatText(I18n::tr("No notification for %1 comes within %2."),
             {m_plan.prometheusDownAlert, formatHumanDuration(m_run.failureEnd - at)}));
-    return deliveredOutcome({m_stopNotification->receiver}, m_stopNotification->at - at,
-        formatText(
-            I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver}));
+    return deliveredOutcome(m_plan.prometheusDownAlert, m_stopNotification->receiver, m_stopNotification->at - at);
 }
 
 /// Tests that a "resolved" notification arrives after the stopped Prometheus starts again. Continues the simulation
@@ -374,9 +366,7 @@ exports::PromiseOutcome Trial::testPrometheusRestart()
     m_player->advance(m_run, {}); // Let the peer wait of the other Alertmanagers pass.
     if (auto violation = findViolation({drill::DrillPromise::Once, drill::DrillPromise::Truthful}))
         return std::move(*violation);
-    return deliveredOutcome({m_stopNotification->receiver}, waited,
-        formatText(
-            I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver}));
+    return deliveredOutcome(m_plan.prometheusDownAlert, m_stopNotification->receiver, waited);
 }
 
 /// Tests the cluster with one Alertmanager stopped: the one that would normally send the notification first.
@@ -391,38 +381,51 @@ exports::PromiseOutcome Trial::testAlertmanagerStop()
     return evaluateRun({drill::DrillPromise::Notified, drill::DrillPromise::Once});
 }
 
-/// Checks that at least one heartbeat was notified, and reports the longest gap between heartbeats. Covers all runs,
-/// including those with a stopped server. A long gap does not fail the test.
+/// Checks that the heartbeat arrives and repeats without a failure. Reports its longest pause in all runs, including
+/// those with a stopped server.
 exports::PromiseOutcome Trial::testHeartbeat()
 {
-    m_previousResults.push_back(m_player->result());
-    std::optional<drill::DrillNotification> first;
-    Duration longestGap{}, observedFor{};
-    for (const drill::RunResult& result : m_previousResults) {
-        std::optional<Duration> previous;
+    const auto heartbeatsIn = [&](const drill::RunResult& result) {
+        std::vector<drill::DrillNotification> out;
         for (const drill::DrillNotification& notification : result.notifications)
-            if (notifiesAbout(notification, m_plan.heartbeatAlert)) {
-                first = first.value_or(notification);
-                longestGap = std::max(
-                    longestGap, notification.at - std::exchange(previous, notification.at).value_or(notification.at));
-                observedFor = std::max(observedFor, result.failureEnd - notification.at);
-            }
-    }
-    if (!first)
+            if (notifiesAbout(notification, m_plan.heartbeatAlert) &&
+                (out.empty() ||
+                    (notification.receiver == out.front().receiver &&
+                        notification.integration == out.front().integration)))
+                out.push_back(notification);
+        return out;
+    };
+    auto heartbeats = heartbeatsIn(m_previousResults.empty() ? m_player->result() : m_previousResults.front());
+    if (heartbeats.empty())
         return explainFinding({.promise = drill::DrillPromise::Noticed,
             .run = {.failures = {}, .failureEnd = m_judges->baseline().end, .end = m_judges->baseline().end},
             .headline = formatText(I18n::tr("No notification for %1 comes within %2."),
                 {m_plan.heartbeatAlert, formatHumanDuration(m_judges->baseline().end)}),
             .alerts = {m_plan.heartbeatAlert}});
-    const auto text = [](Duration duration) {
-        return formatHumanDuration(std::chrono::round<std::chrono::seconds>(duration));
-    };
-    return deliveredOutcome({first->receiver}, first->at,
-        longestGap > Duration{}
-            ? formatText(
-                  I18n::tr("It goes to the receiver %1, with pauses of up to %2."), {first->receiver, text(longestGap)})
-            : formatText(I18n::tr("It goes to the receiver %1. The next one does not come within %2."),
-                  {first->receiver, text(observedFor)}));
+    const drill::DrillNotification first = heartbeats.front();
+    const Duration repeatMax = m_heartbeatDelay.untilRepeated;
+    if (heartbeats.size() == 1 && repeatMax > heartbeatRepeatMax)
+        return notTriedOutcome(
+            formatText(I18n::tr("The heartbeat can take %1 to repeat, and the trial waits at most %2."),
+                {formatHumanDuration(repeatMax), formatHumanDuration(heartbeatRepeatMax)}));
+    if (const Duration end = first.at + repeatMax + minutes{1}; heartbeats.size() == 1) {
+        simulate({.failures = {}, .failureStart = m_scenario->failuresAt, .failureEnd = end, .end = end});
+        heartbeats = heartbeatsIn(m_player->result());
+    }
+    if (heartbeats.size() < 2)
+        return failedOutcome(formatText(I18n::tr("It goes to the receiver %1. The next one does not come within %2."),
+            {first.receiver, formatHumanDuration(repeatMax)}));
+    m_previousResults.push_back(m_player->result());
+    Duration longestPause{};
+    for (const drill::RunResult& result : m_previousResults) {
+        heartbeats = heartbeatsIn(result);
+        for (std::size_t i = 1; i < heartbeats.size(); ++i)
+            longestPause = std::max(longestPause, heartbeats[i].at - heartbeats[i - 1].at);
+    }
+    return {.verdict = Verdict::Held,
+        .elapsed = first.at,
+        .detail = formatText(I18n::tr("It goes to the receiver %1, with pauses of up to %2."),
+            {first.receiver, formatHumanDuration(std::chrono::round<std::chrono::seconds>(longestPause))})};
 }
 
 exports::PromiseOutcome Trial::testPromise(exports::ExportPromise promise)

@@ -120,6 +120,10 @@ std::map<exports::ExportPromise, std::string> findUntriedPromises(
         differences.compareFlags(*server, node);
         differences.compareFiles(*server, node);
         differences.compareScrapes(*server, written);
+        if (server->isOperatorManaged && !server->shard.empty())
+            differences.exclude({exports::ExportPromise::AllServersScraped, exports::ExportPromise::PrometheusStops,
+                                    exports::ExportPromise::PrometheusReturns},
+                I18n::tr("The trial cannot divide the targets among shards."));
     }
     return differences.reasons;
 }

@@ -6092,10 +6092,6 @@
         <translation>Wenn ein Alertmanager stoppt, ergibt ein Testalarm weiterhin eine Benachrichtigung.</translation>
     </message>
     <message>
-        <source>The heartbeat arrives.</source>
-        <translation>Der Heartbeat kommt an.</translation>
-    </message>
-    <message>
         <source>DOES NOT HOLD: %1</source>
         <translation>HÄLT NICHT: %1</translation>
     </message>
@@ -6220,10 +6216,6 @@
         <translation>Wäre die Zeit kürzer als zwei Scrape-Intervalle, würde dich ein einziger fehlgeschlagener Scrape wecken.</translation>
     </message>
     <message>
-        <source>The servers use this name for each other after the export.</source>
-        <translation>Unter diesem Namen finden die Server einander nach dem Export.</translation>
-    </message>
-    <message>
         <source>The lab uses a short value. This one groups the alerts of an outage into one notification.</source>
         <translation>Das Lab nutzt einen kurzen Wert. Dieser fasst die Alarme eines Ausfalls in einer Benachrichtigung zusammen.</translation>
     </message>
@@ -6242,10 +6234,6 @@
     <message>
         <source>Without it, nobody notices when all servers are down.</source>
         <translation>Ohne diese Zeile merkt niemand, wenn alle Server ausgefallen sind.</translation>
-    </message>
-    <message>
-        <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
-        <translation>Debians Programm kennt das nicht und würde die ganze Datei ablehnen.</translation>
     </message>
     <message>
         <source>Current releases no longer accept the old one.</source>
@@ -9786,13 +9774,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>No alert is lost, but %n of %1 needs an address that is still to be filled in.|No alert is lost, but %n of %1 need an address that is still to be filled in.</source>
-        <translation>
-            <numerusform>Kein Alarm geht verloren, aber %n von %1 braucht eine Adresse, die noch einzutragen ist.</numerusform>
-            <numerusform>Kein Alarm geht verloren, aber %n von %1 brauchen eine Adresse, die noch einzutragen ist.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The export keeps your %n alert.|The export keeps all of your %n alerts.</source>
         <translation>
             <numerusform>Der Export behält deinen %n Alarm.</numerusform>
@@ -9842,10 +9823,6 @@
             <numerusform>%n Zeile sieht aus, als enthielte sie ein Geheimnis. README.md nennt sie.</numerusform>
             <numerusform>%n Zeilen sehen aus, als enthielten sie ein Geheimnis. README.md nennt sie.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Differences from the input: %1. Findings of the check: %2. REPORT.md lists them.</source>
-        <translation>Unterschiede zur Eingabe: %1. Befunde der Prüfung: %2. REPORT.md listet sie auf.</translation>
     </message>
     <message>
         <source>Next: correct the errors at the top of %1.</source>
@@ -11368,16 +11345,102 @@
         <translation>Es ist nicht bekannt, ob %1 auf Port %2 lauscht. Seine Definition nennt nur andere Ports.</translation>
     </message>
     <message>
-        <source>Debian&apos;s Prometheus has no labels for a whole group, so each rule gets them.</source>
-        <translation>Debians Prometheus kennt keine Labels für eine ganze Gruppe, also bekommt jede Regel sie.</translation>
-    </message>
-    <message>
         <source>Without it, the heartbeat would inherit the longer interval of your alerts.</source>
         <translation>Ohne das würde der Heartbeat das längere Intervall deiner Alarme erben.</translation>
     </message>
     <message>
-        <source>Prometheus 3 stores the bound 1 as 1.0, so the old matcher would select nothing.</source>
-        <translation>Prometheus 3 speichert die Grenze 1 als 1.0, also würde der alte Matcher nichts auswählen.</translation>
+        <source>The servers reach each other at this address after the export.</source>
+        <translation>Unter dieser Adresse erreichen sich die Server nach dem Export.</translation>
+    </message>
+    <message>
+        <source>The export&apos;s release does not know this, and would refuse the whole file.</source>
+        <translation>Die Version des Exports kennt das nicht und würde die ganze Datei ablehnen.</translation>
+    </message>
+    <message>
+        <source>The export&apos;s release has another name for this.</source>
+        <translation>In der Version des Exports heißt das anders.</translation>
+    </message>
+    <message>
+        <source>Without it, Prometheus 3 refuses a target that answers with an unusual Content-Type.</source>
+        <translation>Sonst lehnt Prometheus 3 ein Target ab, das mit einem ungewöhnlichen Content-Type antwortet.</translation>
+    </message>
+    <message>
+        <source>Without it, graphs, rules and routes would see the server&apos;s new address in place of its name.</source>
+        <translation>Sonst sähen Graphen, Regeln und Routen die neue Adresse des Servers statt seines Namens.</translation>
+    </message>
+    <message>
+        <source>Prometheus 3 stores the bound 1 as 1.0, and Prometheus 2 does not. This matcher selects both.</source>
+        <translation>Prometheus 3 speichert die Grenze 1 als 1.0, Prometheus 2 nicht. Dieser Matcher wählt beides aus.</translation>
+    </message>
+    <message>
+        <source>Prometheus 2 has no labels for a whole group, so each rule gets them.</source>
+        <translation>Prometheus 2 kennt keine Labels für eine ganze Gruppe, deshalb bekommt sie jede Regel.</translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n alert, only the route was tried.|For %n alerts, only the route was tried.</source>
+        <translation>
+            <numerusform>Für %n Alarm wurde nur die Route erprobt.</numerusform>
+            <numerusform>Für %n Alarme wurde nur die Route erprobt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert also reaches another receiver.|%n alerts also reach another receiver.</source>
+        <translation>
+            <numerusform>%n Alarm erreicht auch einen anderen Empfänger.</numerusform>
+            <numerusform>%n Alarme erreichen auch einen anderen Empfänger.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The trial had stand-ins, so the real addresses were not tried.</source>
+        <translation>Der Probelauf nutzte Platzhalter, die echten Adressen wurden also nicht erprobt.</translation>
+    </message>
+    <message>
+        <source>These servers can notify nobody.</source>
+        <translation>Diese Server können niemanden benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>REPORT.md says what has changed.</source>
+        <translation>In REPORT.md steht, was sich geändert hat.</translation>
+    </message>
+    <message>
+        <source>The heartbeat arrives, and repeats.</source>
+        <translation>Der Heartbeat kommt an und wiederholt sich.</translation>
+    </message>
+    <message>
+        <source>With samples that make it fire now, it does not fire in the export, which has %1.</source>
+        <translation>Mit Messwerten, die ihn jetzt auslösen, wird er im Export mit %1 nicht ausgelöst.</translation>
+    </message>
+    <message>
+        <source>The alert relabelling drops it after this export.</source>
+        <translation>Nach diesem Export verwirft ihn das Relabeling der Alarme.</translation>
+    </message>
+    <message>
+        <source>Its labels lead to other receivers after this export.</source>
+        <translation>Nach diesem Export führen seine Labels zu anderen Empfängern.</translation>
+    </message>
+    <message>
+        <source>Its labels no longer lead to the receiver %1.</source>
+        <translation>Seine Labels führen nicht mehr zum Empfänger %1.</translation>
+    </message>
+    <message>
+        <source>The heartbeat inhibits it after this export.</source>
+        <translation>Nach diesem Export unterdrückt ihn der Heartbeat.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 no longer notifies by %2.</source>
+        <translation>Der Empfänger %1 benachrichtigt nicht mehr über %2.</translation>
+    </message>
+    <message>
+        <source>The heartbeat reaches %1 every %2, and no longer every %3.</source>
+        <translation>Der Heartbeat erreicht %1 alle %2 und nicht mehr alle %3.</translation>
+    </message>
+    <message>
+        <source>The heartbeat can take %1 to repeat, and the trial waits at most %2.</source>
+        <translation>Bis zur Wiederholung des Heartbeats kann es %1 dauern, und der Probelauf wartet höchstens %2.</translation>
+    </message>
+    <message>
+        <source>The trial cannot divide the targets among shards.</source>
+        <translation>Der Probelauf kann die Targets nicht auf Shards verteilen.</translation>
     </message>
 </context>
 <context>
@@ -15940,6 +16003,10 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <source>%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.</source>
         <translation>%1 enthält schon einen Export. HA Lab ersetzt seine eigenen Dateien. Deine Änderungen bleiben oder werden gesichert.</translation>
     </message>
+    <message>
+        <source>The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.</source>
+        <translation>Der Export in %1 hat eine neuere Version, mit der Alarme verloren gehen. Wähle eine Version, oder speichere noch einmal.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportSettingsForm</name>
@@ -16022,6 +16089,26 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
     <message>
         <source>The heartbeat still goes to the lab&apos;s webhook, which does not exist there.</source>
         <translation>Der Heartbeat geht noch an den Webhook des Labs, den es dort nicht gibt.</translation>
+    </message>
+    <message>
+        <source>Release of %1</source>
+        <translation>Version von %1</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Enter a release, or newest. By default, the export keeps the release in your files.</source>
+        <translation>Gib eine Version oder newest ein. Ohne Angabe behält der Export die Version aus deinen Dateien.</translation>
+    </message>
+    <message>
+        <source>Only for Debian 13</source>
+        <translation>Nur für Debian 13</translation>
+    </message>
+    <message>
+        <source>Keeps the settings and receivers that Debian 12 lacks, such as Teams.</source>
+        <translation>Behält die Einstellungen und Empfänger, die Debian 12 fehlen, etwa Teams.</translation>
     </message>
 </context>
 <context>

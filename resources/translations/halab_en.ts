@@ -379,13 +379,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>No alert is lost, but %n of %1 needs an address that is still to be filled in.|No alert is lost, but %n of %1 need an address that is still to be filled in.</source>
-        <translation>
-            <numerusform>No alert is lost, but %n of %1 needs an address that is still to be filled in.</numerusform>
-            <numerusform>No alert is lost, but %n of %1 need an address that is still to be filled in.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The export keeps your %n alert.|The export keeps all of your %n alerts.</source>
         <translation>
             <numerusform>The export keeps your %n alert.</numerusform>
@@ -474,6 +467,20 @@
         <translation>
             <numerusform>about %n minute</numerusform>
             <numerusform>about %n minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n alert, only the route was tried.|For %n alerts, only the route was tried.</source>
+        <translation>
+            <numerusform>For %n alert, only the route was tried.</numerusform>
+            <numerusform>For %n alerts, only the route was tried.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert also reaches another receiver.|%n alerts also reach another receiver.</source>
+        <translation>
+            <numerusform>%n alert also reaches another receiver.</numerusform>
+            <numerusform>%n alerts also reach another receiver.</numerusform>
         </translation>
     </message>
 </context>

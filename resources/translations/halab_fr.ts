@@ -6092,10 +6092,6 @@
         <translation>Quand un Alertmanager s&apos;arrête, une alerte de test donne toujours une notification.</translation>
     </message>
     <message>
-        <source>The heartbeat arrives.</source>
-        <translation>Le heartbeat arrive.</translation>
-    </message>
-    <message>
         <source>DOES NOT HOLD: %1</source>
         <translation>NE TIENT PAS : %1</translation>
     </message>
@@ -6220,10 +6216,6 @@
         <translation>Si la durée était inférieure à deux intervalles de collecte, un seul échec vous réveillerait.</translation>
     </message>
     <message>
-        <source>The servers use this name for each other after the export.</source>
-        <translation>Après l&apos;export, les serveurs se trouvent sous ce nom.</translation>
-    </message>
-    <message>
         <source>The lab uses a short value. This one groups the alerts of an outage into one notification.</source>
         <translation>Le lab utilise une valeur courte. Celle-ci regroupe les alertes d&apos;une panne dans une seule notification.</translation>
     </message>
@@ -6242,10 +6234,6 @@
     <message>
         <source>Without it, nobody notices when all servers are down.</source>
         <translation>Sans cette ligne, personne ne remarque que tous les serveurs sont tombés.</translation>
-    </message>
-    <message>
-        <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
-        <translation>Le programme de Debian ne connaît pas cela et refuserait tout le fichier.</translation>
     </message>
     <message>
         <source>Current releases no longer accept the old one.</source>
@@ -9786,13 +9774,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>No alert is lost, but %n of %1 needs an address that is still to be filled in.|No alert is lost, but %n of %1 need an address that is still to be filled in.</source>
-        <translation>
-            <numerusform>Aucune alerte n&apos;est perdue, mais %n sur %1 dépend d&apos;une adresse qui reste à renseigner.</numerusform>
-            <numerusform>Aucune alerte n&apos;est perdue, mais %n sur %1 dépendent d&apos;une adresse qui reste à renseigner.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The export keeps your %n alert.|The export keeps all of your %n alerts.</source>
         <translation>
             <numerusform>L&apos;export conserve %n alerte.</numerusform>
@@ -9842,10 +9823,6 @@
             <numerusform>%n ligne semble contenir un secret. README.md l&apos;indique.</numerusform>
             <numerusform>%n lignes semblent contenir un secret. README.md les indique.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Differences from the input: %1. Findings of the check: %2. REPORT.md lists them.</source>
-        <translation>Différences avec l&apos;entrée&#xa0;: %1. Constats de la vérification&#xa0;: %2. REPORT.md les énumère.</translation>
     </message>
     <message>
         <source>Next: correct the errors at the top of %1.</source>
@@ -11368,16 +11345,102 @@
         <translation>On ne sait pas si %1 écoute sur le port %2. Sa définition ne nomme que d&apos;autres ports.</translation>
     </message>
     <message>
-        <source>Debian&apos;s Prometheus has no labels for a whole group, so each rule gets them.</source>
-        <translation>Le Prometheus de Debian n&apos;a pas de labels pour tout un groupe, donc chaque règle les reçoit.</translation>
-    </message>
-    <message>
         <source>Without it, the heartbeat would inherit the longer interval of your alerts.</source>
         <translation>Sans cela, le signal de vie hériterait de l&apos;intervalle plus long de vos alertes.</translation>
     </message>
     <message>
-        <source>Prometheus 3 stores the bound 1 as 1.0, so the old matcher would select nothing.</source>
-        <translation>Prometheus 3 enregistre la borne 1 sous la forme 1.0, donc l&apos;ancien matcher ne sélectionnerait rien.</translation>
+        <source>The servers reach each other at this address after the export.</source>
+        <translation>Après l&apos;export, les serveurs se joignent à cette adresse.</translation>
+    </message>
+    <message>
+        <source>The export&apos;s release does not know this, and would refuse the whole file.</source>
+        <translation>La version de l&apos;export ne connaît pas ceci, et refuserait tout le fichier.</translation>
+    </message>
+    <message>
+        <source>The export&apos;s release has another name for this.</source>
+        <translation>La version de l&apos;export donne un autre nom à ceci.</translation>
+    </message>
+    <message>
+        <source>Without it, Prometheus 3 refuses a target that answers with an unusual Content-Type.</source>
+        <translation>Sans cela, Prometheus 3 refuse une cible qui répond avec un Content-Type inhabituel.</translation>
+    </message>
+    <message>
+        <source>Without it, graphs, rules and routes would see the server&apos;s new address in place of its name.</source>
+        <translation>Sans cela, les graphiques, les règles et les routes verraient la nouvelle adresse du serveur à la place de son nom.</translation>
+    </message>
+    <message>
+        <source>Prometheus 3 stores the bound 1 as 1.0, and Prometheus 2 does not. This matcher selects both.</source>
+        <translation>Prometheus 3 stocke la borne 1 sous la forme 1.0, mais pas Prometheus 2. Ce filtre sélectionne les deux.</translation>
+    </message>
+    <message>
+        <source>Prometheus 2 has no labels for a whole group, so each rule gets them.</source>
+        <translation>Prometheus 2 n&apos;a pas de labels pour tout un groupe, donc chaque règle les reçoit.</translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n alert, only the route was tried.|For %n alerts, only the route was tried.</source>
+        <translation>
+            <numerusform>Pour %n alerte, seule la route a été essayée.</numerusform>
+            <numerusform>Pour %n alertes, seule la route a été essayée.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert also reaches another receiver.|%n alerts also reach another receiver.</source>
+        <translation>
+            <numerusform>%n alerte atteint aussi un autre destinataire.</numerusform>
+            <numerusform>%n alertes atteignent aussi un autre destinataire.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The trial had stand-ins, so the real addresses were not tried.</source>
+        <translation>L&apos;essai a utilisé des remplaçants, donc les vraies adresses n&apos;ont pas été essayées.</translation>
+    </message>
+    <message>
+        <source>These servers can notify nobody.</source>
+        <translation>Ces serveurs ne peuvent notifier personne.</translation>
+    </message>
+    <message>
+        <source>REPORT.md says what has changed.</source>
+        <translation>REPORT.md indique ce qui a changé.</translation>
+    </message>
+    <message>
+        <source>The heartbeat arrives, and repeats.</source>
+        <translation>Le signal de vie arrive, et se répète.</translation>
+    </message>
+    <message>
+        <source>With samples that make it fire now, it does not fire in the export, which has %1.</source>
+        <translation>Avec des échantillons qui la déclenchent aujourd&apos;hui, elle ne se déclenche pas dans l&apos;export, qui utilise %1.</translation>
+    </message>
+    <message>
+        <source>The alert relabelling drops it after this export.</source>
+        <translation>Après cet export, le réétiquetage des alertes la supprime.</translation>
+    </message>
+    <message>
+        <source>Its labels lead to other receivers after this export.</source>
+        <translation>Après cet export, ses labels mènent à d&apos;autres destinataires.</translation>
+    </message>
+    <message>
+        <source>Its labels no longer lead to the receiver %1.</source>
+        <translation>Ses labels ne mènent plus au destinataire %1.</translation>
+    </message>
+    <message>
+        <source>The heartbeat inhibits it after this export.</source>
+        <translation>Après cet export, le signal de vie l&apos;inhibe.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 no longer notifies by %2.</source>
+        <translation>Le destinataire %1 ne notifie plus par %2.</translation>
+    </message>
+    <message>
+        <source>The heartbeat reaches %1 every %2, and no longer every %3.</source>
+        <translation>Le signal de vie atteint %1 toutes les %2, et non plus toutes les %3.</translation>
+    </message>
+    <message>
+        <source>The heartbeat can take %1 to repeat, and the trial waits at most %2.</source>
+        <translation>Le signal de vie peut mettre %1 à se répéter, et l&apos;essai attend au plus %2.</translation>
+    </message>
+    <message>
+        <source>The trial cannot divide the targets among shards.</source>
+        <translation>L&apos;essai ne peut pas répartir les cibles entre les shards.</translation>
     </message>
 </context>
 <context>
@@ -15940,6 +16003,10 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <source>%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.</source>
         <translation>%1 contient déjà un export. HA Lab remplace ses propres fichiers. Vos modifications sont conservées ou sauvegardées.</translation>
     </message>
+    <message>
+        <source>The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.</source>
+        <translation>L&apos;export dans %1 a une version plus récente, avec laquelle des alertes sont perdues. Choisissez une version, ou enregistrez de nouveau.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportSettingsForm</name>
@@ -16022,6 +16089,26 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
     <message>
         <source>The heartbeat still goes to the lab&apos;s webhook, which does not exist there.</source>
         <translation>Le heartbeat va encore au webhook du lab, qui n&apos;existe pas là-bas.</translation>
+    </message>
+    <message>
+        <source>Release of %1</source>
+        <translation>Version de %1</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>par défaut</translation>
+    </message>
+    <message>
+        <source>Enter a release, or newest. By default, the export keeps the release in your files.</source>
+        <translation>Saisissez une version, ou newest. Par défaut, l&apos;export garde la version de vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Only for Debian 13</source>
+        <translation>Seulement pour Debian 13</translation>
+    </message>
+    <message>
+        <source>Keeps the settings and receivers that Debian 12 lacks, such as Teams.</source>
+        <translation>Garde les réglages et les destinataires qui manquent à Debian 12, comme Teams.</translation>
     </message>
 </context>
 <context>

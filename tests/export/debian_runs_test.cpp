@@ -1,5 +1,5 @@
 // Runs the unmodified Debian export, once with our servers and once with Debian's packages. The exported files are
-// bind-mounted over /etc/prometheus and /etc/hosts. A shell script replaces systemd. Each machine is an address in
+// bind-mounted over /etc/prometheus. A shell script replaces systemd. Each machine is an address in
 // 127.0.0.0/8.
 
 #include "deploy/production_pair.h"
@@ -83,12 +83,11 @@ constexpr char startServiceScript[] = R"(set -e
 mkdir -p "$1/var/lib/prometheus"
 for folder in /etc /var/lib; do mount -t overlay overlay -o "lowerdir=$1$folder:$folder" $folder; done
 mount --bind "$1/etc/prometheus" /etc/prometheus
-mount --bind "$2" /etc/hosts
-mount --bind "$3" /var/lib/prometheus
+mount --bind "$2" /var/lib/prometheus
 set -a
-. "$1/etc/default/$4"
+. "$1/etc/default/$3"
 set +a
-shift 4
+shift 3
 exec "$@" $ARGS)";
 
 /// Sends a GET request, or a POST if `json` is not empty, and returns the raw response. Returns an empty array if it
@@ -150,17 +149,12 @@ private Q_SLOTS:
         halab::test::Program receiver(ourProgram(), {"receiver", "--web.listen-address=" + local(port)});
         halab::test::Program heartbeatReceiver(
             ourProgram(), {"receiver", "--web.listen-address=" + local(heartbeatPort)});
-        QFile hosts(tempPath("export/hosts"));
-        QVERIFY(hosts.open(QIODevice::ReadOnly));
-        writeFile(tempPath("hosts"), "127.0.0.1 localhost\n" + hosts.readAll());
         std::array<std::unique_ptr<halab::test::Program>, 2> alertmanagerProcesses, prometheusProcesses;
         const auto startService = [&](std::size_t i, const char* service, const QStringList& program) {
             const auto machine = tempPath("export/machine-" + QString::number(i + 1));
             const auto data = tempPath("data-" + QString::number(i + 1));
             return std::make_unique<halab::test::Program>("unshare",
-                QStringList{
-                    "--mount", "sh", "-c", startServiceScript, "sh", machine, tempPath("hosts"), data, service} +
-                    program);
+                QStringList{"--mount", "sh", "-c", startServiceScript, "sh", machine, data, service} + program);
         };
         for (const std::size_t i : {0U, 1U}) {
             QVERIFY(QDir().mkpath(tempPath("data-" + QString::number(i + 1) + "/metrics2")));
@@ -217,8 +211,7 @@ private Q_SLOTS:
         QCOMPARE(run("openssl",
                      {"req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
                          "/CN=pair", "-keyout", key, "-out", certificate, "-addext",
-                         "subjectAltName=DNS:prometheus-1,DNS:prometheus-2,DNS:alertmanager-1,DNS:alertmanager-2,IP:" +
-                             m_machineAddresses[0] + ",IP:" + m_machineAddresses[1]})
+                         "subjectAltName=IP:" + m_machineAddresses[0] + ",IP:" + m_machineAddresses[1]})
                      .code,
             0);
         const int port = freePort(), heartbeatPort = freePort();
@@ -246,7 +239,7 @@ private Q_SLOTS:
 
         const auto onMachine = [&](const QString& machine, const QString& service) {
             return QStringList{"--mount", "sh", "-c", startServiceScript, "sh", folder.filePath(machine),
-                folder.filePath("hosts"), folder.filePath(machine + "/data"), service};
+                folder.filePath(machine + "/data"), service};
         };
         const halab::test::Program receiver(ourProgram(), {"receiver", "--web.listen-address=" + local(port)});
         const halab::test::Program heartbeat(
@@ -283,6 +276,24 @@ private Q_SLOTS:
         runStep(halab::exports::ExportPromise::TestAlert); // A duplicate would arrive before this alert.
         QVERIFY(eventually([&] { return receivedNotifications(port).contains("firing "); }));
         QCOMPARE(receivedNotifications(port), (QStringList{"firing prometheus-1:9090", "firing "}));
+    }
+
+    static void scriptAppliesChangesSafely()
+    {
+        if (findInstalledProgram("prometheus").isEmpty())
+            QSKIP("prometheus is not installed");
+        auto files = composePairFiles({.prometheusConfig = "rule_files: [rules/*.yml]\n",
+            .alertmanagerConfig = "route: {receiver: crew}\nreceivers:\n- name: crew\n  webhook_configs:\n"
+                                  "  - url: http://webhook:8080/\n"});
+        files["conf/rules/cranes.yml"] = "groups:\n- name: a\n  rules:\n  - {alert: CraneDown, expr: crane == 0}\n";
+        files["conf/rules/ferries.yml"] = "groups:\n- name: b\n  rules:\n  - {alert: FerryDown, expr: ferry == 0}\n";
+        halab::exports::ExportOptions options;
+        options.notificationUrl = "https://pager.example/Kq7Zt2Lm9Xw4";
+        const QTemporaryDir folder;
+        writeTexts(textsOf(exportFiles(files, "debian", options).value()), folder.path());
+        const auto result = run("unshare",
+            {"--mount", "--net", sourceFolder() + "/tests/export/debian_day_two.sh", folder.path()}, 3 * hangLimit);
+        QVERIFY2(result.out.contains("All checks passed."), (result.out + result.err).constData());
     }
 
 private:

@@ -96,10 +96,12 @@ private Q_SLOTS:
         writeTexts(operatorWithMonitorsFiles(), tempPath("monitors"));
         const QStringList command{tempPath("monitors"), "--no-trial", "--replace", "--to=" + tempPath("lossy")};
         const auto refused = runExport(command + QStringList{"--notifications=http://pager.example/"});
-        QVERIFY2(refused.code == 1 && refused.out.startsWith("1 of 1 alerts is lost.\n"), refused.out.constData());
+        QVERIFY2(
+            refused.code == 1 && refused.out.split('\n').value(1) == "1 of 1 alerts is lost.", refused.out.constData());
         QVERIFY2(refused.err.contains("--notifications has no effect. It replaces only"), refused.err.constData());
         const auto accepted = runExport(command + QStringList{"--accept-lost-alerts"});
-        QVERIFY2(accepted.code == 0 && accepted.out.startsWith("1 of 1 alerts is lost.\n"), accepted.out.constData());
+        QVERIFY2(accepted.code == 0 && accepted.out.split('\n').value(1) == "1 of 1 alerts is lost.",
+            accepted.out.constData());
     }
 
     void keepsOtherUsersFromGivenSecret()

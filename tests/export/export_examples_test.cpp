@@ -36,8 +36,13 @@ private Q_SLOTS:
         const auto exported = exportLab("lose-one-prometheus", target.c_str());
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         auto texts = textsOf(*exported);
-        QVERIFY(texts.erase("README.md") + texts.erase("REPORT.md") == 2);
+        // Other tests read the documents, and run the scripts and their tests.
+        const QRegularExpression testedElsewhere("^([A-Z]+[.]md|(test|reload|apply)[.]sh|tests/.*|.*/amtool[.]yml)$");
+        std::erase_if(texts, [&](const auto& file) { return testedElsewhere.match(file.first.c_str()).hasMatch(); });
         auto expectedFiles = examples::filesForTarget("current/" + target);
+        if (target == "debian")
+            expectedFiles["machine-2/etc/prometheus/prometheus.yml"] =
+                expectedFiles.at("machine-1/etc/prometheus/prometheus.yml");
         expectedFiles.merge(examples::filesForTarget(target));
         expectedFiles.erase("namespace.yaml");
         const auto isOwnRules = [](const auto& file) { return file.first.ends_with("/ha.yml"); }; // see ha.test.yml

@@ -37,7 +37,8 @@ private Q_SLOTS:
         QFETCH(const QString, expected);
         const auto files = pairWithRules(
             std::string("groups:\n- name: a\n  rules:\n  - alert: Slow\n    expr: ") + QTest::currentDataTag() + "\n");
-        const QString rules = exportedText(files, "compose", "conf/rules.yml");
+        const QString rules =
+            textsOf(exportFiles(files, "compose", newestReleases("compose")).value())["conf/rules.yml"].c_str();
         QVERIFY2(rules.contains("expr: " + expected + "\n"), qPrintable(rules));
     }
 
@@ -70,13 +71,14 @@ private Q_SLOTS:
         QVERIFY(exportedText(first, QTest::currentDataTag(), qPrintable(path)).contains("10.1.0.5"));
     }
 
-    static void refusesToTurnShardsIntoReplicas()
+    static void keepsShardsOrRefuses()
     {
         const FileTextsByPath files{{"values.yaml", "prometheus:\n  prometheusSpec: {shards: 2, replicas: 2}\n"}};
-        for (const char* target : {"helm", "compose"}) {
-            const auto exported = exportFiles(files, target);
-            QVERIFY2(!exported && exported.error().message.find("2 shards") != std::string::npos, target);
-        }
+        for (const auto& [target, path] : {std::pair("helm", "values.yaml"), {"operator", "prometheus.yaml"}})
+            QVERIFY2(exportedText(files, target, path).contains(QRegularExpression("replicas: 2\n[^$]*shards: 2\n")),
+                target);
+        const auto exported = exportFiles(files, "compose");
+        QVERIFY(!exported && exported.error().message.find("2 shards") != std::string::npos);
     }
 
     static void keepsIntervalsOfHeartbeatAndNamesOfZones()

@@ -227,7 +227,7 @@ private Q_SLOTS:
         const auto exported =
             exportFiles(composePairFiles({.prometheusFlags = ", '--storage.tsdb.retention.time=3d'",
                             .prometheusConfig = "storage:\n  tsdb:\n    retention: {time: 1y, size: 80GB}\n"}),
-                QTest::currentDataTag())
+                QTest::currentDataTag(), newestReleases(QTest::currentDataTag()))
                 .value();
         const QString all = joined(textsOf(exported), "", [](const auto& file) { return file.second; }).c_str();
         for (const QString& part : parts)

@@ -173,7 +173,8 @@ private Q_SLOTS:
         withoutPrometheus.erase("eye/prometheus.yml");
         for (const char* target : {"docker", "compose"}) {
             const auto allText = concatenateExport(exportOrAbort(withoutPrometheus, target));
-            QVERIFY2(allText.find("busybox") == std::string::npos && allText.find("pager") == std::string::npos,
+            QVERIFY2(
+                allText.find("busybox") == std::string::npos && allText.find("\n  webhook:\n") == std::string::npos,
                 allText.c_str());
         }
     }

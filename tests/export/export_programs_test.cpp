@@ -26,15 +26,22 @@ QString debianProgramPath(int release, const char* name)
     return QFile::exists(path) ? path : QString();
 }
 
-/// Returns the static targets in the prometheus.yml `text`, keyed by job name.
-std::multimap<std::string, std::string> staticTargetsByJob(const std::string& text)
+/// Returns the job and the instance label of each static target in the prometheus.yml `text`.
+std::multimap<std::string, std::string> instancesByJob(const std::string& text)
 {
     std::multimap<std::string, std::string> out;
     const auto root = yaml::load(text, "prometheus.yml", yaml::Dialect::GoV2);
-    for (const yaml::Node& job : deploy::itemsOf(root ? deploy::memberOf(&*root, "scrape_configs") : nullptr))
+    for (const yaml::Node& job : deploy::itemsOf(root ? deploy::memberOf(&*root, "scrape_configs") : nullptr)) {
+        std::map<std::string, std::string> names;
+        for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&job, "relabel_configs")))
+            if (rule.find("regex") != nullptr && rule.find("replacement") != nullptr)
+                names[QString(rule.find("regex")->scalar.c_str()).remove(u'\\').toStdString()] =
+                    rule.find("replacement")->scalar;
         for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
             for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
-                out.emplace(job.find("job_name")->scalar, target.scalar);
+                out.emplace(
+                    job.find("job_name")->scalar, names.try_emplace(target.scalar, target.scalar).first->second);
+    }
     return out;
 }
 
@@ -77,7 +84,8 @@ private Q_SLOTS:
             // This case uses Consul discovery, which the Prometheus build in Debian sid also lacks.
             const bool isUnsupported =
                 release == 14 && path.contains("later than Debian") && path.endsWith("/prometheus.yml");
-            if (!path.contains("/" + target + "/") || path.contains("/machine-2/") || isUnsupported)
+            if (!path.contains("/" + target + "/") || path.contains("/machine-2/") || path.endsWith(".test.yml") ||
+                isUnsupported)
                 continue;
             QFile file(path);
             QVERIFY(file.open(QIODevice::ReadOnly));
@@ -140,7 +148,7 @@ private Q_SLOTS:
             QVERIFY(file.open(QIODevice::ReadOnly));
             std::string series;
             int servers = 0;
-            for (const auto& [job, target] : staticTargetsByJob(file.readAll().toStdString())) {
+            for (const auto& [job, target] : instancesByJob(file.readAll().toStdString())) {
                 const bool isServer = target.ends_with(":9090");
                 servers += isServer ? 1 : 0;
                 series += "  - {series: 'up{job=\"" + job + "\",instance=\"" + target +
@@ -152,6 +160,7 @@ private Q_SLOTS:
             QStringList rules = folder.entryList({"*.yml"}, QDir::Files);
             rules.removeAll("prometheus.yml");
             rules.removeAll("alertmanager.yml");
+            rules.removeAll("amtool.yml");
             rules.removeAll("doors.yml"); // a list of targets
             tests << folder.filePath("down.test.yml");
             const std::string test = "rule_files: [" + rules.join(", ").toStdString() +
@@ -195,7 +204,7 @@ private:
     void writeAllExports(const QString& name, const deploy::Deployment& deployment)
     {
         for (const auto& target : exports::exportTargets()) {
-            const auto exported = exports::exportDeployment(deployment, target, {});
+            const auto exported = exports::exportDeployment(deployment, target, newestReleases(target.name));
             QVERIFY2(exported, exported ? "" : (name.toStdString() + ": " + exported.error().toString()).c_str());
             writeTexts(textsOf(*exported), m_folder.filePath(name + "/" + QString::fromUtf8(target.name.data())));
         }

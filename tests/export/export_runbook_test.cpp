@@ -84,17 +84,6 @@ private Q_SLOTS:
                 readme.contains("of `" + receiver + "` needs its secret URL. Write the whole URL"), qPrintable(readme));
     }
 
-    void runbookClaimsNoUntriedDelivery()
-    {
-        auto exported = exportLab("lose-one-prometheus", "debian", {}).value();
-        exported.trialPlan.promises = {ExportPromise::TestAlert};
-        exported.outcomes = export_trial::runExportTrial(exported).outcomes;
-        exports::writeExportDocuments(exported);
-        const QString readme = readmeOf(exported);
-        QVERIFY2(readme.contains(QRegularExpression("TryIt.* sent it after \\d.* Its delivery was not tried")),
-            qPrintable(readme));
-    }
-
     void machineGetsOnlyItsOwnPrograms()
     {
         const auto cluster =
@@ -114,12 +103,12 @@ private Q_SLOTS:
         QCOMPARE(count, 4U); // install, restart, reload, disable
     }
 
-    void promiseNeedsRealAddress_data()
+    void trialAdmitsStandIns_data()
     {
         QTest::addColumn<std::string>("target");
         QTest::addColumn<std::string>("notifications");
         QTest::addColumn<std::string>("heartbeat");
-        QTest::addColumn<QString>("untried"); // what the outcomes for the test alert and for the heartbeat say
+        QTest::addColumn<QString>("untried"); // why the test alert's receiver and the heartbeat's have stand-ins
         const auto row = [](const char* name, const char* target, const char* notifications, const char* heartbeat,
                              const char* untried) {
             QTest::newRow(name) << std::string(target) << std::string(notifications) << std::string(heartbeat)
@@ -138,7 +127,7 @@ private Q_SLOTS:
         row("a machine's loopback", "debian", "http://localhost:5001/", secretUrl, "^\\|$");
         row("secret URLs", "operator", secretUrl, "https://hc-ping.com/Kq7Zt2Lm9Xw5", "^\\|$");
     }
-    void promiseNeedsRealAddress()
+    void trialAdmitsStandIns()
     {
         QFETCH(const std::string, target);
         QFETCH(const std::string, notifications);
@@ -146,10 +135,16 @@ private Q_SLOTS:
         QFETCH(const QString, untried);
         auto exported = exportLab("lose-one-prometheus", target.c_str(), withUrls(notifications, heartbeat)).value();
         exported.trialPlan.promises = {ExportPromise::TestAlert, ExportPromise::HeartbeatArrives};
-        const QString actual = joined(export_trial::runExportTrial(exported).outcomes, "|", [](const auto& outcome) {
-            return outcome.verdict == exports::PromiseOutcome::Verdict::Held ? "" : exports::describeOutcome(outcome);
+        exported.outcomes = export_trial::runExportTrial(exported).outcomes;
+        for (const exports::PromiseOutcome& outcome : exported.outcomes)
+            QVERIFY2(outcome.verdict == exports::PromiseOutcome::Verdict::Held, outcome.detail.c_str());
+        auto reasons = exported.trialPlan.unreachableReceivers;
+        const QString actual = (reasons["web.hook"] + "|" + reasons["heartbeat"]).c_str();
+        QVERIFY2(actual.contains(QRegularExpression(untried)), qPrintable(actual));
+        const QString summary = joined(exports::summarizeExport(exported), "\n", [](const auto& line) {
+            return line.text + joined(line.details);
         }).c_str();
-        QVERIFY2(actual.contains(QRegularExpression(untried)) && !actual.contains("NOT HOLD"), qPrintable(actual));
+        QCOMPARE(summary.count("the real addresses were not tried"), actual == "|" ? 0 : 1);
     }
 
     void findsUnreachableReceiver_data()
@@ -188,8 +183,7 @@ private Q_SLOTS:
         QCOMPARE(files.extract("secrets/alertmanager/notification-url").mapped(), secretUrl + std::string("\n"));
         const QString rest = joined(files, "", [](const auto& file) { return file.second; }).c_str();
         QVERIFY(!rest.contains("Kq7Zt2Lm9Xw4") && rest.contains("http://beat.example/"));
-        QVERIFY(
-            rest.contains(target == "debian" ? "URL=$(cat secrets/alertmanager/notification-url) perl" : "url_file: "));
+        QVERIFY(rest.contains(target == "debian" ? "'https://notification-url.invalid/'" : "url_file: "));
         QVERIFY(std::ranges::all_of(exported.missingValues,
             [](const auto& value) { return value.kind == exports::MissingValue::Kind::MachineAddress; }));
         QCOMPARE(joined(exported.newErrors), std::string());
@@ -238,4 +232,5 @@ private Q_SLOTS:
 };
 
 HALAB_TEST(ExportRunbookTest, "export_runbook")
+#include "export/documents/summary.h"
 #include "export_runbook_test.moc"

@@ -37,6 +37,16 @@ inline Result<exports::ExportResult> exportLab(
     return exports::exportDeployment(*deployment, *exports::findExportTarget(target), answers);
 }
 
+/// Returns options that move a deployment to the newest images. Debian has none.
+inline exports::ExportOptions newestReleases(std::string_view target)
+{
+    exports::ExportOptions out;
+    if (target != "debian")
+        out.releases = {.prometheus = exports::newestExportVersion(deploy::ServerKind::Prometheus),
+            .alertmanager = exports::newestExportVersion(deploy::ServerKind::Alertmanager)};
+    return out;
+}
+
 /// File contents by relative path.
 using FileTextsByPath = std::map<std::string, std::string>;
 

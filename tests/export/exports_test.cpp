@@ -5,6 +5,8 @@
 #include "export/export_support.h"
 #include "support/registry.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 using namespace halab;
@@ -58,7 +60,8 @@ private Q_SLOTS:
                 QVERIFY2(text.ends_with('\n') && text.find('\r') == std::string::npos, location.c_str());
                 QVERIFY2(text.find(" \n") == std::string::npos, location.c_str());
                 QVERIFY2(text.find(sourceFolder().toStdString()) == std::string::npos, location.c_str());
-                QVERIFY2(text.find('@') == std::string::npos, location.c_str()); // an unfilled template placeholder
+                const QRegularExpression templatePlaceholder("@[A-Z_]+@");
+                QVERIFY2(!templatePlaceholder.match(text.c_str()).hasMatch(), location.c_str());
                 if (name.ends_with("/alertmanager.yml")) {
                     const auto config = alertmanager::loadConfig(text, name, alertmanager::defaultRelease());
                     QVERIFY2(config, config ? "" : (location + ": " + config.error().toString()).c_str());

@@ -44,7 +44,6 @@ exports::ExportResult exportSamplePair(
         exports::exportDeployment(deploy::readDeployment(texts).deployment, *exports::findExportTarget(target), {});
     if (!exported)
         qFatal("%s", exported.error().toString().c_str());
-    exported->trialPlan.unreachableReceivers.clear(); // as if the user had filled in their addresses
     return std::move(*exported);
 }
 
@@ -117,7 +116,7 @@ private Q_SLOTS:
         };
         row("no peers", "compose", ":9094", ":6783", Promise::ClusterForms, "does not see all the others");
         row("twice", "compose", ":9094", ":6783", Promise::TestAlert, "crew gets the alert TryIt 2 times");
-        row("at home", "debian", "[eye-east:9090", "[localhost:9090", Promise::AllServersScraped,
+        row("at home", "debian", "[\"192.0.2.11:9090", "[\"localhost:9090", Promise::AllServersScraped,
             "down: localhost:9090");
         row("no route", "debian", "receiver: crew", "receiver: nobody", Promise::PrometheusStops,
             "PrometheusDown fires, but its route leads to the receiver nobody, which notifies nobody");
@@ -201,7 +200,7 @@ private Q_SLOTS:
                 "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"),
             Promise::PrometheusStops);
         const auto allText = trial_cases::joinExportedFiles(exported);
-        QVERIFY2(allText.find("targets: [eye-east:9090]") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.find("targets: [\"192.0.2.11:9090\"]\n") != std::string::npos, allText.c_str());
         QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Held, allText.c_str());
     }
 
@@ -222,11 +221,11 @@ private Q_SLOTS:
         row("no value", "operator", side, "    side: ${SIDE}\n    owner: ${owner}\n", "`${owner}` is a variable",
             "Name: owner");
         row("itself on a machine", "debian", "[eye-east:9090]", "[localhost:9090]",
-            "targets`: removed `localhost:9090`; added `eye-east:9090`", "\n  - targets: [localhost");
+            "targets`: removed `localhost:9090`; added `192.0.2.11:9090`", "\n  - targets: [localhost");
         row("itself in a container", "compose", "[eye-east:9090]", "[localhost:9090]", "[localhost:9090",
             "`localhost:9090` now");
         row("its neighbour on a machine", "debian", "[horn-east:9093]", "[localhost:9093]",
-            "[\"horn-east:9093\", \"horn-west:9093\"]", "\n    - targets: [localhost");
+            "[\"192.0.2.11:9093\", \"192.0.2.12:9093\"]", "\n    - targets: [localhost");
         row("a bridge at home", "kubernetes", "bell.example", "localhost:8060",
             "`localhost:8060` now means the container", "`ledger`");
         const char* const heartbeatRoute =
@@ -238,7 +237,7 @@ private Q_SLOTS:
             "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=heartbeat], receiver: crew, group_interval: "
             "20s}\n",
             "group_interval: 20s", "replicas: 3");
-        row("the release of the chart", "helm", side, side, "image: {tag: v3.13.5}", "`ledger`");
+        row("the release of the chart", "helm", side, side, "image: {tag: v3.5.0}", "`ledger`");
     }
     void preservesMeaningOfUserConfig()
     {

@@ -107,6 +107,44 @@ Status validateExportOptions(const exports::ExportOptions& options)
     return {};
 }
 
+/// The values of the flags that choose releases.
+struct ReleaseFlags {
+    std::string prometheus, alertmanager, debian;
+
+    void registerIn(Flags& flags)
+    {
+        flags.string("prometheus-release", prometheus,
+            "The release of Prometheus, such as 3.5.0, or newest. Empty: that of the input, if it can run the pair. "
+            "Not "
+            "for the target debian.");
+        flags.string("alertmanager-release", alertmanager, "Likewise for Alertmanager, such as 0.28.1.");
+        flags.string("debian-release", debian,
+            "With the target debian: 12 for files that suit Debian 12 and 13, or 13 for Debian 13 alone. Empty: 12, "
+            "unless "
+            "the input or the replaced export needs 13.");
+    }
+
+    Status applyTo(exports::ExportOptions& options) const
+    {
+        if (!debian.empty() && debian != "12" && debian != "13")
+            return fail(ErrorKind::InvalidInput, "--debian-release takes 12 or 13");
+        options.needsDebian12 = debian == "12";
+        options.releases.needsDebian13 = debian == "13";
+        for (const auto kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager}) {
+            const bool isPrometheus = kind == deploy::ServerKind::Prometheus;
+            const std::string& text = isPrometheus ? prometheus : alertmanager;
+            if (text.empty())
+                continue;
+            const auto version = exports::parseExportVersion(kind, text);
+            if (!version)
+                return fail(ErrorKind::InvalidInput,
+                    "--" + exports::programName(kind) + "-release: " + version.error().message);
+            (isPrometheus ? options.releases.prometheus : options.releases.alertmanager) = *version;
+        }
+        return {};
+    }
+};
+
 void warnAboutUnusedOptions(const exports::ExportResult& exported)
 {
     using Option = exports::UnusedOption::Option;
@@ -120,13 +158,6 @@ void warnAboutUnusedOptions(const exports::ExportResult& exported)
 
 void printExportSummary(const exports::ExportResult& exported, const SavedExport& saved, const std::string& folder)
 {
-    for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
-        terminal::line(line.text);
-        for (const std::string& detail : line.details)
-            terminal::line("  " + detail);
-    }
-    if (exported.outcomes.empty())
-        terminal::line("These files were not tried.");
     terminal::line("Wrote " + std::to_string(exported.files.size() - saved.edits.kept.size()) + " files to " + folder +
         ". " + exported.runbook.title + ".");
     for (const std::string& line : describePreservedEdits(saved.edits, folder))
@@ -134,6 +165,13 @@ void printExportSummary(const exports::ExportResult& exported, const SavedExport
     if (!saved.leftovers.empty())
         terminal::line("Other files in this folder, which are not part of this export: " +
             convert::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
+    for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
+        terminal::line(line.text);
+        for (const std::string& detail : line.details)
+            terminal::line("  " + detail);
+    }
+    if (exported.outcomes.empty())
+        terminal::line("These files were not tried.");
 }
 
 /// Tests the exported files in a simulation, and returns `exported` with the results added. On a terminal, prints a
@@ -182,6 +220,8 @@ int exportLab(const Arguments& arguments)
     flags.string("heartbeat", options.heartbeatUrl,
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes. A secret URL is written to "
         "secrets/.");
+    ReleaseFlags releaseFlags;
+    releaseFlags.registerIn(flags);
     flags.boolean("trial", wantsTrial,
         "Run the files in a simulation before they are written, and stop a Prometheus and an Alertmanager "
         "there.");
@@ -216,7 +256,10 @@ int exportLab(const Arguments& arguments)
         return reportExportUsageError("--output=FOLDER is needed");
     if (const auto status = validateExportOptions(options); !status)
         return reportExportUsageError(status.error().message);
+    if (const auto status = releaseFlags.applyTo(options); !status)
+        return reportExportUsageError(status.error().message);
     options.keepLabTimings = timings == "lab";
+    options.existingReleases = readExportedReleases(folder);
 
     const auto reportError = [](const Error& error, const std::string& suffix = {}) {
         terminal::error("halab export", error.toString() + suffix);

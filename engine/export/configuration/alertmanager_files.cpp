@@ -164,9 +164,8 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     out.push_back({.path = "alertmanager.yml", .lines = file->lines(), .isGenerated = false});
     for (ExportedFile& written : out)
         redactRemainingSecrets(written.lines, plan, written.path);
-    if (plan.platform.isForDebian)
-        commentOutKeysUnknownToDebian(out.back().lines, plan, deploy::ServerKind::Alertmanager, "alertmanager.yml");
-    else if (plan.platform.isForChart())
+    commentOutUnknownSettings(out.back().lines, plan, plan.alertmanager.release, "alertmanager.yml");
+    if (plan.platform.isForChart())
         commentOutKeysRefusedByOperator(out.back().lines, plan);
     return out;
 }

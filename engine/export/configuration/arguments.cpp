@@ -1,6 +1,8 @@
 // Decides which command-line flags of a deployment are carried over to its export.
 
 #include "alertmanager/options.h"
+#include "base/ranges.h"
+#include "base/text.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
 #include "prometheus/flags/release_flags.h"
@@ -14,8 +16,8 @@ namespace halab::exports {
 
 namespace {
 
-/// How to export the flags with a given name or prefix. The first matching rule applies. Other flags are handled by
-/// flagActionByRelease().
+/// How to export the flags with a given name or prefix. The first matching rule applies. Other flags are kept if the
+/// release has them.
 struct FlagRule {
     enum class Action {
         SetByTarget, ///< The flag is not copied, because each export format (such as Compose) sets its own value.
@@ -23,8 +25,6 @@ struct FlagRule {
         /// networks.
         DropIfLab,
         Keep,
-        /// Exports for Debian omit the flag, because Debian 12's package lacks it. Debian 13's package supports it.
-        NeedsDebian13,
         NotInDebian, ///< Only the container images support the flag, so Debian exports omit it.
         Obsolete, ///< Current releases do not need the flag and reject it.
         AgentOnly, ///< The flag is for Prometheus' agent mode. It is dropped, because the export runs full servers.
@@ -42,7 +42,6 @@ constexpr auto prometheusFlagRules = std::to_array<FlagRule>({
     {"web.console.templates", FlagRule::Action::SetByTarget}, {"web.console.libraries", FlagRule::Action::SetByTarget},
     {"web.config.file", FlagRule::Action::SetByTarget}, {"web.local-assets", FlagRule::Action::Obsolete},
     {"agent", FlagRule::Action::AgentOnly}, {"storage.agent.", FlagRule::Action::AgentOnly, true},
-    {"storage.tsdb.retention"}, // exported under its new name
     {"storage.tsdb.no-lockfile", FlagRule::Action::NotInDebian}, // Debian's builds have use-lockfile
 });
 
@@ -55,7 +54,7 @@ constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
     {"cluster.advertise-address", FlagRule::Action::SetByTarget},
     {"cluster.peer", FlagRule::Action::SetByTarget},
     {"cluster.peer-name", FlagRule::Action::SetByTarget},
-    {"cluster.label", FlagRule::Action::NeedsDebian13, false, true},
+    {"cluster.label", FlagRule::Action::Keep, false, true},
     {"cluster.reconnect-timeout", FlagRule::Action::DropIfLab, false, true},
     {"cluster.allow-insecure-public-advertise-address-discovery", FlagRule::Action::SetByTarget},
     {"mesh.", FlagRule::Action::SetByTarget, true},
@@ -65,25 +64,13 @@ constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
     {"cluster.tls-config", FlagRule::Action::SetByTarget},
     {"web.config.file", FlagRule::Action::SetByTarget},
     {"web.ui-path", FlagRule::Action::Obsolete},
-    {"cluster.peers-resolve-timeout", FlagRule::Action::NotInDebian},
     {"cluster.", FlagRule::Action::DropIfLab, true},
 });
 
-/// Decides how to export a flag, based on which releases support it. Debian 12 and 13 ship Prometheus 2.42 and 2.53,
-/// and Alertmanager 0.25 and 0.28. An unknown flag worked on the user's server, so the current images are assumed to
-/// support it.
-FlagRule::Action flagActionByRelease(deploy::ServerKind kind, std::string_view name)
+std::optional<ReleaseFlag> findReleaseFlag(deploy::ServerKind kind, std::string_view flag)
 {
-    const bool isPrometheus = kind == deploy::ServerKind::Prometheus;
-    const auto flag = isPrometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
-    const int older = isPrometheus ? 242 : 25, newer = isPrometheus ? 253 : 28;
-    if (flag && flag->isLabOnly())
-        return FlagRule::Action::HaLabOnly;
-    if (flag && flag->until != ReleaseFlag::never)
-        return FlagRule::Action::Obsolete;
-    if (!flag || !flag->existsIn(newer))
-        return FlagRule::Action::NotInDebian;
-    return flag->existsIn(older) ? FlagRule::Action::Keep : FlagRule::Action::NeedsDebian13;
+    const auto name = flag.substr(flag.starts_with("no-") ? 3 : 0);
+    return kind == deploy::ServerKind::Prometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
 }
 
 FlagRule findFlagRule(deploy::ServerKind kind, std::string_view flag)
@@ -94,7 +81,7 @@ FlagRule findFlagRule(deploy::ServerKind kind, std::string_view flag)
     };
     const auto firstMatch = [&](const auto& rules) {
         const auto* found = std::ranges::find_if(rules, matches);
-        return found == rules.end() ? FlagRule{baseName, flagActionByRelease(kind, baseName)} : *found;
+        return found == rules.end() ? FlagRule{baseName} : *found;
     };
     return kind == deploy::ServerKind::Prometheus ? firstMatch(prometheusFlagRules) : firstMatch(alertmanagerFlagRules);
 }
@@ -120,52 +107,61 @@ std::string formatFlag(const deploy::ServerFlag& flag)
     return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
 }
 
-/// Returns a message that tells the user why a flag matched by `rule` is left out of the export. Returns an empty
-/// string if there is nothing to report.
-std::string flagOmissionReason(const FlagRule& rule, bool isForDebian)
+/// Returns why the flag `name`, which `rule` matches, is left out of the export, or an empty string. A flag that HA Lab
+/// does not know has worked on the user's server, so the images are assumed to have it.
+std::string flagOmissionReason(const FlagRule& rule, const std::string& name, const ExportRelease& release)
 {
     using Action = FlagRule::Action;
-    if (rule.action == Action::HaLabOnly)
+    const auto flag = findReleaseFlag(release.kind, name);
+    const bool isDebian = release.isDebianBuild();
+    if (rule.action == Action::SetByTarget || name == "storage.tsdb.retention") // exported under its new name
+        return {};
+    if (rule.action == Action::HaLabOnly || (flag && flag->isLabOnly()))
         return "only nodes of HA Lab have this flag.";
-    if (rule.action == Action::Obsolete)
-        return "current releases no longer have this flag, and do not need it.";
     if (rule.action == Action::AgentOnly)
         return "the export runs complete servers. They do everything that an agent does.";
-    if (isForDebian && rule.action == Action::NotInDebian)
+    if (rule.action == Action::Obsolete ||
+        (flag && flag->until != ReleaseFlag::never && (isDebian || flag->until <= release.number())))
+        return "current releases no longer have this flag, and do not need it.";
+    if (isDebian &&
+        (rule.action == Action::NotInDebian || !flag || !flag->existsIn(debianReleaseOf(release.kind, true).number())))
         return "the programs of Debian 12 and 13 do not know this flag.";
-    if (isForDebian && rule.action == Action::NeedsDebian13)
-        return "Debian 12 does not know this flag. On Debian 13, add it by hand.";
+    if (flag && flag->since > release.number() && release.mayLackSettings())
+        return release.name() + " does not know this flag." +
+            (isDebian ? " To keep it, export with `--debian-release=13`." : "");
     return {};
 }
 
 /// Converts an --enable-feature value to arguments for the exported release. A feature that has become a flag is
 /// replaced by that flag. Ignored and unsupported features are dropped. The rest stay in one --enable-feature argument.
-std::vector<std::string> convertFeatureFlags(
-    std::string_view value, bool isForDebian, const std::function<void(const std::string& sentence)>& reportOmission)
+std::vector<std::string> convertFeatureFlags(std::string_view value, const ExportRelease& release,
+    const std::function<void(const std::string& sentence)>& reportOmission)
 {
-    const auto& release = isForDebian ? prometheus::releaseFor("2.53") : prometheus::newestRelease();
-    std::string kept;
-    std::vector<std::string> out;
-    for (std::size_t at = 0; at <= value.size();) {
-        const auto end = std::min(value.find(',', at), value.size());
-        const std::string feature(value.substr(at, end - at));
-        at = end + 1;
-        const auto kind = prometheus::featureSupport(feature, release);
+    const auto& traits = release.kind == deploy::ServerKind::Alertmanager
+        ? prometheus::newestRelease()
+        : prometheus::closestRelease(
+              (release.isDebianBuild() ? debianReleaseOf(release.kind, true) : release).number());
+    std::vector<std::string> out, kept;
+    for (const std::string& feature : splitAt(value, ',')) {
+        const auto support = prometheus::featureSupport(feature, traits);
         const auto* known = prometheus::releaseFeature(feature);
-        const bool isUnknownToRelease = known != nullptr && kind == prometheus::FeatureSupport::Unknown;
-        if (std::ranges::find(ignoredFeatures, feature) != ignoredFeatures.end() ||
-            kind == prometheus::FeatureSupport::AlwaysOn)
+        const auto replacement =
+            known != nullptr ? findReleaseFlag(release.kind, known->replacement) : std::optional<ReleaseFlag>();
+        const bool isUnknown =
+            support == prometheus::FeatureSupport::Unknown && (known != nullptr || release.isDebianBuild());
+        const bool keepsRelease = release.source == ExportRelease::Source::Input;
+        if (containsValue(ignoredFeatures, feature) ||
+            (!keepsRelease && support == prometheus::FeatureSupport::AlwaysOn))
             continue;
-        if (known != nullptr && !known->replacement.empty() && !(isForDebian && isUnknownToRelease))
+        if (!keepsRelease && replacement && replacement->existsIn(release.number()))
             out.push_back("--" + std::string(known->replacement));
-        else if (isForDebian && kind == prometheus::FeatureSupport::Unknown)
-            reportOmission(
-                "`--enable-feature=" + feature + "`: the programs of Debian 12 and 13 do not know this feature.");
-        else if (!isUnknownToRelease)
-            kept.append(kept.empty() ? "" : ",").append(feature);
+        else if (keepsRelease || !isUnknown)
+            kept.push_back(feature);
+        else if (release.mayLackSettings())
+            reportOmission("`--enable-feature=" + feature + "`: " + release.name() + " does not know this feature.");
     }
     if (!kept.empty())
-        out.push_back("--enable-feature=" + kept);
+        out.push_back("--enable-feature=" + joined(kept, ","));
     return out;
 }
 
@@ -210,10 +206,10 @@ void planArguments(
                 continue; // --like means nothing to a real program
             const FlagRule rule = findFlagRule(group.kind, flag.name);
             const std::string text = formatFlag(flag);
-            if (const std::string reason = flagOmissionReason(rule, platform.isForDebian); !reason.empty())
-                reportOmission("`" + text + "`: " + reason);
-            else if (rule.action == FlagRule::Action::DropIfLab && isLab)
+            if (rule.action == FlagRule::Action::DropIfLab && isLab)
                 hasTimings = true;
+            else if (const std::string reason = flagOmissionReason(rule, flag.name, group.release); !reason.empty())
+                reportOmission("`" + text + "`: " + reason);
             else if (rule.action == FlagRule::Action::SetByTarget ||
                 (rule.isSetByKubernetesTargets && platform.isKubernetes) ||
                 std::ranges::find(group.arguments, text) != group.arguments.end())
@@ -230,11 +226,14 @@ void planArguments(
             else if (flag.name != "enable-feature")
                 add(text);
             else
-                for (const std::string& argument :
-                    convertFeatureFlags(flag.value.value, platform.isForDebian, reportOmission))
+                for (const std::string& argument : convertFeatureFlags(flag.value.value, group.release, reportOmission))
                     add(argument);
         }
     }
+    // The operator fills in the replica label itself, and the Debian target always writes this flag.
+    if (group.kind == deploy::ServerKind::Prometheus && group.release.number() < prometheus::v3_0 &&
+        !platform.hasOperator && !platform.isForDebian)
+        add("--enable-feature=expand-external-labels");
     if (hasTimings)
         omissionNotes.emplace_back(
             "The lab's short cluster timings (`--cluster.*-interval` and `--cluster.*-timeout`): the "

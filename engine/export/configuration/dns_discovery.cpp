@@ -34,8 +34,7 @@ std::string resolveDnsTargets(const ExportPlan& plan, const yaml::Node& dnsConfi
                 for (const PlannedServer& member : group->members)
                     if (names != nullptr && port != nullptr && member.server != nullptr &&
                         discoversServer(plan, names->items[i].scalar + ":" + port->scalar, *member.server))
-                        out += (out.empty() ? "'" : ", '") + member.host + ":" +
-                            std::to_string(defaultWebPort(group->kind)) + "'";
+                        out += (out.empty() ? "'" : ", '") + group->addressOf(member) + "'";
             if (out.size() == previousSize)
                 return {};
         }

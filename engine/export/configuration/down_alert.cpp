@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "deploy/yaml_values.h"
+#include "export/configuration/static_targets.h"
 #include "export/plan.h"
 #include "promql/engine.h"
 #include "tsdb/head.h"
@@ -25,53 +26,20 @@ std::int64_t inMilliseconds(Duration duration)
     return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
 }
 
-/// Returns the labels of a target's `up` series, or std::nullopt if relabelling drops the target.
-std::optional<model::Labels> upSeriesLabels(const std::string& address, const std::string& job,
-    const yaml::Node* staticLabels, const prometheus::RelabelConfigs& rules)
-{
-    std::vector<model::Labels::Pair> pairs{
-        {"__address__", address}, {"__scheme__", "http"}, {"__metrics_path__", "/metrics"}, {"job", job}};
-    for (const auto& [name, value] : deploy::stringMapOf(staticLabels))
-        pairs.emplace_back(name, value);
-    model::Labels labels = model::Labels::from(std::move(pairs));
-    if (!prometheus::relabel(labels, rules))
-        return std::nullopt;
-    std::vector<model::Labels::Pair> seriesLabels{
-        {model::metricNameLabel, "up"}, {"instance", std::string(labels.get("__address__"))}};
-    for (const auto& [name, value] : labels)
-        if (!name.starts_with("__"))
-            seriesLabels.emplace_back(name, value);
-    return model::Labels::from(std::move(seriesLabels)); // for a duplicate name, the last value wins
-}
-
-/// Returns the labels of each static target's `up` series, keyed by its configured address.
-std::multimap<std::string, model::Labels> upSeriesByAddress(const yaml::Node& configuration)
-{
-    std::multimap<std::string, model::Labels> out;
-    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&configuration, "scrape_configs"))) {
-        const auto rules = deploy::readRelabelling(deploy::memberOf(&job, "relabel_configs"));
-        const yaml::Node* name = deploy::memberOf(&job, "job_name");
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
-            for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
-                if (name != nullptr && rules)
-                    if (auto labels =
-                            upSeriesLabels(target.scalar, name->scalar, deploy::memberOf(&group, "labels"), *rules))
-                        out.emplace(target.scalar, std::move(*labels));
-    }
-    return out;
-}
-
 /// Evaluates PromQL expressions against a simulated outage. All targets start with `up` = 1. The target at
 /// `stoppedAddress` drops to 0 at `outageStart`.
 class OutageSimulation {
 public:
-    OutageSimulation(const std::multimap<std::string, model::Labels>& series, const std::string& stoppedAddress)
+    OutageSimulation(const std::vector<StaticTarget>& targets, const std::string& stoppedAddress)
     {
         auto appender = m_head.appender();
-        for (const auto& [address, labels] : series)
+        for (const StaticTarget& target : targets) {
+            model::Labels labels = target.labels;
+            labels.set(model::metricNameLabel, "up");
             for (Duration now{}; now <= outageEvaluationTime; now += std::chrono::seconds{15})
                 appender.append(
-                    0, labels, inMilliseconds(now), address == stoppedAddress && now >= outageStart ? 0 : 1);
+                    0, labels, inMilliseconds(now), target.address == stoppedAddress && now >= outageStart ? 0 : 1);
+        }
         (void)appender.commit(); // cannot fail without a write-ahead log
     }
 
@@ -162,11 +130,10 @@ std::string matcherForAny(const std::string& label, const std::set<std::string>&
 
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files)
 {
-    const auto series = upSeriesByAddress(configuration);
+    const auto targets = listStaticTargets(configuration);
     std::string alertName;
     for (const PlannedServer& member : plan.prometheus.members) {
-        const OutageSimulation simulation(
-            series, member.host + ":" + std::to_string(defaultWebPort(deploy::ServerKind::Prometheus)));
+        const OutageSimulation simulation(targets, plan.prometheus.addressOf(member));
         alertName = firstNotifyingAlert(plan, simulation, files);
         if (alertName.empty())
             return {};
@@ -174,21 +141,29 @@ std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& co
     return alertName;
 }
 
-std::string matchersForServers(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& configuration)
+ServerSeries findServerSeries(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& configuration)
 {
-    if (plan.platform.isForChart()) // its monitors find the pods by their addresses, and scrape a sidecar, too
-        return matcherForAny("namespace", {plan.platform.nameSpace}) + ", pod=~\"" +
+    ServerSeries out;
+    if (plan.usesChartMonitors()) { // they find the pods by their addresses, and scrape a sidecar, too
+        out.matchers = matcherForAny("namespace", {plan.platform.nameSpace}) + ", pod=~\"" +
             plan.platform.statefulSetOf(group.kind) + R"(-[0-9]+", endpoint="http-web")";
-    const auto series = upSeriesByAddress(configuration);
+        for (const PlannedServer& member : group.members)
+            out.labels.push_back({{"endpoint", "http-web"}, {"job", plan.platform.instanceOf(group.kind)},
+                {"namespace", plan.platform.nameSpace}, {"pod", member.name}});
+        return out;
+    }
+    const auto targets = listStaticTargets(configuration);
     std::set<std::string> jobs, instances;
     for (const PlannedServer& member : group.members) {
-        const std::string address = member.host + ":" + std::to_string(defaultWebPort(group.kind));
-        const auto found = series.find(address);
-        instances.emplace(found == series.end() ? address : found->second.get("instance"));
-        if (found != series.end())
-            jobs.emplace(found->second.get("job"));
+        const auto found = std::ranges::find(targets, group.addressOf(member), &StaticTarget::address);
+        const model::Labels& labels = out.labels.emplace_back(
+            found == targets.end() ? model::Labels{{"instance", group.addressOf(member)}} : found->labels);
+        instances.emplace(labels.get("instance"));
+        if (labels.has("job"))
+            jobs.emplace(labels.get("job"));
     }
-    return (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances);
+    out.matchers = (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances);
+    return out;
 }
 
 } // namespace halab::exports

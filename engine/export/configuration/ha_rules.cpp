@@ -1,6 +1,8 @@
 // Generates the alerting rules with which an exported setup monitors itself.
 
 #include "base/durations.h"
+#include "base/ranges.h"
+#include "export/configuration/rule_tests.h"
 #include "export/plan.h"
 
 #include <algorithm>
@@ -137,6 +139,46 @@ constexpr std::string_view remoteWriteRuleTemplate = R"(  - alert: PrometheusCan
       summary: "{{ $labels.instance }} cannot write samples to the remote store {{ $labels.remote_name }}."
 )";
 
+/// The chart discovers its servers, so a missing pod has no `up` series that could be 0. The rule therefore counts the
+/// running servers. The endpoint filter excludes each pod's config reloader, which the chart scrapes under the same
+/// job.
+constexpr std::string_view chartDownExpression = R"(count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@)";
+constexpr std::string_view chartDownRuleTemplate = R"(- name: servers
+  rules:
+  - alert: PrometheusDown
+    expr: @EXPRESSION@
+    for: 5m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "@SUMMARY@"
+)";
+
+/// The series of the first server that must make an added rule fire.
+struct AddedAlertCause {
+    std::string_view alert;
+    deploy::ServerKind kind;
+    std::string_view metric;
+    std::string_view healthyValues, faultyValues; ///< As in RuleScenario::Series. @N@ is the number of Alertmanagers.
+};
+constexpr auto addedAlertCauses = std::to_array<AddedAlertCause>({
+    {"PrometheusDown", deploy::ServerKind::Prometheus, "up", "1", "0"},
+    {"AlertmanagerAlone", deploy::ServerKind::Alertmanager, "alertmanager_cluster_members", "@N@", "@FEWER@"},
+    {"AlertmanagerCannotNotify", deploy::ServerKind::Alertmanager, "alertmanager_notifications_failed_total", "3",
+        "0+1"},
+    {"AlertmanagerConfigsDiffer", deploy::ServerKind::Alertmanager, "alertmanager_config_hash", "7", "8"},
+    {"AlertmanagerReloadFailed", deploy::ServerKind::Alertmanager, "alertmanager_config_last_reload_successful", "1",
+        "0"},
+    {"PrometheusMissesAlertmanagers", deploy::ServerKind::Prometheus,
+        "prometheus_notifications_alertmanagers_discovered", "@N@", "@FEWER@"},
+    {"PrometheusCannotNotify", deploy::ServerKind::Prometheus, "prometheus_notifications_errors_total", "3", "0+1"},
+    {"PrometheusReloadFailed", deploy::ServerKind::Prometheus, "prometheus_config_last_reload_successful", "1", "0"},
+    {"PrometheusRulesFail", deploy::ServerKind::Prometheus, "prometheus_rule_evaluation_failures_total", "3", "0+1"},
+    {"PrometheusCannotWrite", deploy::ServerKind::Prometheus, "prometheus_remote_storage_samples_retried_total", "3",
+        "0+1"},
+});
+constexpr Duration ruleTestDuration = std::chrono::minutes{25}; ///< Longer than each fixed `for`.
+
 // A dead machine has three symptoms. These lines leave it to the first alert, so that it pages once.
 constexpr std::string_view unlessPrometheusDown = "      unless on () count(up{@PROMETHEUS@} == 1) < @SERVERS@\n";
 constexpr std::string_view unlessMemberMissing =
@@ -172,7 +214,59 @@ std::set<std::string> collectSeverities(const deploy::Deployment& deployment)
     return out;
 }
 
+/// Returns the series of `cause` for all servers of its kind. If `isFaulty` is true, the first server has the fault.
+std::vector<RuleScenario::Series> seriesOfCause(
+    const AddedAlertCause& cause, const HaRuleOptions& options, bool isFaulty)
+{
+    const std::size_t count = std::max<std::size_t>(options.alertmanagerCount, 1);
+    std::vector<RuleScenario::Series> out;
+    for (const model::Labels& server :
+        (cause.kind == deploy::ServerKind::Prometheus ? options.prometheus : options.alertmanager).labels)
+        out.push_back({std::string(cause.metric), server,
+            fillPlaceholders(isFaulty && out.empty() ? cause.faultyValues : cause.healthyValues,
+                {{"N", std::to_string(count)}, {"FEWER", std::to_string(count - 1)}})});
+    return out;
+}
+
+/// Returns a healthy scenario, one for each alert in the rule file `text`, and one for a dead machine.
+std::vector<RuleScenario> listRuleScenarios(
+    const ExportPlan& plan, const HaRuleOptions& options, const std::string& text)
+{
+    const auto hasAlert = [&](std::string_view name) {
+        return text.find("- alert: " + std::string(name) + "\n") != std::string::npos;
+    };
+    const auto alertNamed = [&](std::string_view name) {
+        return model::Labels{{"alertname", std::string(name)}, {"severity", plan.severity}};
+    };
+    std::vector<RuleScenario> out{{.name = "All servers are healthy"}};
+    RuleScenario deadMachine{.name = "A dead machine gives no second alert"};
+    for (const AddedAlertCause& cause : addedAlertCauses) {
+        const auto faulty = seriesOfCause(cause, options, true);
+        if (containsValue(
+                std::array<std::string_view, 3>{"PrometheusDown", "AlertmanagerAlone", "PrometheusCannotNotify"},
+                cause.alert))
+            deadMachine.series.insert(deadMachine.series.end(), faulty.begin(), faulty.end());
+        if (!hasAlert(cause.alert))
+            continue;
+        std::ranges::move(seriesOfCause(cause, options, false), std::back_inserter(out.front().series));
+        out.push_back({std::string(cause.alert) + " fires", faulty, {alertNamed(cause.alert)}});
+    }
+    if (hasAlert("PrometheusDown"))
+        deadMachine.alerts.push_back(alertNamed("PrometheusDown"));
+    if (hasAlert("AlertmanagerAlone") && plan.prometheus.size() > 1 && plan.prometheus.shardCount == 1)
+        out.push_back(std::move(deadMachine));
+    for (RuleScenario& scenario : out)
+        if (hasAlert(yaml::quoteScalar(plan.heartbeatAlert)))
+            scenario.alerts.push_back({{"alertname", plan.heartbeatAlert}, {"severity", "none"}});
+    return out;
+}
+
 } // namespace
+
+bool isAddedAlert(std::string_view name)
+{
+    return std::ranges::find(addedAlertCauses, name, &AddedAlertCause::alert) != addedAlertCauses.end();
+}
 
 std::string findPagingSeverity(const deploy::Deployment& deployment)
 {
@@ -183,7 +277,7 @@ std::string findPagingSeverity(const deploy::Deployment& deployment)
     return known.empty() ? std::string(severitiesByUrgency.front()) : *known.begin(); // "s1" before "s2"
 }
 
-std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
+AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
 {
     const std::size_t members = plan.alertmanager.size();
     std::string out(haRulesHeader);
@@ -195,13 +289,30 @@ std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
         .append(options.alertmanagerCount > 0 && options.hasRemoteWrite ? remoteWriteRuleTemplate : "");
     while (out.ends_with("\n\n"))
         out.pop_back();
-    return fillPlaceholders(out,
-        {{"UNLESS-PROMETHEUS-DOWN", std::string(plan.prometheus.size() > 1 ? unlessPrometheusDown : "")},
+    // A shard scrapes only some of the servers, so it cannot count them.
+    const bool countsServers = plan.prometheus.size() > 1 && plan.prometheus.shardCount == 1;
+    out = fillPlaceholders(out,
+        {{"UNLESS-PROMETHEUS-DOWN", std::string(countsServers ? unlessPrometheusDown : "")},
             {"UNLESS-MEMBER-MISSING", std::string(members > 1 ? unlessMemberMissing : "")},
             {"N", std::to_string(options.alertmanagerCount)}, {"SERVERS", std::to_string(plan.prometheus.size())},
             {"SEVERITY", yaml::quoteScalar(plan.severity)}, {"HOLDS", formatDuration(options.forDuration)},
-            {"HEARTBEAT", yaml::quoteScalar(plan.heartbeatAlert)}, {"PROMETHEUS", options.prometheusMatchers},
-            {"ALERTMANAGER", options.alertmanagerMatchers}});
+            {"HEARTBEAT", yaml::quoteScalar(plan.heartbeatAlert)}, {"PROMETHEUS", options.prometheus.matchers},
+            {"ALERTMANAGER", options.alertmanager.matchers}});
+    const Duration duration = std::max<Duration>(ruleTestDuration, options.forDuration + std::chrono::minutes{2});
+    return {.path = {}, .text = out, .tests = renderRuleTests(listRuleScenarios(plan, options, out), duration)};
+}
+
+AddedRules renderChartDownRule(const ExportPlan& plan)
+{
+    const HaRuleOptions options{.prometheus = findServerSeries(plan, plan.prometheus, {})};
+    const bool counts = plan.usesChartMonitors();
+    const std::string text = fillPlaceholders(chartDownRuleTemplate,
+        {{"EXPRESSION", counts ? std::string(chartDownExpression) : "up{" + options.prometheus.matchers + "} == 0"},
+            {"SUMMARY",
+                counts ? "Only {{ $value }} of @N@ Prometheus servers are up." : "{{ $labels.instance }} is down."},
+            {"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", yaml::quoteScalar(plan.severity)}});
+    return {
+        .path = {}, .text = text, .tests = renderRuleTests(listRuleScenarios(plan, options, text), ruleTestDuration)};
 }
 
 } // namespace halab::exports

@@ -7,9 +7,11 @@
 #include "deploy/yaml_values.h"
 #include "export/configuration/reasons.h"
 #include "export/file_index.h"
+#include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
+#include "prometheus/traits.h"
 
 #include <algorithm>
 #include <iterator>
@@ -78,21 +80,33 @@ const deploy::YamlPath externalLabelsPath{"global", "external_labels"};
 
 } // namespace
 
+std::string addressItem(const std::string& address)
+{
+    return "- " + (address.starts_with('[') ? "'" + address + "'" : address) + "\n";
+}
+
 /// Converts an address from the original configuration to its equivalent in the export. Loopback addresses are
 /// converted too. In a container they reach no other server, and on a machine the exported servers listen only on the
 /// machine's own address.
 std::string PrometheusConfigEditor::translateAddress(const std::string& address) const
 {
     const auto [host, port] = lint::parseHostAndPort(address);
-    if (!lint::isLoopback(host))
-        return exportedAddress(plan, address);
+    if (!lint::isLoopback(host)) {
+        std::string out = exportedAddress(plan, address);
+        // An earlier Debian export had the servers' names in /etc/hosts, so they also led to other ports.
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+            for (const PlannedServer& member : group->members)
+                if (out.empty() && plan.platform.isForDebian && host == member.name)
+                    out = member.host + address.substr(host.size());
+        return out;
+    }
     if (port == lint::webPortOf(server) && !plan.platform.isForDebian)
         return host + ":" + std::to_string(defaultWebPort(deploy::ServerKind::Prometheus));
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (member.server != nullptr && port == lint::webPortOf(*member.server) &&
                 (member.server == &server || port != lint::webPortOf(server)))
-                return member.host + ":" + std::to_string(defaultWebPort(group->kind));
+                return group->addressOf(member);
     return exportedAddress(plan, address);
 }
 
@@ -101,9 +115,13 @@ Status PrometheusConfigEditor::rewriteAddresses()
     for (const deploy::YamlPath& list : {alertmanagersPath, scrapeConfigsPath}) {
         for (const deploy::YamlPath& targets : staticTargetPaths(file, list)) {
             const std::size_t count = file.at(targets)->items.size();
-            for (std::size_t i = 0; i < count; ++i)
-                if (const auto newAddress = translateAddress(file.at(targets)->items[i].scalar); !newAddress.empty())
+            const std::string job = memberText(file.at({targets[0], targets[1]}), "job_name");
+            for (std::size_t i = 0; i < count; ++i) {
+                const std::string address = file.at(targets)->items[i].scalar, newAddress = translateAddress(address);
+                originalTargets.try_emplace({job, newAddress.empty() ? address : newAddress}, address);
+                if (!newAddress.empty())
                     HALAB_TRY(file.replace(targets / i, newAddress, reasons::exportedName));
+            }
         }
     }
     for (const std::string key : {"remote_write", "remote_read"}) {
@@ -130,10 +148,30 @@ Status PrometheusConfigEditor::migrateObsoleteSettings()
     for (std::size_t i = 0; i < count(alertmanagersPath); ++i)
         if (const deploy::YamlPath version = alertmanagersPath / i / "api_version"; file.at(version) != nullptr)
             HALAB_TRY(file.replace(version, "v2", reasons::obsoleteSetting));
-    for (std::size_t i = 0; !plan.platform.isForDebian && i < count(scrapeConfigsPath); ++i)
-        if (const deploy::YamlPath old = scrapeConfigsPath / i / "scrape_classic_histograms"; file.at(old) != nullptr)
-            HALAB_TRY(file.replaceMember(
-                old, "always_scrape_classic_histograms", std::string(file.at(old)->scalar), reasons::obsoleteSetting));
+    std::string from = "scrape_classic_histograms", to = "always_scrape_classic_histograms";
+    if (plan.prometheus.release.number() < prometheus::v3_0)
+        std::swap(from, to);
+    for (std::size_t i = 0; i < count(scrapeConfigsPath); ++i)
+        if (const deploy::YamlPath old = scrapeConfigsPath / i / from; file.at(old) != nullptr)
+            HALAB_TRY(file.replaceMember(old, to, std::string(file.at(old)->scalar), reasons::renamedSetting));
+    return {};
+}
+
+Status PrometheusConfigEditor::addFallbackProtocols()
+{
+    if (plan.isLab || runsPrometheus3(server) || plan.prometheus.release.number() < prometheus::v3_0)
+        return {};
+    const auto addTo = [&](deploy::YamlEditor& editor, const deploy::YamlPath& path) {
+        const yaml::Node* job = editor.at(path);
+        return job == nullptr || job->members.empty() || job->anchorLine != 0 || isSelfMonitoringJob(plan, *job) ||
+                job->find("fallback_scrape_protocol") != nullptr
+            ? Status()
+            : editor.addMembers(path, "fallback_scrape_protocol: PrometheusText0.0.4\n", reasons::fallbackProtocol);
+    };
+    // The first pass takes linear time. The second edits what that one skips: jobs in flow style or with aliases.
+    (void)file.editItems(scrapeConfigsPath, [&](deploy::YamlEditor& job) { return addTo(job, {}); });
+    for (std::size_t i = 0; i < deploy::itemsOf(file.at(scrapeConfigsPath)).size(); ++i)
+        HALAB_TRY(addTo(file, scrapeConfigsPath / i));
     return {};
 }
 
@@ -183,6 +221,8 @@ Status PrometheusConfigEditor::resolveLabelVariables()
             if (names != std::vector<std::string>{"REPLICA"})
                 HALAB_TRY(file.replace(path, "${REPLICA}", reasons::replicaLabel));
         } else if (!expandsVariables && !replicaLabelNames.contains(name)) {
+            if (plan.platform.hasOperator && plan.prometheus.release.number() < prometheus::v3_0)
+                continue; // neither does the exported server
             std::string escaped = value;
             replaceAll(escaped, "$", "$$");
             HALAB_TRY(file.replace(path, escaped, reasons::escapedDollar));
@@ -297,8 +337,7 @@ std::vector<std::string> PrometheusConfigEditor::missingAddresses(
 {
     std::vector<std::string> out;
     for (const PlannedServer& member : group.members)
-        if (const auto address = member.host + ":" + std::to_string(defaultWebPort(group.kind));
-            !listedAddresses.contains(address))
+        if (const auto address = group.addressOf(member); !listedAddresses.contains(address))
             out.push_back(address);
     return out;
 }
@@ -317,7 +356,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
         std::string block = (path.empty() ? "- " : "- path_prefix: " + path + "\n  ") + "static_configs:\n  # " +
             commentText + "\n  - targets:\n";
         for (const std::string& address : missing)
-            block += "    - " + address + "\n";
+            block += "    " + addressItem(address);
         block += indentedText(plan.alertmanager.web.clientYaml, 2);
         return file.at(alertmanagersPath) != nullptr
             ? file.addItem(alertmanagersPath, block, reasons::everyAlertmanager)
@@ -344,7 +383,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
         missing.erase(missing.begin());
     }
     for (const std::string& address : missing)
-        HALAB_TRY(file.addItem(lists.front(), "- " + address + "\n", reasons::everyAlertmanager));
+        HALAB_TRY(file.addItem(lists.front(), addressItem(address), reasons::everyAlertmanager));
     if (plan.alertmanager.size() > 1)
         file.addCommentAbove(
             deploy::YamlPath(lists.front().begin(), lists.front().end() - 1), commentText, reasons::everyAlertmanager);
@@ -382,7 +421,7 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
         const bool isFirst = &path == &missing.front().path;
         if (const deploy::YamlPath* bestList = clientYaml.empty() ? findListWithMostServers(lists, path) : nullptr) {
             for (const std::string& address : addresses)
-                HALAB_TRY(file.addItem(*bestList, "- " + address + "\n", reasons::selfMonitoring));
+                HALAB_TRY(file.addItem(*bestList, addressItem(address), reasons::selfMonitoring));
             if (isFirst)
                 file.addCommentAbove(deploy::YamlPath(bestList->begin(), bestList->end() - 1), commentText + ".",
                     reasons::selfMonitoring);
@@ -397,7 +436,7 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
                 (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
                 "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") + "  - targets:\n";
             for (const std::string& address : addresses)
-                block += "    - " + address + "\n";
+                block += "    " + addressItem(address);
             HALAB_TRY(file.at(scrapeConfigsPath) != nullptr
                     ? file.addItem(scrapeConfigsPath, "\n" + block, reasons::selfMonitoring)
                     : file.addMembers({}, "\nscrape_configs:\n" + block, reasons::selfMonitoring));

@@ -6,8 +6,10 @@
 #include "deploy/yaml_editor.h"
 #include "export/plan.h"
 
+#include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace halab::exports {
@@ -22,11 +24,15 @@ struct PrometheusConfigEditor {
     /// True if the external labels that identify a site already differ between all servers.
     bool hasUniqueSiteLabels = false;
     std::vector<std::string> missingFiles = {}; ///< Output: the paths and globs that match no available file.
+    /// What the input has in place of each scrape target, by the job's name and the exported address.
+    std::map<std::pair<std::string, std::string>, std::string> originalTargets = {};
 
     Status rewriteAddresses(); ///< Replaces the servers' addresses with their exported ones.
     Status rewriteFilePaths(); ///< Points rule_files, scrape_config_files and file_sd_configs at the exported files.
     Status removeEmptySections(); ///< Removes the keys without a value that later steps may add.
-    Status migrateObsoleteSettings(); ///< Replaces settings that current releases reject.
+    Status migrateObsoleteSettings(); ///< Replaces settings that the export's release rejects.
+    /// Lets Prometheus 3 read the targets that Prometheus 2 has read, whatever their Content-Type is.
+    Status addFallbackProtocols();
     /// Sets evaluation_interval to the scrape_interval if only the latter is set.
     Status addEvaluationInterval();
     /// Expands or escapes the environment variables in external labels. This is needed because REPLICA is the only
@@ -38,6 +44,8 @@ struct PrometheusConfigEditor {
     Status dropReplicaLabelsFromAlerts();
     Status addMissingAlertmanagers(); ///< Ensures that alerts are sent to every Alertmanager.
     Status addSelfMonitoringTargets(); ///< Ensures that every exported server is scraped.
+    /// Keeps the label `instance` of servers that get another address. See instance_labels.cpp.
+    Status keepInstanceLabels();
     /// Adds the file to rule_files unless an entry already matches it.
     Status addRuleFile(const std::string& fileName);
 
@@ -58,6 +66,9 @@ private:
     /// Returns whether an external label uses variables to distinguish replicas.
     bool isReplicaLabel(const std::string& label, const std::string& value) const;
 };
+
+/// Returns the address of an exported server as a line of a YAML list.
+std::string addressItem(const std::string& address);
 
 /// Scrapes the exported servers with the labels that the input's monitors gave the old ones, if a rule needs them. See
 /// server_monitors.cpp.

@@ -11,7 +11,7 @@
 #include "export/plan.h"
 #include "export/review/missing_values.h"
 #include "export/targets/writers.h"
-#include "lint/releases.h"
+#include "prometheus/traits.h"
 
 #include <algorithm>
 #include <map>
@@ -32,7 +32,7 @@ Result<deploy::AnnotatedLines> adaptReferencedYamlFile(
     if (!editor)
         editor.error().message += "; Prometheus 2 and 3 need this file in YAML";
     HALAB_TRY(editor);
-    if (plan.platform.isForDebian)
+    if (plan.prometheus.release.number() < prometheus::v3_0)
         HALAB_TRY(moveGroupLabelsIntoRules(*editor));
     const yaml::Node* groups = editor->at({"groups"});
     for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
@@ -57,11 +57,6 @@ Duration scrapeInterval(const deploy::YamlEditor& file)
 {
     const yaml::Node* value = file.at({"global", "scrape_interval"});
     return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
-}
-
-bool mayBeForPrometheus2(const deploy::DeployedServer& server)
-{
-    return !server.version || server.version->major < 3 || lint::isReleaseAssumed(server);
 }
 
 /// Returns the number of exported Alertmanagers. If none is exported, counts the external Alertmanagers listed in
@@ -103,10 +98,10 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
                              : Result<deploy::AnnotatedLines>(deploy::linesOf(file->document.text));
         HALAB_TRY(lines);
         redactRemainingSecrets(*lines, plan, path);
-        if (isRules && plan.platform.isForDebian && deploy::memberOf(file->document.root.get(), "groups") != nullptr)
-            commentOutKeysUnknownToDebian(*lines, plan, deploy::ServerKind::Prometheus, path);
-        else if (isRules && !plan.platform.isForDebian && mayBeForPrometheus2(server))
-            migrateToPrometheus3(*lines, plan);
+        if (deploy::memberOf(file->document.root.get(), "groups") != nullptr) {
+            migrateExpressions(*lines, server, plan);
+            commentOutUnknownSettings(*lines, plan, plan.prometheus.release, path);
+        }
         out.push_back({.path = path, .lines = std::move(*lines), .isGenerated = false});
     }
     PrometheusConfigEditor editor{.deployment = deployment,
@@ -118,6 +113,7 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
     HALAB_TRY(editor.removeEmptySections());
     HALAB_TRY(editor.rewriteAddresses());
     HALAB_TRY(editor.migrateObsoleteSettings());
+    HALAB_TRY(editor.addFallbackProtocols());
     HALAB_TRY(editor.rewriteFilePaths());
     for (const std::string& pattern : editor.missingFiles)
         addMissingValue(plan.missingValues,
@@ -141,8 +137,9 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
         HALAB_TRY(editor.addRuleFile(haRulesFile));
     HALAB_TRY(keepLabelsOfServerMonitors(editor));
     HALAB_TRY(editor.addSelfMonitoringTargets());
-    ruleOptions.prometheusMatchers = matchersForServers(plan, plan.prometheus, editor.file.root());
-    ruleOptions.alertmanagerMatchers = matchersForServers(plan, plan.alertmanager, editor.file.root());
+    HALAB_TRY(editor.keepInstanceLabels());
+    ruleOptions.prometheus = findServerSeries(plan, plan.prometheus, editor.file.root());
+    ruleOptions.alertmanager = findServerSeries(plan, plan.alertmanager, editor.file.root());
     ruleOptions.hasRemoteWrite = !deploy::itemsOf(editor.file.at({"remote_write"})).empty();
     if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
         plan.prometheusDownAlert =
@@ -156,8 +153,12 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
         ruleOptions.needsDownAlert = true;
         HALAB_TRY(editor.addRuleFile(haRulesFile));
     }
-    if (ruleOptions.alertmanagerCount > 0 || ruleOptions.needsDownAlert)
-        out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(renderHaRules(plan, ruleOptions))});
+    AddedRules& added = plan.addedRules.emplace_back();
+    if (ruleOptions.alertmanagerCount > 0 || ruleOptions.needsDownAlert) {
+        added = renderHaRules(plan, ruleOptions);
+        added.path = haRulesFile;
+        out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(added.text)});
+    }
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
     HALAB_TRY(moveSecretsToFiles(editor.file, plan, server.kind, ownFolder));
     if (isShared && plan.prometheus.size() > 1)
@@ -166,8 +167,7 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
             reasons::sharedFile);
     out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
     redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
-    if (plan.platform.isForDebian)
-        commentOutKeysUnknownToDebian(out.back().lines, plan, deploy::ServerKind::Prometheus, "prometheus.yml");
+    commentOutUnknownSettings(out.back().lines, plan, plan.prometheus.release, "prometheus.yml");
     return out;
 }
 

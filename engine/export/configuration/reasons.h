@@ -36,7 +36,7 @@ inline constexpr deploy::EditReason selfMonitoring{
 inline constexpr deploy::EditReason forDuration{
     I18n::trNoop("If it were shorter than two scrape intervals, one failed scrape would page you.")};
 inline constexpr deploy::EditReason exportedName{
-    I18n::trNoop("The servers use this name for each other after the export.")};
+    I18n::trNoop("The servers reach each other at this address after the export.")};
 inline constexpr deploy::EditReason exportedPath{I18n::trNoop("The export keeps the file at this path.")};
 inline constexpr deploy::EditReason chartDefault{I18n::trNoop("Without it, Helm would add the chart's value.")};
 inline constexpr deploy::EditReason scrapeTiming{
@@ -52,15 +52,20 @@ inline constexpr deploy::EditReason notificationRetention{
 inline constexpr deploy::EditReason heartbeat{I18n::trNoop("Without it, nobody notices when all servers are down.")};
 inline constexpr deploy::EditReason secret{
     I18n::trNoop("This is a secret or a file of credentials, so it is kept out of this file.")};
-inline constexpr deploy::EditReason notInDebian{
-    I18n::trNoop("Debian's program does not know this, and would refuse the whole file.")};
+inline constexpr deploy::EditReason notInRelease{
+    I18n::trNoop("The export's release does not know this, and would refuse the whole file.")};
+inline constexpr deploy::EditReason renamedSetting{I18n::trNoop("The export's release has another name for this.")};
+inline constexpr deploy::EditReason fallbackProtocol{
+    I18n::trNoop("Without it, Prometheus 3 refuses a target that answers with an unusual Content-Type.")};
+inline constexpr deploy::EditReason instanceLabel{
+    I18n::trNoop("Without it, graphs, rules and routes would see the server's new address in place of its name.")};
 inline constexpr deploy::EditReason notInOperator{
     I18n::trNoop("The operator does not know this, and would start no Alertmanager.")};
 inline constexpr deploy::EditReason obsoleteSetting{I18n::trNoop("Current releases no longer accept the old one.")};
 inline constexpr deploy::EditReason normalizedBound{
-    I18n::trNoop("Prometheus 3 stores the bound 1 as 1.0, so the old matcher would select nothing.")};
+    I18n::trNoop("Prometheus 3 stores the bound 1 as 1.0, and Prometheus 2 does not. This matcher selects both.")};
 inline constexpr deploy::EditReason groupLabel{
-    I18n::trNoop("Debian's Prometheus has no labels for a whole group, so each rule gets them.")};
+    I18n::trNoop("Prometheus 2 has no labels for a whole group, so each rule gets them.")};
 inline constexpr deploy::EditReason heartbeatInterval{
     I18n::trNoop("Without it, the heartbeat would inherit the longer interval of your alerts.")};
 inline constexpr deploy::EditReason givenUrl{I18n::trNoop("The address that you entered.")};

@@ -7,7 +7,10 @@
 #include "deploy/yaml_values.h"
 #include "export/configuration/reasons.h"
 #include "exposition/page_writer.h"
+#include "lint/releases.h"
+#include "prometheus/traits.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::exports {
@@ -26,26 +29,28 @@ void replaceLine(deploy::AnnotatedLine& line, std::string text, const deploy::Ed
     line.text = std::move(text);
 }
 
-/// Renames holt_winters(), whose successor is experimental.
-void migrateHoltWinters(deploy::AnnotatedLine& line, ExportPlan& plan)
+/// Renames holt_winters() of Prometheus 2 to its experimental successor in Prometheus 3, or back.
+void migrateHoltWinters(deploy::AnnotatedLine& line, bool isUpgrade, ExportPlan& plan)
 {
+    constexpr std::string_view oldName = "holt_winters(", newName = "double_exponential_smoothing(";
     const std::string flag = "--enable-feature=promql-experimental-functions";
     std::string text = line.text;
-    replaceAll(text, "holt_winters(", "double_exponential_smoothing(");
-    if (text != line.text && !containsValue(plan.prometheus.arguments, flag))
+    replaceAll(text, isUpgrade ? oldName : newName, isUpgrade ? newName : oldName);
+    if (isUpgrade && text != line.text && !containsValue(plan.prometheus.arguments, flag))
         plan.prometheus.arguments.push_back(flag);
-    replaceLine(line, std::move(text), reasons::obsoleteSetting);
+    replaceLine(line, std::move(text), reasons::renamedSetting);
 }
 
-/// Returns `numbers`, such as "1|2.5", and the spellings in which Prometheus 3 stores them, as a regular expression.
+/// Returns `numbers`, such as "1|2.5", and the spellings in which the other release stores them, as a pattern.
 /// Returns an empty string if they are the same. It has no backslash, so it needs no escape in PromQL or YAML.
-std::string patternWithNormalizedNumbers(const std::string& numbers)
+std::string patternWithNormalizedNumbers(const std::string& numbers, bool isUpgrade)
 {
     std::vector<std::string> spellings = splitAt(numbers, '|');
     const std::size_t count = spellings.size();
     for (std::size_t i = 0; i < count; ++i)
         if (const auto number = goParseFloat(spellings[i]))
-            if (auto normalized = exposition::openMetricsFloat(*number); !containsValue(spellings, normalized))
+            if (auto normalized = isUpgrade ? exposition::openMetricsFloat(*number) : goFormatG(*number);
+                !containsValue(spellings, normalized))
                 spellings.push_back(std::move(normalized));
     std::string out = spellings.size() == count ? "" : joined(spellings, "|");
     replaceAll(out, "+", "[+]");
@@ -54,14 +59,14 @@ std::string patternWithNormalizedNumbers(const std::string& numbers)
 
 /// Makes each matcher for a bucket bound or a quantile accept the number in both spellings: le="1" is stored as
 /// le="1.0".
-void migrateBucketBounds(deploy::AnnotatedLine& line)
+void migrateBucketBounds(deploy::AnnotatedLine& line, bool isUpgrade)
 {
     static const Regex lastMatcher =
         *Regex::compile(R"(^((?:.*[{,])?\s*(?:le|quantile)\s*)(=~|!~|!=|=)(\s*\\?["']+)([-0-9.|]+)(\\?["'].*)$)");
     std::string head = line.text, tail;
     for (std::string groups; lastMatcher.expandFirst(head, "${1}\n${2}\n${3}\n${4}\n${5}", groups); groups.clear()) {
         auto parts = splitAt(groups, '\n');
-        if (auto pattern = patternWithNormalizedNumbers(parts[3]); !pattern.empty()) {
+        if (auto pattern = patternWithNormalizedNumbers(parts[3], isUpgrade); !pattern.empty()) {
             parts[1] = parts[1].starts_with('!') ? "!~" : "=~";
             parts[3] = std::move(pattern);
         }
@@ -71,34 +76,51 @@ void migrateBucketBounds(deploy::AnnotatedLine& line)
     replaceLine(line, head + tail, reasons::normalizedBound);
 }
 
+Status addMissingLabels(
+    deploy::YamlEditor& file, const deploy::YamlPath& rule, const std::map<std::string, std::string>& labels)
+{
+    std::string missing;
+    for (const auto& [name, value] : labels)
+        if (!file.has(rule / "labels" / name))
+            missing += yaml::quoteScalar(name) + ": " + yaml::quoteScalar(value) + "\n";
+    return missing.empty() ? Status() : file.addMembers(rule / "labels", missing, reasons::groupLabel);
+}
+
+Status moveLabelsOfGroup(deploy::YamlEditor& file, const deploy::YamlPath& group)
+{
+    const auto labels = deploy::stringMapOf(file.at(group / "labels"));
+    if (labels.empty())
+        return {};
+    // The first pass takes linear time. The second edits what that one skips: rules in flow style or with aliases.
+    (void)file.editItems(group / "rules", [&](deploy::YamlEditor& rule) { return addMissingLabels(rule, {}, labels); });
+    for (std::size_t i = 0; i < deploy::itemsOf(file.at(group / "rules")).size(); ++i)
+        HALAB_TRY(addMissingLabels(file, group / "rules" / i, labels));
+    (void)file.removeMember(group / "labels"); // otherwise it is removed with the other unknown keys
+    return {};
+}
+
 } // namespace
 
 Status moveGroupLabelsIntoRules(deploy::YamlEditor& file)
 {
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"groups"})).size(); ++i) {
-        const deploy::YamlPath group = deploy::YamlPath{"groups"} / i;
-        const auto groupLabels = deploy::stringMapOf(file.at(group / "labels"));
-        for (std::size_t k = 0; !groupLabels.empty() && k < deploy::itemsOf(file.at(group / "rules")).size(); ++k) {
-            const deploy::YamlPath labels = group / "rules" / k / "labels";
-            std::string missing;
-            for (const auto& [name, value] : groupLabels)
-                if (!file.has(labels / name))
-                    missing += yaml::quoteScalar(name) + ": " + yaml::quoteScalar(value) + "\n";
-            if (!missing.empty())
-                HALAB_TRY(file.addMembers(labels, missing, reasons::groupLabel));
-        }
-        if (!groupLabels.empty())
-            (void)file.removeMember(group / "labels"); // otherwise it is removed with the other unknown keys
-    }
+    const auto hasLabels = [](const yaml::Node& group) { return deploy::memberOf(&group, "labels") != nullptr; };
+    if (std::ranges::any_of(deploy::itemsOf(file.at({"groups"})), hasLabels))
+        (void)file.editItems({"groups"}, [](deploy::YamlEditor& group) { return moveLabelsOfGroup(group, {}); });
+    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"groups"})).size(); ++i)
+        HALAB_TRY(moveLabelsOfGroup(file, deploy::YamlPath{"groups"} / i));
     return {};
 }
 
-void migrateToPrometheus3(deploy::AnnotatedLines& lines, ExportPlan& plan)
+void migrateExpressions(deploy::AnnotatedLines& lines, const deploy::DeployedServer& server, ExportPlan& plan)
 {
+    const bool isUpgrade = plan.prometheus.release.number() >= prometheus::v3_0;
+    const bool isReleaseKnown = server.version && !lint::isReleaseAssumed(server);
+    if (isUpgrade ? isReleaseKnown && runsPrometheus3(server) : !runsPrometheus3(server))
+        return;
     for (deploy::AnnotatedLine& line : lines) {
-        migrateHoltWinters(line, plan);
+        migrateHoltWinters(line, isUpgrade, plan);
         if (!deploy::isComment(line.text))
-            migrateBucketBounds(line);
+            migrateBucketBounds(line, isUpgrade);
     }
 }
 

@@ -9,7 +9,8 @@ namespace halab::exports {
 /// Moves the labels of each rule group into its rules, because Prometheus 2 has no group labels.
 Status moveGroupLabelsIntoRules(deploy::YamlEditor& file);
 
-/// Adapts expressions to Prometheus 3, and enables the features that they need there.
-void migrateToPrometheus3(deploy::AnnotatedLines& lines, ExportPlan& plan);
+/// Adapts the expressions of `server` if the export moves between Prometheus 2 and 3, and enables the features that
+/// they need.
+void migrateExpressions(deploy::AnnotatedLines& lines, const deploy::DeployedServer& server, ExportPlan& plan);
 
 } // namespace halab::exports

@@ -1,6 +1,7 @@
 // Keeps secrets out of exports. The redaction library finds them; this file knows which ones the servers can read from
 // files.
 
+#include "alertmanager/traits.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
@@ -21,19 +22,20 @@ namespace halab::exports {
 
 namespace {
 
-/// Returns true if Alertmanager can read the setting `key` from a file, as with api_key_file for api_key. If
-/// `isForDebian` is true, only the settings of Debian 12's Alertmanager 0.25 count.
-bool alertmanagerHasFileVariant(std::string_view key, bool isForDebian)
+/// Returns true if this release of Alertmanager can read the setting `key` from a file, as with api_key_file for
+/// api_key.
+bool alertmanagerHasFileVariant(std::string_view key, const ExportRelease& release)
 {
-    static constexpr auto inDebian = std::to_array<std::string_view>({"api_key", "api_url", "bearer_token", "ca",
+    static constexpr auto inAllReleases = std::to_array<std::string_view>({"api_key", "api_url", "bearer_token", "ca",
         "cert", "chat_id", "client_secret", "credentials", "password", "routing_key", "service_key", "username"});
     static constexpr auto inLaterReleases =
         std::to_array<std::string_view>({"client_certificate_key", "token", "token_id", "url", "user_key"});
     const auto isSuffix = [&](std::string_view suffix) {
         return key == suffix || key.ends_with("_" + std::string(suffix));
     };
-    return key == "key" || std::ranges::any_of(inDebian, isSuffix) ||
-        (!isForDebian && std::ranges::any_of(inLaterReleases, isSuffix));
+    const int since = key.ends_with("webhook_url") ? alertmanager::v0_28 : alertmanager::v0_26;
+    return key == "key" || std::ranges::any_of(inAllReleases, isSuffix) ||
+        (release.number() >= since && std::ranges::any_of(inLaterReleases, isSuffix));
 }
 
 /// Returns true if the secret setting `key` has a KEY_file alternative in every Prometheus release. `parent` is the
@@ -155,12 +157,11 @@ bool isPublicUrl(const ExportPlan& plan, const SecretSetting& secret)
 }
 
 /// Returns whether the exported server can read the secret from a file.
-bool canReadSecretFromFile(
-    const SecretSetting& secret, const std::string& key, deploy::ServerKind kind, bool isForDebian)
+bool canReadSecretFromFile(const SecretSetting& secret, const std::string& key, const ExportRelease& release)
 {
-    if (kind == deploy::ServerKind::Prometheus)
+    if (release.kind == deploy::ServerKind::Prometheus)
         return secret.isFile || prometheusHasFileVariant(key, mappingKeyOf(secret.path, 1));
-    return (secret.isFile && !isForDebian) || alertmanagerHasFileVariant(key, isForDebian);
+    return (secret.isFile && release.number() >= alertmanager::v0_26) || alertmanagerHasFileVariant(key, release);
 }
 
 /// Returns what stands for the secret file `name` in the setting `key`, until the installation inserts its content.
@@ -255,9 +256,9 @@ std::string storeIfSecret(
     plan.alertmanager.secretFiles.push_back(file);
     plan.givenSecrets.push_back({.path = folder + file,
         .url = url,
-        .reference = plan.platform.isForDebian
-            ? dummyFor("url", file)
-            : plan.platform.secretsFolderOf(deploy::ServerKind::Alertmanager) + file});
+        .reference = alertmanagerHasFileVariant("url", plan.alertmanager.release)
+            ? plan.platform.secretsFolderOf(deploy::ServerKind::Alertmanager) + file
+            : dummyFor("url", file)});
     return plan.givenSecrets.back().reference;
 }
 
@@ -284,7 +285,7 @@ Status moveSecretsToFiles(
             HALAB_TRY(passSecretThroughHelm(file, plan, secret, key, description));
             continue;
         }
-        const bool canUseFile = canReadSecretFromFile(secret, key, kind, plan.platform.isForDebian);
+        const bool canUseFile = canReadSecretFromFile(secret, key, plan.groupOf(kind).release);
         if (!canUseFile) {
             const std::string text = placeholderFor(key);
             HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, text, reasons::secret)

@@ -128,7 +128,11 @@ Status addSecurityFiles(
 {
     ServerGroup& group = plan.groupOf(server.kind);
     const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
-    if (group.web.hasTls || group.web.mayNeedCredentials)
+    if (needsCurl(group))
+        requestSecretFile(plan, server.kind, ownFolder, std::string(curlOptionsFileName),
+            "the options with which curl connects in the commands below, such as `cacert = FILE` and `user = "
+            "NAME:PASSWORD`, one on each line");
+    else if (group.web.isProtected())
         requestSecretFile(plan, server.kind, ownFolder, std::string(toolClientFileName),
             std::string("the `tls_config` and `basic_auth` with which ") + (isPrometheus ? "promtool" : "amtool") +
                 " connects in the commands below");

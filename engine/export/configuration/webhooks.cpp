@@ -84,7 +84,7 @@ WebhookAddress useGivenUrl(ExportPlan& plan, const std::string& ownFolder, bool 
         storeIfSecret(plan, ownFolder, isHeartbeat ? "heartbeat-url" : "notification-url", url);
     if (reference.empty())
         return {"url", url};
-    return {plan.platform.isForDebian ? "url" : "url_file", reference};
+    return {reference.starts_with('/') ? "url_file" : "url", reference};
 }
 
 /// Returns whether `url` leads to a receiver node of the lab.
@@ -128,6 +128,7 @@ WebhookAddress chooseHeartbeatAddress(ExportPlan& plan, const std::string& ownFo
 
 Status addHeartbeatRoute(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
 {
+    plan.addsHeartbeatRoute = true;
     std::string name = "heartbeat";
     while (yamlContainsText(*file.at({"receivers"}), name))
         name += "-of-the-pair";

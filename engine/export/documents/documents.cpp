@@ -1,5 +1,5 @@
-// Writes the two documents of an export. README.md is the runbook for whoever installs it. REPORT.md says how the
-// export differs from its input, and what was tried.
+// Writes the documents of an export. README.md is the runbook for whoever installs it, and RECIPES.md has the later
+// changes. REPORT.md says how the export differs from its input, and what was tried.
 
 #include "base/display_escape.h"
 #include "base/text.h"
@@ -54,7 +54,9 @@ std::string missingValuesSection(const ExportResult& exported)
                "secrets && mkdir -p FOLDER && "
                "printf %s 'VALUE' > FOLDER/FILE`. `.gitignore` keeps `secrets/` out of git.\n";
     if (hasPlaceholders)
-        out += "\nDo not commit a file after you have written a secret into it, such as a URL with a token.\n";
+        out += "\nDo not commit a file after you have written a secret into it, such as a URL with a token. Keep other "
+               "users of the "
+               "machine out of this folder, too: `chmod 700 .`\n";
     return markdownSection("Fill in", {}, out);
 }
 
@@ -76,22 +78,33 @@ std::string secretsSection(const ExportResult& exported)
     return markdownSection("Secrets", {}, out);
 }
 
-/// Returns the commands in code blocks, one for each machine or group of machines.
+/// Returns a paragraph and a code block for each step, below a heading for each machine or group of machines.
 std::string formatSteps(const ExportResult& exported, const std::vector<RunbookStep>& steps)
 {
-    std::string out;
+    std::vector<std::string> blocks;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const RunbookStep& step = steps[i];
-        if (i == 0 || step.machines != steps[i - 1].machines) {
-            std::vector<std::string> machines;
-            std::ranges::transform(step.machines, std::back_inserter(machines), markdownCode);
-            out += std::string(i == 0 ? "" : "```\n\n") +
-                (machines.empty() ? "" : "On " + lint::joinWithAnd(machines) + ":\n\n") + "```sh\n";
-        }
-        out += "# " + escapeLineForDisplay(describeStep(exported, step)) + "\n" + escapeLineForDisplay(step.command) +
-            "\n";
+        std::vector<std::string> machines;
+        std::ranges::transform(step.machines, std::back_inserter(machines), markdownCode);
+        if (!machines.empty() && (i == 0 || step.machines != steps[i - 1].machines))
+            blocks.push_back("### On " + lint::joinWithAnd(machines) + "\n");
+        blocks.push_back(escapeMarkdownLine(describeStep(exported, step)) + "\n");
+        blocks.push_back("```sh\n" + joined(splitAt(step.command, '\n'), "\n", [](const std::string& line) {
+            return escapeLineForDisplay(line);
+        }) + "\n```\n");
     }
-    return out.empty() ? out : out + "```\n";
+    return joined(blocks, "\n");
+}
+
+/// Returns the sentences that follow an alert's name in the report.
+std::string describeVerdict(const AlertVerdict& verdict)
+{
+    std::vector<std::string> sentences{verdict.reason};
+    if (verdict.fate <= AlertFate::Rerouted)
+        sentences.insert(
+            sentences.end(), {verdict.delivery, verdict.isExpressionTried ? "" : "Only its route was tried."});
+    std::erase(sentences, "");
+    return joined(sentences, " ");
 }
 
 /// Lists the alerts that have this fate, with one item for each reason.
@@ -100,7 +113,7 @@ std::vector<std::string> listAlerts(const AlertVerdicts& verdicts, AlertFate fat
     std::map<std::string, std::vector<std::string>> alertsByReason;
     for (const AlertVerdict& verdict : verdicts.alerts)
         if (verdict.fate == fate)
-            alertsByReason[verdict.reason].push_back(markdownCode(verdict.alert));
+            alertsByReason[describeVerdict(verdict)].push_back(markdownCode(verdict.alert));
     std::vector<std::string> out;
     out.reserve(alertsByReason.size());
     for (const auto& [reason, alerts] : alertsByReason)
@@ -114,6 +127,8 @@ std::string renderReadme(const ExportResult& exported)
     std::string out = std::string(exportReadmeMarker) + "\n\n# " + runbook.title + "\n";
     if (exported.alertVerdicts.hasLosses())
         out += "\n**" + describeLostAlerts(exported.alertVerdicts) + "** [REPORT.md](REPORT.md) says which, and why.\n";
+    if (exported.notifiesNobody)
+        out += "\n**These servers can notify nobody.** Add an Alertmanager with a receiver before you rely on them.\n";
     out += markdownParagraph(runbook.picture) + markdownParagraph(runbook.machines);
     out += markdownSection("Do not apply these files yet",
         "They have errors that your input does not have:", markdownList(exported.newErrors));
@@ -122,11 +137,23 @@ std::string renderReadme(const ExportResult& exported)
         markdownList(runbook.prerequisites) + "\nRun the commands in this folder, in this order.\n\n" +
             formatSteps(exported, runbook.installation));
     out += markdownSection("Verify",
-        "Run one command at a time, and wait for what its comment says. Repeat a command that only shows something. "
-        "The times are from a simulation. Yours can be longer by a scrape, an evaluation and a `group_interval`, "
-        "which is 5 minutes by default.",
+        "Take one step at a time, and wait for its result. Repeat a command that only shows something. The times are "
+        "from a simulation. Yours can be longer by a scrape, an evaluation and a `group_interval`, which is 5 minutes "
+        "by "
+        "default.",
         formatSteps(exported, runbook.verification) + markdownParagraph(runbook.heartbeat));
-    out += markdownSection("Reload", {}, formatSteps(exported, runbook.reload));
+    out += markdownSection("Reload", {},
+        formatSteps(exported, runbook.reload) +
+            "\n[RECIPES.md](RECIPES.md) has the usual changes: a new target or receiver, a silence, a new secret, TLS, "
+            "an "
+            "upgrade and a new machine.\n");
+    out += markdownSection("Test",
+        "This script checks the files, and runs the unit tests in `tests/`. They cover the rules with which the "
+        "servers "
+        "watch each other, and who gets which alert. It needs only `promtool` and `amtool` of the releases named at "
+        "the "
+        "end, so it also suits your CI.",
+        "```sh\n./test.sh\n```\n");
     out += markdownSection("Remove",
         runbook.heartbeat.empty() ? "" : "First pause the service that gets the heartbeat, or it warns you.",
         formatSteps(exported, runbook.removal));
@@ -145,7 +172,8 @@ std::string trialSection(const ExportResult& exported)
         return markdownSection("The trial", {}, "There was none. Nobody has seen these files work yet.\n");
     return markdownSection("The trial",
         "HA Lab read these files back and ran them in a simulation, with its own servers. Stand-ins played your "
-        "receivers and targets. It ran none of the commands in README.md. Your times can differ by a scrape, an "
+        "receivers and targets, so their real addresses were not tried. It ran none of the commands in README.md. Your "
+        "times can differ by a scrape, an "
         "evaluation and a `group_interval`.",
         markdownList(outcomes));
 }
@@ -166,8 +194,14 @@ std::string renderReport(const ExportResult& exported)
         markdownSection("Alerts that may be lost",
             "These lose some of their series or receivers, or your files do not show which ones they need:",
             markdownList(listAlerts(verdicts, AlertFate::MaybeLost))) +
+        markdownSection(
+            "Alerts that reach another receiver", {}, markdownList(listAlerts(verdicts, AlertFate::Rerouted))) +
         markdownSection("Alerts that wait for a value", {}, markdownList(listAlerts(verdicts, AlertFate::Waiting))) +
-        markdownSection("Kept alerts", {}, markdownList(listAlerts(verdicts, AlertFate::Kept))) +
+        markdownSection("Kept alerts",
+            "HA Lab made up samples that make each rule fire, and gave them to the input and to the export, each with "
+            "its "
+            "own release. Then it followed the alert through their labels, relabelling and routes.",
+            markdownList(listAlerts(verdicts, AlertFate::Kept))) +
         markdownSection("What was left out", {}, markdownList(exported.omissionNotes)) +
         markdownSection("What was changed",
             "HA Lab read these files back, and compared their effective settings with those of your input.",
@@ -180,8 +214,8 @@ std::string renderReport(const ExportResult& exported)
 
 void writeExportDocuments(ExportResult& exported)
 {
-    for (const auto& [path, text] :
-        {std::pair("README.md", renderReadme(exported)), std::pair("REPORT.md", renderReport(exported))}) {
+    for (const auto& [path, text] : {std::pair("README.md", renderReadme(exported)),
+             std::pair("RECIPES.md", exported.runbook.recipes), std::pair("REPORT.md", renderReport(exported))}) {
         std::erase_if(exported.files, [&path = path](const ExportedFile& file) { return file.path == path; });
         exported.files.push_back({.path = path, .lines = deploy::linesOf(text)});
     }

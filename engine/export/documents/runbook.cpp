@@ -4,8 +4,9 @@
 
 #include "base/text.h"
 #include "export/documents/markdown.h"
+#include "export/documents/recipes.h"
 #include "export/targets/writers.h"
-#include "export/versions.h"
+#include "lint/server_facts.h"
 
 #include <utility>
 
@@ -64,20 +65,29 @@ std::string describeMachines(const ExportTarget& target, const ExportPlan& plan)
 }
 
 /// Names the releases that the files are for, and those that our tests run.
-std::string describeReleases(const PlatformTraits& platform)
+std::string describeReleases(const ExportPlan& plan)
 {
-    if (platform.isForDebian)
+    if (plan.prometheus.release.source == ExportRelease::Source::Debian13)
+        return "These files are for the packages of Debian 13: Prometheus 2.53 and Alertmanager 0.28. HA Lab's own "
+               "tests "
+               "let these programs check files and flags like these.\n";
+    if (plan.platform.isForDebian)
         return "These files are for the packages of Debian 12 and 13: Prometheus 2.42 or 2.53, and Alertmanager 0.25 "
                "or "
                "0.28. Use the same release on all machines. HA Lab's own tests run pairs like this one with the "
-               "programs of "
-               "Debian 12. Those of Debian 13 only check their files and flags.\n";
-    return "These files name Prometheus " + std::string(versions::prometheus) + " and Alertmanager " +
-        std::string(versions::alertmanager) +
-        ". To use a newer patch release, replace that number wherever it is in this folder. HA Lab has not tried these "
-        "two releases. Its own tests let Prometheus 3.5 and Alertmanager 0.33 check files and flags like these." +
-        (platform.hasOperator ? " They also apply such files with prometheus-operator 0.87.1, without running the pods."
-                              : "") +
+               "programs "
+               "of Debian 12. Those of Debian 13 only check their files and flags.\n";
+    std::vector<std::string> releases;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (!group->empty())
+            releases.push_back(lint::kindName(group->kind, 1) + " " + group->release.imageTag());
+    return "These files are for " + lint::joinWithAnd(releases) +
+        ". HA Lab has not run these images. Its own tests let Prometheus 2.53 and 3.5 and Alertmanager 0.28 and 0.33 "
+        "check "
+        "files and flags like these. They run none of the recipes for this target." +
+        (plan.platform.hasOperator
+                ? " They also apply such files with prometheus-operator 0.87.1, without running the pods."
+                : "") +
         "\n";
 }
 
@@ -91,15 +101,16 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
         runbook.heartbeat = "The alert " + escapeMarkdownLine(markdownCode(plan.heartbeatAlert)) +
             " always fires. It is the heartbeat: a service outside your network should get it regularly, and warn you "
             "when it stops. Check there that it arrives.\n";
-    runbook.releases = describeReleases(plan.platform);
+    runbook.releases = describeReleases(plan);
+    runbook.recipes = renderRecipes(plan, runbook);
     runbook.prerequisites = allPrerequisites(target, plan, std::move(runbook.prerequisites));
     if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||
         (!plan.alertmanager.empty() && !plan.alertmanager.web.hasTls))
-        runbook.advice =
-            "By default, both programs work without passwords and without encryption. "
-            "[`--web.config.file`](https://prometheus.io/docs/prometheus/latest/configuration/https/) adds TLS and "
-            "passwords. [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) encrypts the "
-            "traffic between the Alertmanagers. An export keeps both if your input has them.\n";
+        runbook.advice.insert(0,
+            "By default, both programs work without passwords and without encryption. [RECIPES.md](RECIPES.md) says "
+            "how "
+            "to switch on TLS.\n" +
+                std::string(runbook.advice.empty() ? "" : "\n"));
 }
 
 } // namespace halab::exports

@@ -34,9 +34,10 @@ struct MissingValue {
     std::vector<ExportedLine> places = {}; ///< The lines with `text`.
 };
 
-/// A shell command, and what it does or what the user should see.
+/// Shell commands, and the sentences that say what they do and what the user should see.
 struct RunbookStep {
-    std::string command, description;
+    std::string command; ///< One or more lines.
+    std::string description; ///< May have Markdown code spans.
     /// The behaviour that the command demonstrates. Set only if the trial can confirm that behaviour.
     std::optional<ExportPromise> promise = {};
     std::vector<std::string> machines = {}; ///< Where to run the command. Empty for a target without machines.
@@ -47,6 +48,8 @@ struct Runbook {
     /// Paragraphs of Markdown: the picture, the servers on each machine, the heartbeat, advice for later, and the
     /// releases.
     std::string picture, machines, heartbeat, advice, releases;
+    std::string recipes; ///< The text of RECIPES.md.
+    std::string execPrefix, amtool; ///< For the recipes: as in PlatformCommands, and amtool with its connection.
     std::vector<std::string> prerequisites; ///< What the user needs before the first command.
     std::vector<RunbookStep> installation, verification, reload;
     std::vector<RunbookStep> removal; ///< Removes this export and nothing else.

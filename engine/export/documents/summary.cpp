@@ -31,16 +31,21 @@ std::vector<std::string> firstFew(std::vector<std::string> items)
 
 ExportSummaryLine summarizeAlerts(const AlertVerdicts& verdicts)
 {
-    if (const std::size_t waiting = verdicts.count(AlertFate::Waiting); !verdicts.hasLosses() && waiting > 0)
-        return {Tone::Plain,
-            formatText(I18n::tr("No alert is lost, but %n of %1 needs an address that is still to be filled in.|No "
-                                "alert is lost, but %n of %1 need an address that is still to be filled in.",
-                           nullptr, asCount(waiting)),
-                {std::to_string(verdicts.alerts.size())})};
-    if (!verdicts.hasLosses())
-        return {Tone::Good,
-            I18n::tr("The export keeps your %n alert.|The export keeps all of your %n alerts.", nullptr,
-                asCount(verdicts.alerts.size()))};
+    if (!verdicts.hasLosses()) {
+        const auto untried = std::ranges::count(verdicts.alerts, false, &AlertVerdict::isExpressionTried);
+        std::string text = I18n::tr("The export keeps your %n alert.|The export keeps all of your %n alerts.", nullptr,
+            asCount(verdicts.alerts.size()));
+        if (untried > 0)
+            text += " " +
+                I18n::tr("For %n alert, only the route was tried.|For %n alerts, only the route was tried.", nullptr,
+                    static_cast<int>(untried));
+        if (const std::size_t rerouted = verdicts.count(AlertFate::Rerouted); rerouted > 0)
+            return {Tone::Warning,
+                text + " " +
+                    I18n::tr("%n alert also reaches another receiver.|%n alerts also reach another receiver.", nullptr,
+                        asCount(rerouted))};
+        return {verdicts.count(AlertFate::Waiting) > 0 ? Tone::Plain : Tone::Good, std::move(text)};
+    }
     std::vector<std::string> reasons;
     for (const AlertFate fate : {AlertFate::Lost, AlertFate::MaybeLost})
         for (const AlertVerdict& verdict : verdicts.alerts)
@@ -56,6 +61,7 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
     for (const MissingValue& value : exported.missingValues)
         addNoteOnce(names,
             value.name.find(secretPlaceholder) == std::string::npos ? value.name : std::string(secretPlaceholder));
+    const bool hasStandIns = !exported.outcomes.empty() && !exported.trialPlan.unreachableReceivers.empty();
     if (names.size() > namesMax) {
         names.resize(namesMax);
         names.emplace_back("…");
@@ -63,11 +69,14 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
     return {Tone::Warning,
         formatText(I18n::tr("%n value is to be filled in: %1|%n values are to be filled in: %1", nullptr,
                        asCount(exported.missingValues.size())),
-            {joined(names)})};
+            {joined(names)}),
+        hasStandIns ? std::vector{I18n::tr("The trial had stand-ins, so the real addresses were not tried.")}
+                    : std::vector<std::string>()};
 }
 
-void summarizeTrial(const std::vector<PromiseOutcome>& outcomes, std::vector<ExportSummaryLine>& out)
+void summarizeTrial(const ExportResult& exported, std::vector<ExportSummaryLine>& out)
 {
+    const std::vector<PromiseOutcome>& outcomes = exported.outcomes;
     using Verdict = PromiseOutcome::Verdict;
     const auto count = [&](Verdict verdict) {
         return static_cast<std::size_t>(std::ranges::count(outcomes, verdict, &PromiseOutcome::verdict));
@@ -79,8 +88,9 @@ void summarizeTrial(const std::vector<PromiseOutcome>& outcomes, std::vector<Exp
         else if (outcome.verdict == Verdict::NotTried && !outcome.detail.empty())
             addNoteOnce(reasons, outcome.detail);
     const std::size_t untried = count(Verdict::NotTried), tried = outcomes.size() - untried;
+    const bool isComplete = reasons.empty() && exported.trialPlan.unreachableReceivers.empty();
     if (tried > 0)
-        out.push_back({failures.empty() ? reasons.empty() ? Tone::Good : Tone::Plain : Tone::Error,
+        out.push_back({failures.empty() ? isComplete ? Tone::Good : Tone::Plain : Tone::Error,
             formatText(untried > 0 ? I18n::tr("The simulation could try %2 of the promises, and %1 held.")
                                    : I18n::tr("In a simulated trial, %1 of %2 promises held."),
                 {std::to_string(count(Verdict::Held)), std::to_string(tried)}),
@@ -126,19 +136,16 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
             addNoteOnce(errors, finding.message);
     if (!errors.empty())
         out.push_back({Tone::Error, I18n::tr("The check finds errors in these files."), firstFew(std::move(errors))});
+    if (exported.notifiesNobody)
+        out.push_back({Tone::Error, I18n::tr("These servers can notify nobody.")});
+    summarizeTrial(exported, out);
     if (!exported.missingValues.empty())
         out.push_back(summarizeMissingValues(exported));
-    if (!exported.outcomes.empty())
-        summarizeTrial(exported.outcomes, out);
     if (!exported.suspectedSecrets.empty())
         out.push_back({Tone::Warning,
             I18n::tr("%n line looks as if it held a secret. README.md names it.|%n lines look as if they held a "
                      "secret. README.md names them.",
                 nullptr, asCount(exported.suspectedSecrets.size()))});
-    out.push_back({Tone::Plain,
-        formatText(I18n::tr("Differences from the input: %1. Findings of the check: %2. REPORT.md lists them."),
-            {std::to_string(exported.omissionNotes.size() + exported.changeNotes.size()),
-                std::to_string(exported.findings.size())})});
     if (std::ranges::count(out, Tone::Error, &ExportSummaryLine::tone) > 0) // nothing is green beside an error
         for (ExportSummaryLine& line : out)
             line.tone = line.tone == Tone::Good ? Tone::Plain : line.tone;
@@ -150,9 +157,10 @@ std::string describeNextStep(const ExportResult& exported, const std::string& re
     if (!exported.newErrors.empty())
         return formatText(I18n::tr("Next: correct the errors at the top of %1."), {readme});
     return formatText(exported.missingValues.empty()
-            ? I18n::tr("Next: install it as %1 describes.")
-            : I18n::tr("Next: fill in the values that %1 lists, and install it."),
-        {readme});
+                   ? I18n::tr("Next: install it as %1 describes.")
+                   : I18n::tr("Next: fill in the values that %1 lists, and install it."),
+               {readme}) +
+        " " + I18n::tr("REPORT.md says what has changed.");
 }
 
 std::string describeStep(const ExportResult& exported, const RunbookStep& step)
@@ -163,13 +171,9 @@ std::string describeStep(const ExportResult& exported, const RunbookStep& step)
         return step.description;
     if (outcome->verdict == PromiseOutcome::Verdict::Failed)
         return step.description + " In the trial, this DID NOT HOLD. See REPORT.md.";
-    if (outcome->elapsed == Duration{})
+    if (outcome->verdict == PromiseOutcome::Verdict::NotTried || outcome->elapsed == Duration{})
         return step.description;
-    const std::string elapsed = formatHumanDuration(outcome->elapsed);
-    if (outcome->verdict == PromiseOutcome::Verdict::NotTried)
-        return step.description + " In a simulation, Alertmanager sent it after " + elapsed +
-            ". Its delivery was not tried.";
-    return step.description + " In a simulation, this step took " + elapsed + ".";
+    return step.description + " In a simulation, this took " + formatHumanDuration(outcome->elapsed) + ".";
 }
 
 } // namespace halab::exports

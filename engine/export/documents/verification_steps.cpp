@@ -1,6 +1,7 @@
 // Builds the shell commands with which the user verifies that an exported deployment is highly available.
 
 #include "base/text.h"
+#include "export/documents/markdown.h"
 #include "export/targets/writers.h"
 
 #include <algorithm>
@@ -11,41 +12,169 @@ namespace halab::exports {
 
 namespace {
 
-/// Returns the URL of a server, followed by the flag for its TLS settings and credentials if it needs them.
-std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const std::string& host)
-{
-    const std::string url = group.web.urlPrefix() + host + ":" + std::to_string(defaultWebPort(group.kind)) +
-        quotedForShell(routePrefixOf(group));
-    if (!group.web.hasTls && !group.web.mayNeedCredentials)
-        return url + " ";
-    return url + " --http.config.file=" + plan.platform.secretsFolderOf(group.kind) + std::string(toolClientFileName) +
-        " ";
-}
-
-std::string spellNumber(std::size_t number)
+std::string spellCount(std::size_t number, std::string_view singular, std::string_view plural)
 {
     static constexpr std::array<std::string_view, 10> words{
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"};
-    return number < words.size() ? std::string(words[number]) : std::to_string(number);
+    return (number < words.size() ? std::string(words[number]) : std::to_string(number)) + " " +
+        std::string(number == 1 ? singular : plural);
 }
 
-std::string spellCount(std::size_t number, std::string_view singular, std::string_view plural)
-{
-    return spellNumber(number) + " " + std::string(number == 1 ? singular : plural);
-}
+/// Writes the steps of one export.
+class VerificationWriter {
+public:
+    VerificationWriter(const ExportPlan& plan, const PlatformCommands& commands, Runbook& runbook)
+        : m_plan(plan)
+        , m_commands(commands)
+        , m_runbook(runbook)
+    {
+    }
 
-/// Returns the start of a command that runs amtool or a promtool query inside the server `name`.
-std::string toolInServer(
-    const ExportPlan& plan, const ServerGroup& group, const std::string& execPrefix, const std::string& name)
+    void addSteps()
+    {
+        const ServerGroup &servers = m_plan.prometheus, &alertmanagers = m_plan.alertmanager;
+        m_runbook.execPrefix = m_commands.execPrefix;
+        if (!alertmanagers.empty())
+            m_runbook.amtool = m_plan.platform.isForDebian ? "amtool " : amtoolIn(alertmanagers.members.front());
+        if (alertmanagers.size() > 1)
+            add(m_runbook.amtool + "cluster show -o extended",
+                "Show the cluster. You see the status ready, and " +
+                    spellCount(alertmanagers.size(), "address", "addresses") + ".",
+                ExportPromise::ClusterForms, alertmanagers.members.front());
+        if (!servers.empty())
+            add(queryCommand(m_plan, m_commands.execPrefix, "up"),
+                "Ask Prometheus for its targets. You see the value 1 for " +
+                    (servers.shardCount > 1 ? "each one of its shard."
+                                            : spellCount(servers.size() + alertmanagers.size(), "server", "servers") +
+                                ", and for each of your own targets."),
+                ExportPromise::AllServersScraped, servers.members.front());
+        if (!m_commands.logs.empty())
+            m_runbook.verification.push_back({m_commands.logs,
+                notifiesLabReceiver(m_plan)
+                    ? "Watch the test receiver. It prints every notification, in place of your pager."
+                    : "Watch the test receiver. It prints the heartbeat. Notifications go to "
+                      "your own receivers."});
+        if (!alertmanagers.empty())
+            addTestAlertStep();
+        if (!m_plan.prometheusDownAlert.empty() && servers.replicaCount() > 1)
+            addPrometheusOutage();
+        if (alertmanagers.size() > 1)
+            addAlertmanagerOutage();
+    }
+
+private:
+    void add(
+        std::string command, std::string description, std::optional<ExportPromise> promise, const PlannedServer& at)
+    {
+        m_runbook.verification.push_back({std::move(command), std::move(description), promise,
+            m_plan.platform.hasMachines ? std::vector{m_plan.machineNames[at.machineIndex]}
+                                        : std::vector<std::string>()});
+    }
+
+    std::string amtoolIn(const PlannedServer& member) const
+    {
+        const ServerGroup& group = m_plan.alertmanager;
+        return fillPlaceholders(m_commands.execPrefix, {{"NAME", member.name}, {"PROGRAM", "alertmanager"}}) +
+            "amtool --alertmanager.url=" + toolConnection(m_plan, group, member);
+    }
+
+    std::string testAlertArguments(const std::string& name) const
+    {
+        return "alert add alertname=" + name + " " + quotedForShell("severity=" + m_plan.severity);
+    }
+
+    void addTestAlertStep()
+    {
+        const ServerGroup& group = m_plan.alertmanager;
+        const bool isPerMachine = m_plan.platform.hasMachines && !m_plan.platform.isForDebian;
+        std::vector<std::string> commands;
+        for (std::size_t i = 0; i < (isPerMachine ? 1 : group.size()); ++i)
+            commands.push_back(amtoolIn(group.members[i]) + testAlertArguments("TryIt"));
+        std::string description = "Send a test alert";
+        if (group.size() > 1)
+            description += isPerMachine ? " on each machine at the same time"
+                                        : " to " + bothOrAll(group.size()) + " Alertmanagers";
+        add(joined(commands, "\n"),
+            description +
+                ". You get one notification for TryIt. The alert ends by itself after a few minutes, which can bring a "
+                "second one.",
+            ExportPromise::TestAlert, group.members.front());
+        if (isPerMachine)
+            m_runbook.verification.back().machines = machinesOf(m_plan, group);
+    }
+
+    void addPrometheusOutage()
+    {
+        const ServerGroup& group = m_plan.prometheus;
+        const std::string alert = markdownCode(m_plan.prometheusDownAlert);
+        add(m_commands.setLastServerRunning(group, false),
+            std::string(group.shardCount > 1 ? "Stop one Prometheus of each shard" : "Stop one Prometheus") +
+                ". You get one notification for " + alert + ".",
+            ExportPromise::PrometheusStops, group.members.back());
+        add(m_commands.setLastServerRunning(group, true),
+            "Start it again. You get one notification that " + alert + " is resolved.",
+            ExportPromise::PrometheusReturns, group.members.back());
+    }
+
+    void addAlertmanagerOutage()
+    {
+        const ServerGroup& group = m_plan.alertmanager;
+        add(m_commands.setLastServerRunning(group, false),
+            "Stop one Alertmanager. Your rules may report that after a few minutes.", {}, group.members.back());
+        add(amtoolIn(group.members.front()) + testAlertArguments("TryAgain"),
+            "Send another test alert. You still get one notification for it. If your routes put it into one group with "
+            "TryIt, that waits for the `group_interval`.",
+            ExportPromise::AlertmanagerStops, group.members.front());
+        add(m_commands.setLastServerRunning(group, true), "Start the Alertmanager again.", {}, group.members.back());
+    }
+
+    const ExportPlan& m_plan;
+    const PlatformCommands& m_commands;
+    Runbook& m_runbook;
+};
+
+std::string toolUrl(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member)
 {
-    const bool usesName = group.web.hasTls || plan.platform.isForDebian; // there, no server listens on loopback
-    const std::string host = usesName ? plan.platform.hostNameOf(group.kind, name) : "127.0.0.1";
-    return fillPlaceholders(execPrefix, {{"NAME", name}, {"PROGRAM", programName(group.kind)}}) +
-        (group.kind == deploy::ServerKind::Prometheus ? "promtool query instant " + toolConnection(plan, group, host)
-                                                      : amtoolCommand(plan, host));
+    // On Debian, no server listens on loopback. With TLS, the certificate must fit the host, if that has a name.
+    const bool usesHost = plan.platform.isForDebian || (group.web.hasTls && !plan.platform.hasMachines);
+    return group.web.urlPrefix() + (usesHost ? member.host : "127.0.0.1") + ":" +
+        std::to_string(defaultWebPort(group.kind)) + routePrefixOf(group);
 }
 
 } // namespace
+
+std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member)
+{
+    const std::string url = quotedForShell(toolUrl(plan, group, member)) + " ";
+    return group.web.isProtected() ? url + "--http.config.file=" + plan.platform.secretsFolderOf(group.kind) +
+            std::string(toolClientFileName) + " "
+                                   : url;
+}
+
+bool needsCurl(const ServerGroup& group)
+{
+    constexpr int firstPromtoolWithClientFile = 243;
+    return group.kind == deploy::ServerKind::Prometheus && group.web.isProtected() && group.release.isDebianBuild() &&
+        group.release.number() < firstPromtoolWithClientFile;
+}
+
+std::string queryCommand(const ExportPlan& plan, const std::string& execPrefix, const std::string& query)
+{
+    const ServerGroup& group = plan.prometheus;
+    const PlannedServer& member = group.members.front();
+    if (needsCurl(group))
+        return "curl --globoff --config " + plan.platform.secretsFolderOf(group.kind) +
+            std::string(curlOptionsFileName) + " --data-urlencode " + quotedForShell("query=" + query) + " " +
+            quotedForShell(toolUrl(plan, group, member) + "/api/v1/query");
+    return fillPlaceholders(execPrefix, {{"NAME", member.name}, {"PROGRAM", "prometheus"}}) +
+        "promtool query instant " + toolConnection(plan, group, member) + quotedForShell(query);
+}
+
+std::string promtoolFeatureFlag(const ExportPlan& plan)
+{
+    const std::string feature = "promql-experimental-functions";
+    return joined(plan.prometheus.arguments).find(feature) == std::string::npos ? "" : " --enable-feature=" + feature;
+}
 
 std::string describeServerCounts(const ExportPlan& plan)
 {
@@ -67,93 +196,11 @@ std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& g
     return out;
 }
 
-void addContainerSecretsStep(const ExportPlan& plan, ExportResult& out, std::vector<std::string> machines)
-{
-    if (!plan.prometheus.secretFiles.empty() || !plan.alertmanager.secretFiles.empty())
-        out.runbook.installation.push_back({.command = "chmod 700 secrets && chmod -R a+rX secrets/*",
-            .description = "Lets the containers read the secret files, but no other user of the machine.",
-            .machines = std::move(machines)});
-}
-
 std::string joinMemberNames(const ServerGroup& group) { return joined(group.members, " ", &PlannedServer::name); }
-
-std::string joinAllServerNames(const ExportPlan& plan)
-{
-    const bool hasBothKinds = !plan.prometheus.empty() && !plan.alertmanager.empty();
-    return joinMemberNames(plan.prometheus) + (hasBothKinds ? " " : "") + joinMemberNames(plan.alertmanager);
-}
-
-std::string testAlertArguments(const ExportPlan& plan)
-{
-    return "alert add alertname=TryIt " + quotedForShell("severity=" + plan.severity);
-}
 
 void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const PlatformCommands& commands)
 {
-    const ServerGroup& alertmanagers = plan.alertmanager;
-    if (alertmanagers.size() > 1)
-        out.runbook.verification.push_back(
-            {toolInServer(plan, alertmanagers, commands.execPrefix, alertmanagers.members.front().name) +
-                    "cluster show -o extended",
-                "You see the status ready, and " + spellCount(alertmanagers.size(), "address", "addresses") + ".",
-                ExportPromise::ClusterForms});
-    if (!plan.prometheus.empty())
-        out.runbook.verification.push_back(
-            {toolInServer(plan, plan.prometheus, commands.execPrefix, plan.prometheus.members.front().name) + "up",
-                "You see the value 1 for " +
-                    spellCount(plan.prometheus.size() + alertmanagers.size(), "server", "servers") +
-                    ", and for each of your own targets.",
-                ExportPromise::AllServersScraped});
-    if (!commands.logs.empty())
-        out.runbook.verification.push_back({commands.logs,
-            notifiesLabReceiver(plan) ? "Prints every notification, in place of your pager."
-                                      : "Prints the heartbeat. Notifications go to your own receivers."});
-    if (!alertmanagers.empty()) {
-        std::string command =
-            toolInServer(plan, alertmanagers, commands.execPrefix, alertmanagers.members.front().name) +
-            testAlertArguments(plan);
-        if (alertmanagers.size() > 1) {
-            const std::string names = hasSequentialNames(alertmanagers) ? "alertmanager-$n" : "$n";
-            command = "for n in " +
-                (hasSequentialNames(alertmanagers) ? numberSequence(alertmanagers.size())
-                                                   : joinMemberNames(alertmanagers)) +
-                "; do " + toolInServer(plan, alertmanagers, commands.execPrefix, names) + testAlertArguments(plan) +
-                "; done";
-        }
-        out.runbook.verification.push_back({command,
-            (alertmanagers.size() == 1
-                    ? "Sends a test alert. "
-                    : "Sends a test alert to " + bothOrAll(alertmanagers.size()) + " Alertmanagers. ") +
-                std::string(testAlertOutcome),
-            ExportPromise::TestAlert});
-    }
-    addOutageSteps(plan, out, commands.stop, commands.start);
-}
-
-void addOutageSteps(
-    const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start, bool namesMachine)
-{
-    if (plan.prometheusDownAlert.empty() || stop.empty())
-        return;
-    const PlannedServer& last = plan.prometheus.members.back();
-    const auto machines = namesMachine ? std::vector{plan.machineNames[last.machineIndex]} : std::vector<std::string>();
-    out.runbook.verification.push_back({fillPlaceholders(stop, {{"NAME", last.name}}),
-        "Stops one Prometheus. You get one notification for " + plan.prometheusDownAlert + ".",
-        ExportPromise::PrometheusStops, machines});
-    out.runbook.verification.push_back({fillPlaceholders(start, {{"NAME", last.name}}),
-        "Starts it again. You get one notification that " + plan.prometheusDownAlert + " is resolved.",
-        ExportPromise::PrometheusReturns, machines});
-}
-
-std::string amtoolCommand(const ExportPlan& plan, const std::string& host)
-{
-    return "amtool --alertmanager.url=" + toolConnection(plan, plan.alertmanager, host);
-}
-
-std::string containerReloadCommand(const std::string& execPrefix, const std::string& servers)
-{
-    return "for server in " + servers + "; do " + fillPlaceholders(execPrefix, {{"NAME", "$server"}}) +
-        "kill -HUP 1; done";
+    VerificationWriter(plan, commands, out.runbook).addSteps();
 }
 
 } // namespace halab::exports

@@ -12,7 +12,8 @@ namespace halab::exports {
 enum class AlertFate {
     Kept,
     Waiting, ///< It depends on an address that is still to be filled in.
-    MaybeLost, ///< It loses some of its series, or the files do not show whether it needs what was lost.
+    Rerouted, ///< It keeps the receivers that notify somebody, but also reaches another one.
+    MaybeLost, ///< It loses some series or integrations, or the files do not show whether it needs what was lost.
     Lost, ///< It can no longer fire, or no longer reach one of its receivers.
 };
 
@@ -20,10 +21,12 @@ struct AlertVerdict {
     std::string alert;
     AlertFate fate = AlertFate::Kept;
     std::string reason = {}; ///< A translated sentence, unless the alert is kept. Alerts with one cause share it.
+    bool isExpressionTried = false; ///< False if no samples were found that make it fire, so only its route was tried.
+    std::string delivery = {}; ///< Who gets it after the export and how often, in English with Markdown code spans.
 };
 
 struct AlertVerdicts {
-    std::vector<AlertVerdict> alerts; ///< One for each alerting rule of the input, except the heartbeat.
+    std::vector<AlertVerdict> alerts; ///< One for each alerting rule of the input, except a heartbeat that is kept.
     /// The input is a release of kube-prometheus-stack with the chart's own alerts, and the export lacks them.
     bool losesChartAlerts = false;
 

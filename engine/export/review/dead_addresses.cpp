@@ -24,7 +24,7 @@ void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std
         {"api_server", "host", "names", "replacement", "server", "servers", "smarthost", "smtp_smarthost", "targets"});
     static constexpr auto linkKeys = std::to_array<std::string_view>({"actions", "annotations", "avatar_url",
         "client_url", "details", "groups", "icon_url", "image_url", "labels", "thumb_url"});
-    if (containsValue(linkKeys, key)) // only people follow these
+    if (containsValue(linkKeys, key) || memberText(&node, "target_label") == "instance") // only people read these
         return;
     for (const yaml::Node& item : node.items)
         collectAddresses(item, key, out);
@@ -76,11 +76,14 @@ std::string explainDeadAddress(
         return std::string(" now means the ") + (plan.platform.isForDebian ? "machine" : "container") + " of each " +
             lint::kindName(group.kind, 1) + ", where the export starts nothing at this port.";
     }
-    const auto isHostOf = [&host = host](const ServerGroup& servers) {
-        return std::ranges::count(servers.members, host, &PlannedServer::host) > 0;
+    const auto isServer = [&, &host = host](std::string PlannedServer::*field) {
+        return std::ranges::count(plan.prometheus.members, host, field) > 0 ||
+            std::ranges::count(plan.alertmanager.members, host, field) > 0;
     };
-    if (isLabReceiverUrl(plan, "http://" + address) || isHostOf(plan.prometheus) || isHostOf(plan.alertmanager))
+    if (isLabReceiverUrl(plan, "http://" + address) || isServer(&PlannedServer::host))
         return {};
+    if (plan.platform.isForDebian && isServer(&PlannedServer::name))
+        return " is the name of a server, which the machines do not resolve.";
     if (host == "host.docker.internal" || host == "host.containers.internal")
         return " is a name that the exported servers may not have for their machine.";
     const bool wasInCluster =

@@ -170,8 +170,8 @@ std::map<std::string, std::string> entryPointsOf(
 void addPlatformSettings(
     const deploy::Deployment& deployment, const deploy::DeployedServer& server, EffectiveSetting& out)
 {
-    static constexpr auto identityVariables =
-        std::to_array<std::string_view>({"ARGS", "HOSTNAME", "POD_IP", "POD_NAME", "REPLICA", deploy::zoneVariable});
+    static constexpr auto identityVariables = std::to_array<std::string_view>(
+        {"ARGS", "HOSTNAME", "POD_IP", "POD_NAME", "REPLICA", deploy::zoneVariable, debianReleaseVariable});
     std::map<std::string, std::string> variables;
     for (const auto& [name, variable] : server.environment)
         if (!containsValue(identityVariables, name))

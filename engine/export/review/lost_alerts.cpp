@@ -1,123 +1,158 @@
 #include "export/review/lost_alerts.h"
 
+#include "base/human_duration.h"
 #include "base/i18n.h"
-#include "deploy/sources/kubernetes/operator.h"
-#include "export/review/series_sources.h"
+#include "base/text.h"
+#include "export/documents/markdown.h"
+#include "export/review/rule_probe.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/expressions.h"
 #include "promql/engine.h"
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 namespace halab::exports {
 
 namespace {
 
-struct RuleText {
-    bool isAlert = false;
-    std::string name, expression;
-    std::map<std::string, std::string> labels;
+/// The README advises a service that warns after this time without a heartbeat.
+constexpr Duration heartbeatTimeout = std::chrono::minutes{15};
 
-    auto operator<=>(const RuleText&) const = default;
-};
-
-/// Returns the rules of all servers, except those that an export generates.
-std::set<RuleText> readRuleTexts(const deploy::Deployment& deployment)
+void keepWorse(AlertVerdict& verdict, AlertFate fate, std::string reason)
 {
-    std::set<RuleText> out;
-    for (const deploy::DeployedServer* server : deployment.serversOfKind(deploy::ServerKind::Prometheus)) {
-        const deploy::ServerFile* main = mainConfigFile(*server);
-        for (const deploy::ServerFile* file :
-            main != nullptr ? filesReferencedBy(*server, *main) : std::vector<const deploy::ServerFile*>()) {
-            if (file->document.text.starts_with(deploy::kubernetes::generatedRulesHeader))
-                continue;
-            for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "groups")))
-                for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
-                    auto labels = deploy::stringMapOf(deploy::memberOf(&rule, "labels"));
-                    labels.merge(deploy::stringMapOf(deploy::memberOf(&group, "labels")));
-                    out.insert({.isAlert = deploy::memberOf(&rule, "alert") != nullptr,
-                        .name = memberText(&rule, "alert") + memberText(&rule, "record"),
-                        .expression = memberText(&rule, "expr"),
-                        .labels = std::move(labels)});
-                }
-        }
+    if (fate <= verdict.fate)
+        return;
+    verdict.fate = fate;
+    verdict.reason = std::move(reason);
+}
+
+/// Returns the worst verdict. It is certain only if all parts are lost, as `a or b` still fires with one of them.
+AlertVerdict combineVerdicts(const std::vector<AlertVerdict>& parts)
+{
+    AlertVerdict out;
+    for (const AlertVerdict& part : parts)
+        keepWorse(out, part.fate, part.reason);
+    const bool isCertain = std::ranges::all_of(parts, [](const auto& part) { return part.fate == AlertFate::Lost; });
+    out.fate = isCertain ? out.fate : std::min(out.fate, AlertFate::MaybeLost);
+    return out;
+}
+
+/// Returns the exported counterpart of each of the input's rules of one name, or nullptr. The export may have migrated
+/// or redacted an expression or a label, and may have changed the order of the files.
+std::vector<const DeployedRule*> pairRules(
+    const std::vector<DeployedRule>& before, const std::vector<DeployedRule>& after)
+{
+    using Key = std::pair<std::string, std::map<std::string, std::string>>;
+    std::vector<const DeployedRule*> out(before.size());
+    std::set<const DeployedRule*> paired;
+    for (const auto& [usesExpression, usesLabels] :
+        {std::pair(true, true), {false, true}, {true, false}, {false, false}}) {
+        const auto keyOf = [usesExpression = usesExpression, usesLabels = usesLabels](const RuleText& rule) {
+            return Key(usesExpression ? rule.expression : "", usesLabels ? rule.labels : Key::second_type());
+        };
+        std::multimap<Key, const DeployedRule*> candidates;
+        for (const DeployedRule& rule : after)
+            if (!paired.contains(&rule) && (!rule.isAdded || usesExpression))
+                candidates.emplace(keyOf(rule.text), &rule);
+        for (std::size_t i = 0; i < before.size(); ++i)
+            if (const auto found = candidates.lower_bound(keyOf(before[i].text));
+                out[i] == nullptr && found != candidates.end() && found->first == keyOf(before[i].text))
+                paired.insert(out[i] = candidates.extract(found).mapped());
     }
     return out;
 }
 
-const deploy::AlertmanagerSetup* firstRouting(const deploy::Deployment& deployment)
+/// Returns a text such as "`pager` every 4 h (before: 2 notifications every 5 min)". Not translated.
+std::string describeDelivery(const AlertDelivery& before, const AlertDelivery& after)
 {
-    const auto server = std::ranges::find_if(
-        deployment.servers, [](const auto& candidate) { return candidate.alertmanager.has_value(); });
-    return server == deployment.servers.end() ? nullptr : &*server->alertmanager;
-}
-
-/// Adds the receivers that an alert may reach, depending on the labels that it takes from its series.
-void collectPossibleReceivers(
-    const deploy::DeployedRoute& route, const std::map<std::string, std::string>& labels, std::set<std::string>& out)
-{
-    for (const model::Matcher& matcher : route.matchers)
-        if (const auto label = labels.find(matcher.name());
-            label != labels.end() && !deploy::isTemplate(label->second) && !matcher.matches(label->second))
-            return;
-    out.insert(route.receiver.value);
-    for (const deploy::DeployedRoute& child : route.routes)
-        collectPossibleReceivers(child, labels, out);
-}
-
-bool notifiesAnybody(const deploy::AlertmanagerSetup& setup, const std::string& receiver)
-{
-    return setup.receiver(receiver) != nullptr && !setup.receiver(receiver)->integrations.empty();
-}
-
-void keepWorse(AlertVerdict& verdict, AlertVerdict other)
-{
-    if (other.fate > verdict.fate)
-        verdict = std::move(other);
+    const auto describeFrequency = [](const ReceiverDelivery& delivery) {
+        const std::size_t count = delivery.notificationCount;
+        return (count == 1 ? "" : std::to_string(count) + " notifications ") + "every " +
+            formatHumanDuration(delivery.repeatInterval);
+    };
+    std::vector<std::string> parts;
+    for (const auto& [name, delivery] : after.receivers) {
+        const auto old = before.receivers.find(name);
+        const std::string now = describeFrequency(delivery),
+                          earlier = old == before.receivers.end() ? "nothing" : describeFrequency(old->second);
+        if (!delivery.integrations.empty())
+            parts.push_back(markdownCode(name) + " " + now + (earlier == now ? "" : " (before: " + earlier + ")"));
+    }
+    if (!after.areRoutesKnown)
+        return after.alerts.empty() ? "Prometheus drops it." : "Your files do not show its route.";
+    return parts.empty() ? "It notifies nobody." : "It notifies " + joined(parts) + ".";
 }
 
 class AlertJudge {
 public:
-    AlertJudge(const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan,
-        const ExportResult& result)
-        : m_sources(findSeriesSources(input, exported, plan, result.missingValues))
-        , m_before(firstRouting(input))
-        , m_after(firstRouting(exported))
-        , m_unreachableReceivers(result.trialPlan.unreachableReceivers)
-        , m_rules(readRuleTexts(input))
+    AlertJudge(const AlertingSetup& input, const AlertingSetup& exported, const ExportPlan& plan,
+        const std::vector<SeriesSource>& sources, const std::map<std::string, std::string>& unreachableReceivers)
+        : m_input(input)
+        , m_exported(exported)
+        , m_plan(plan)
+        , m_sources(sources)
+        , m_unreachableReceivers(unreachableReceivers)
+        , m_routeExamples(input.exampleLabelsOfRoutes())
     {
-        for (const RuleText& rule : readRuleTexts(exported))
-            m_exportedExpressions.emplace(rule.name, rule.expression);
-        for (const RuleText& rule : m_rules)
-            m_rulesByName.emplace(rule.name, &rule);
     }
 
-    const std::set<RuleText>& rules() const { return m_rules; }
-
-    AlertVerdict judge(const RuleText& alert)
+    /// `counterpart` is the exported rule, or nullptr.
+    AlertVerdict judge(const DeployedRule& rule, const DeployedRule* counterpart)
     {
-        AlertVerdict out = judgeRule(alert);
-        keepWorse(out, judgeDelivery(alert));
-        out.alert = alert.name;
+        AlertVerdict out = judgeSources(rule.text, counterpart != nullptr);
+        out.alert = rule.text.name;
+        if (counterpart == nullptr)
+            return out;
+        const auto probe = probeRule({m_input, rule}, {m_exported, *counterpart});
+        out.isExpressionTried = probe.has_value();
+        if (probe && !probe->after) {
+            keepWorse(out, AlertFate::Lost,
+                formatText(
+                    I18n::tr("With samples that make it fire now, it does not fire in the export, which has %1."),
+                    {m_plan.prometheus.release.name()}));
+            return out;
+        }
+        const model::Labels before = probe ? probe->before : predictSeriesLabels(rule.text);
+        const model::Labels after = probe ? probe->after.value_or(before) : before;
+        const AlertDelivery sent = m_input.deliver(rule, before), exported = m_exported.deliver(*counterpart, after);
+        out.delivery = describeDelivery(sent, exported);
+        compareDeliveries(sent, exported, out);
+        if (rule.text.name == m_plan.heartbeatAlert) {
+            compareHeartbeats(sent, exported, out);
+            return out;
+        }
+        // Real series may have more labels, which select other routes.
+        const auto keyOf = [](const AlertingSetup& setup, const AlertDelivery& delivery) {
+            return joined(delivery.alerts, " ", [&](const model::Labels& alert) { return setup.routingKeyOf(alert); });
+        };
+        const auto [other, isNew] = m_otherRouteVerdicts.try_emplace(
+            {keyOf(m_input, sent) + "/" + keyOf(m_exported, exported), rule.text.labels});
+        for (std::size_t i = 0; isNew && i < m_routeExamples.size(); ++i)
+            compareDeliveries(m_input.deliver(rule, withMissingLabels(before, m_routeExamples[i])),
+                m_exported.deliver(*counterpart, withMissingLabels(after, m_routeExamples[i])), other->second);
+        if (other->second.fate >= AlertFate::MaybeLost)
+            keepWorse(out, AlertFate::MaybeLost, other->second.reason);
+        for (const auto& [receiver, delivery] : exported.receivers)
+            if (const auto reason = m_unreachableReceivers.find(receiver); reason != m_unreachableReceivers.end())
+                keepWorse(out, AlertFate::Waiting, reason->second);
         return out;
     }
 
 private:
-    /// Returns whether the export has the rule. Its expression may have been migrated or redacted.
-    bool isExported(const RuleText& rule) const
+    static model::Labels withMissingLabels(model::Labels labels, const model::Labels& more)
     {
-        const auto [first, last] = m_exportedExpressions.equal_range(rule.name);
-        return m_exportedExpressions.count(rule.name) >= m_rulesByName.count(rule.name) ||
-            std::any_of(first, last, [&](const auto& entry) { return entry.second == rule.expression; });
+        for (const auto& [name, value] : more)
+            if (!labels.has(name))
+                labels.set(name, value);
+        return labels;
     }
 
-    /// Judges whether the rule still has a result.
-    AlertVerdict judgeRule(const RuleText& rule)
+    /// Judges whether the export has the rule, and still scrapes the targets that it reads.
+    AlertVerdict judgeSources(const RuleText& rule, bool isExported)
     {
-        if (!isExported(rule))
+        if (!isExported)
             return {.alert = {},
                 .fate = AlertFate::Lost,
                 .reason = rule.isAlert
@@ -128,9 +163,9 @@ private:
         for (const auto* selector :
             expression ? lint::allSelectors(*expression) : std::vector<const promql::VectorSelector*>())
             if (!selector->name.starts_with("ALERTS"))
-                parts.push_back(m_rulesByName.contains(selector->name) ? judgeRecordedSeries(selector->name)
-                                                                       : judgeSelector(*selector, m_sources));
-        return combine(std::move(parts));
+                parts.push_back(m_input.rulesNamed(selector->name).empty() ? judgeSelector(*selector, m_sources)
+                                                                           : judgeRecordedSeries(selector->name));
+        return combineVerdicts(parts);
     }
 
     AlertVerdict judgeRecordedSeries(const std::string& name)
@@ -139,68 +174,68 @@ private:
         if (const auto [known, isNew] = m_recordedVerdicts.try_emplace(name); !isNew || m_depth >= depthMax)
             return known->second; // a rule that reads its own series finds the empty verdict
         ++m_depth;
-        std::vector<AlertVerdict> parts;
-        for (auto [entry, last] = m_rulesByName.equal_range(name); entry != last; ++entry)
-            parts.push_back(judgeRule(*entry->second));
+        const auto& rules = m_input.rulesNamed(name);
+        const auto counterparts = pairRules(rules, m_exported.rulesNamed(name));
+        std::vector<AlertVerdict> parts(rules.size());
+        for (std::size_t i = 0; i < rules.size(); ++i)
+            parts[i] = judgeSources(rules[i].text, counterparts[i] != nullptr);
         --m_depth;
-        return m_recordedVerdicts[name] = combine(std::move(parts));
+        return m_recordedVerdicts[name] = combineVerdicts(parts);
     }
 
-    /// Returns the worst verdict. It is certain only if all parts are lost, as `a or b` still fires with one of them.
-    static AlertVerdict combine(std::vector<AlertVerdict> parts)
+    static void compareDeliveries(const AlertDelivery& before, const AlertDelivery& after, AlertVerdict& out)
     {
-        AlertVerdict out;
-        const bool isCertain =
-            std::ranges::all_of(parts, [](const auto& part) { return part.fate == AlertFate::Lost; });
-        for (AlertVerdict& part : parts)
-            keepWorse(out, std::move(part));
-        out.fate = isCertain ? out.fate : std::min(out.fate, AlertFate::MaybeLost);
-        return out;
-    }
-
-    AlertVerdict judgeDelivery(const RuleText& alert) const
-    {
-        AlertVerdict out;
-        if (m_before == nullptr || m_after == nullptr)
-            return out;
-        auto labels = alert.labels;
-        labels["alertname"] = alert.name;
-        std::set<std::string> receivers, possibleReceivers;
-        for (const deploy::DeployedRoute* route : m_before->matchingRoutes(labels))
-            receivers.insert(route->receiver.value);
-        for (const deploy::DeployedRoute& child : m_before->route.routes)
-            collectPossibleReceivers(child, labels, possibleReceivers);
-        possibleReceivers.insert(receivers.begin(), receivers.end());
-        for (const std::string& receiver : possibleReceivers) {
-            const auto unreachable = m_unreachableReceivers.find(receiver);
-            if (notifiesAnybody(*m_before, receiver) && !notifiesAnybody(*m_after, receiver))
-                keepWorse(out,
-                    {.alert = {},
-                        .fate = receivers.contains(receiver) ? AlertFate::Lost : AlertFate::MaybeLost,
-                        .reason =
-                            formatText(I18n::tr("The receiver %1 notifies nobody after this export."), {receiver})});
-            else if (receivers.contains(receiver) && unreachable != m_unreachableReceivers.end())
-                keepWorse(out, {.alert = {}, .fate = AlertFate::Waiting, .reason = unreachable->second});
+        if (!before.alerts.empty() && after.alerts.empty())
+            return keepWorse(out, AlertFate::Lost, I18n::tr("The alert relabelling drops it after this export."));
+        if (!before.areRoutesKnown || !after.areRoutesKnown || before.isInhibited)
+            return;
+        if (!before.alerts.empty() &&
+            !std::ranges::equal(
+                before.receivers, after.receivers, [](const auto& a, const auto& b) { return a.first == b.first; }))
+            keepWorse(out, AlertFate::Rerouted, I18n::tr("Its labels lead to other receivers after this export."));
+        for (const auto& [name, old] : before.receivers) {
+            const auto now = after.receivers.find(name);
+            if (old.integrations.empty())
+                continue;
+            if (now == after.receivers.end())
+                keepWorse(out, AlertFate::Lost,
+                    formatText(I18n::tr("Its labels no longer lead to the receiver %1."), {name}));
+            else if (now->second.integrations.empty())
+                keepWorse(out, AlertFate::Lost,
+                    formatText(I18n::tr("The receiver %1 notifies nobody after this export."), {name}));
+            else if (after.isInhibited)
+                keepWorse(out, AlertFate::Lost, I18n::tr("The heartbeat inhibits it after this export."));
+            else
+                for (const std::string& type : old.integrations)
+                    if (!now->second.integrations.contains(type))
+                        keepWorse(out, AlertFate::MaybeLost,
+                            formatText(I18n::tr("The receiver %1 no longer notifies by %2."), {name, type}));
         }
-        return out;
     }
 
-    std::vector<SeriesSource> m_sources;
-    const deploy::AlertmanagerSetup *m_before, *m_after;
+    /// An outside service waits for the heartbeat, so a longer interval is a loss. A lab's interval may grow.
+    void compareHeartbeats(const AlertDelivery& before, const AlertDelivery& after, AlertVerdict& out) const
+    {
+        for (const auto& [name, now] : after.receivers)
+            if (const auto old = before.receivers.find(name); old != before.receivers.end() &&
+                !now.integrations.empty() &&
+                now.repeatInterval > std::max(old->second.repeatInterval, m_plan.isLab ? heartbeatTimeout : Duration{}))
+                keepWorse(out, AlertFate::MaybeLost,
+                    formatText(I18n::tr("The heartbeat reaches %1 every %2, and no longer every %3."),
+                        {name, formatHumanDuration(now.repeatInterval),
+                            formatHumanDuration(old->second.repeatInterval)}));
+    }
+
+    const AlertingSetup &m_input, &m_exported;
+    const ExportPlan& m_plan;
+    const std::vector<SeriesSource>& m_sources;
     const std::map<std::string, std::string>& m_unreachableReceivers;
-    std::set<RuleText> m_rules;
-    std::multimap<std::string, const RuleText*> m_rulesByName;
-    std::multimap<std::string, std::string> m_exportedExpressions; ///< By the name of the rule.
+    std::vector<model::Labels> m_routeExamples;
+    /// By the routing keys of the alert on both sides, and the labels of its rule.
+    std::map<std::pair<std::string, std::map<std::string, std::string>>, AlertVerdict> m_otherRouteVerdicts;
     std::map<std::string, AlertVerdict> m_recordedVerdicts;
     int m_depth = 0;
 };
-
-bool hasChartAlerts(const deploy::DeployedServer& server)
-{
-    const yaml::Node* values = server.platform.chartValues.get();
-    return server.prometheus && values != nullptr &&
-        memberText(deploy::memberOf(values, "defaultRules"), "create") != "false";
-}
 
 } // namespace
 
@@ -209,15 +244,31 @@ std::size_t AlertVerdicts::count(AlertFate fate) const
     return static_cast<std::size_t>(std::ranges::count(alerts, fate, &AlertVerdict::fate));
 }
 
-AlertVerdicts judgeAlerts(const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan,
-    const ExportResult& result)
+bool hasChartAlerts(const deploy::Deployment& input)
 {
-    AlertJudge judge(input, exported, plan, result);
-    AlertVerdicts out{.alerts = {},
-        .losesChartAlerts = !plan.platform.isForChart() && std::ranges::any_of(input.servers, hasChartAlerts)};
-    for (const RuleText& rule : judge.rules())
-        if (rule.isAlert && rule.name != plan.heartbeatAlert)
-            out.alerts.push_back(judge.judge(rule));
+    return std::ranges::any_of(input.servers, [](const deploy::DeployedServer& server) {
+        const yaml::Node* values = server.platform.chartValues.get();
+        return server.prometheus && values != nullptr &&
+            memberText(deploy::memberOf(values, "defaultRules"), "create") != "false";
+    });
+}
+
+AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported, const ExportPlan& plan,
+    const std::vector<SeriesSource>& sources, const std::map<std::string, std::string>& unreachableReceivers)
+{
+    AlertJudge judge(input, exported, plan, sources, unreachableReceivers);
+    AlertVerdicts out;
+    for (const auto& [name, rules] : input.rules()) {
+        const bool isHeartbeat = name == plan.heartbeatAlert;
+        const auto counterparts = pairRules(rules, exported.rulesNamed(name));
+        for (std::size_t i = 0; i < rules.size() && !(isHeartbeat && plan.addsHeartbeatRoute); ++i) {
+            if (!rules[i].text.isAlert || rules[i].isAdded)
+                continue;
+            AlertVerdict verdict = judge.judge(rules[i], counterparts[i]);
+            if (!isHeartbeat || (counterparts[i] != nullptr && verdict.fate >= AlertFate::MaybeLost))
+                out.alerts.push_back(std::move(verdict));
+        }
+    }
     return out;
 }
 

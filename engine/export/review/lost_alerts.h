@@ -1,15 +1,21 @@
 #pragma once
 
-// Decides for each alert of the input whether it can still fire and reach its receivers after the export.
+// Sends each alert of the input through the input and through the export, and compares who gets it.
 
 #include "export/plan.h"
 #include "export/review/alert_fate.h"
-#include "export/target.h"
+#include "export/review/alerting_setup.h"
+#include "export/review/series_sources.h"
+
+#include <vector>
 
 namespace halab::exports {
 
-/// `input` and `exported` have passed through withoutOperator(). `result` must have its missing values and trial plan.
-AlertVerdicts judgeAlerts(const deploy::Deployment& input, const deploy::Deployment& exported, const ExportPlan& plan,
-    const ExportResult& result);
+/// `unreachableReceivers` is as in TrialPlan.
+AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported, const ExportPlan& plan,
+    const std::vector<SeriesSource>& sources, const std::map<std::string, std::string>& unreachableReceivers);
+
+/// Returns true if a Prometheus of `input` has the alerts that come with kube-prometheus-stack.
+bool hasChartAlerts(const deploy::Deployment& input);
 
 } // namespace halab::exports

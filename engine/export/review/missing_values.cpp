@@ -73,7 +73,8 @@ void addExampleAddresses(const ExportPlan& plan, std::vector<MissingValue>& out)
                 .name = address,
                 .text = address,
                 .instruction = markdownCode(address) + " is an example address. Replace it with the IP address of " +
-                    markdownCode(plan.machineNames[i]) + "."});
+                    markdownCode(plan.machineNames[i]) + ", also in this README: `grep -rlw " + address +
+                    " * | xargs sed -i '/example address/!s/" + address + "\\b/ADDRESS/g'`."});
 }
 
 void addLabUrls(const ExportPlan& plan, std::vector<MissingValue>& out)

@@ -1,7 +1,6 @@
 #pragma once
 
-// Finds what the user must still supply in an export, and where. The README lists these values first, and the trial
-// keeps no promise that depends on one.
+// Finds what the user must still supply in an export, and where. The README lists these values first.
 
 #include "export/plan.h"
 #include "export/target.h"

@@ -4,6 +4,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "export/review/missing_values.h"
+#include "export/targets/operator_translator.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 
@@ -107,7 +108,7 @@ private:
         return std::ranges::any_of(std::array{&m_plan.prometheus, &m_plan.alertmanager},
             [&, &host = host, port = port](const ServerGroup* group) {
                 return port == defaultWebPort(group->kind) &&
-                    (lint::isLoopback(host) || std::ranges::count(group->members, host, &PlannedServer::host) > 0);
+                    (lint::isLoopback(host) || isAddressOfGroup(*group, address));
             });
     }
 

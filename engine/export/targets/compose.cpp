@@ -32,7 +32,7 @@ constexpr std::string_view composeAlertmanagerTemplate = R"(  @NAME@:
     ports: ["127.0.0.1:@PORT@:9093"]
     volumes:
     @WHY-FOLDER@
-    - ./@CONF@:/etc/alertmanager:ro
+    - ./@CONF@:/etc/alertmanager:ro,z
     @WHY-VOLUME@
     - @NAME@:/alertmanager
     @TAIL@
@@ -58,7 +58,7 @@ constexpr std::string_view composePrometheusTemplate = R"(  @NAME@:
       @ENV@
     ports: ["127.0.0.1:@PORT@:9090"]
     volumes:
-    - ./@CONF@:/etc/prometheus:ro
+    - ./@CONF@:/etc/prometheus:ro,z
     @WHY-VOLUME@
     - @NAME@:/prometheus
     @TAIL@
@@ -70,7 +70,8 @@ constexpr std::string_view composeReceiverTemplate =
   @NAME@:
     image: busybox:@VERSION@
     command: httpd -f -p 8080 -h /www
-    volumes: ["./webhook:/www:ro"]
+    volumes: ["./webhook:/www:ro,z"]
+    logging: {driver: json-file, options: {max-size: 10m, max-file: '3'}}
 
 )";
 
@@ -124,15 +125,22 @@ std::string renderComposeService(const ExportPlan& plan, const ServerGroup& grou
                     formatEnvironment(group, "      @K@: '@V@'\n")},
             {"RETENTION", retentionTime(group)},
             {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
-            {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)}, {"CONF", configFolderOf(group, i)},
+            {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)},
+            {"CONF", configFolderOf(plan, group, i)},
             {"URL",
                 quotedForCompose("--web.external-url=" +
                     (url.empty() ? group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) : url))},
-            {"PORT", port}, {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
-            {"NAME", group.members[i].name}});
+            {"PORT", port}, {"VERSION", group.release.imageTag()}, {"NAME", group.members[i].name}});
 }
 
 } // namespace
+
+ContainerCommands composeCommands()
+{
+    return {.exec = "docker compose exec -T \"@NAME@\"",
+        .logsSince = "docker compose logs --since \"@TIME@\" \"@NAME@\"",
+        .serversOnThisMachine = [](const ServerGroup& group) { return "'" + joinMemberNames(group) + "'"; }};
+}
 
 void writeCompose(const ExportPlan& plan, ExportResult& out)
 {
@@ -151,19 +159,17 @@ void writeCompose(const ExportPlan& plan, ExportResult& out)
     addConfigFiles(plan, out);
     addReceiverScript(plan, out);
 
-    const std::string servers = joinAllServerNames(plan);
-    addContainerSecretsStep(plan, out);
-    out.runbook.installation.push_back({"docker compose up --detach", describeServerCounts(plan) + " start."});
+    addContainerSteps(plan, out, composeCommands());
+    out.runbook.installation.push_back({"docker compose up --detach", "Start the servers."});
     addVerificationSteps(plan, out,
         {.execPrefix = "docker compose exec @NAME@ ",
             .logs = usesLabReceiver(plan) ? "docker compose logs --follow " + plan.labReceiverHost + " &" : "",
-            .stop = "docker compose stop @NAME@",
-            .start = "docker compose start @NAME@"});
-    out.runbook.reload.push_back({containerReloadCommand("docker compose exec @NAME@ ", servers),
-        "After a change in conf/: makes all servers read their files again."});
+            .setLastServerRunning = [](const ServerGroup& group, bool isRunning) {
+                return (isRunning ? "docker compose start " : "docker compose stop ") + group.members.back().name;
+            }});
     out.runbook.prerequisites.emplace_back(
         "Docker with Compose 2 or later, and no other Compose project of the same name.");
-    out.runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay."});
+    out.runbook.removal.push_back({"docker compose down", "Remove the containers. The volumes stay."});
 }
 
 } // namespace halab::exports

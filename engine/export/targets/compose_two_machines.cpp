@@ -2,7 +2,6 @@
 
 #include "base/text.h"
 #include "export/targets/writers.h"
-#include "export/versions.h"
 
 #include <algorithm>
 
@@ -37,7 +36,7 @@ constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
     - "${ADDRESS}:9094:9094/tcp"
     - "${ADDRESS}:9094:9094/udp"
     volumes:
-    - ./@CONF@:/etc/alertmanager:ro
+    - ./@CONF@:/etc/alertmanager:ro,z
     - alertmanager:/alertmanager
     @TAIL@
 
@@ -63,7 +62,7 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
     extra_hosts:
     @HOSTS@
     volumes:
-    - ./@CONF@:/etc/prometheus:ro
+    - ./@CONF@:/etc/prometheus:ro,z
     - prometheus:/prometheus
     @TAIL@
 
@@ -176,7 +175,7 @@ std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan
                 url.empty() ? "--web.external-url=" + group.web.urlPrefix() +
                         "${ADDRESS}:" + std::to_string(defaultWebPort(group.kind)) + externalUrlPath(group)
                             : quotedForCompose("--web.external-url=" + url)},
-            {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)}});
+            {"VERSION", group.release.imageTag()}});
 }
 
 std::string describeMachineLayout(const ExportPlan& plan)
@@ -203,8 +202,9 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
             text += renderMultiMachineService(*group, plan);
             volumes += group->kind == deploy::ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
         }
-    if (std::ranges::any_of(
-            plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; })) {
+    const bool hasIpv6 = std::ranges::any_of(
+        plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; });
+    if (hasIpv6) {
         text +=
             "# Without it, the containers cannot reach an IPv6 address.\nnetworks:\n  default: {enable_ipv6: true}\n\n";
         out.runbook.prerequisites.emplace_back("For IPv6: Docker 27 and Compose 2.24, or later.");
@@ -215,31 +215,37 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     addConfigFiles(plan, out);
     reportDifferingExternalUrls(plan, out);
 
-    const std::string amtool = "docker compose exec alertmanager " + amtoolCommand(plan, "127.0.0.1");
     Runbook& runbook = out.runbook;
     const std::vector<std::string>& all = plan.machineNames;
-    addContainerSecretsStep(plan, out, all);
+    ContainerCommands commands = composeCommands();
+    commands.serversOnThisMachine = [&](const ServerGroup& group) {
+        const std::string service = programName(group.kind);
+        return needsProfile(group, plan) ? "$(docker compose config --services | grep -x " + service + " || true)"
+                                         : service;
+    };
+    addContainerSteps(plan, out, commands);
+    runbook.installation.push_back({"echo net.ipv" + std::string(hasIpv6 ? "6" : "4") +
+            ".ip_nonlocal_bind=1 | sudo tee /etc/sysctl.d/60-monitoring.conf && sudo sysctl --system",
+        "Let Docker publish the ports before the machine has its address. Otherwise the containers can stay down after "
+        "a "
+        "boot.",
+        {}, all});
     for (const std::string& machine : all)
         runbook.installation.push_back({"cp " + machine + ".env .env && docker compose up --detach",
-            "Starts the containers of this machine.", {}, {machine}});
-    const auto withAlertmanager = machinesOf(plan, plan.alertmanager);
-    if (plan.alertmanager.size() > 1)
-        runbook.verification.push_back({amtool + "cluster show -o extended",
-            "You see the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses.",
-            ExportPromise::ClusterForms, withAlertmanager});
-    if (!plan.alertmanager.empty())
-        runbook.verification.push_back({amtool + testAlertArguments(plan),
-            "Sends a test alert. Run this on each machine at the same time. " + std::string(testAlertOutcome),
-            ExportPromise::TestAlert, withAlertmanager});
-    addOutageSteps(plan, out, "docker compose stop prometheus", "docker compose start prometheus", true);
+            "Start the containers of this machine.", {}, {machine}});
+    addVerificationSteps(plan, out,
+        {.execPrefix = "docker compose exec @PROGRAM@ ",
+            .setLastServerRunning = [](const ServerGroup& group, bool isRunning) {
+                return (isRunning ? "docker compose start " : "docker compose stop ") + programName(group.kind);
+            }});
+    runbook.advice = "Docker's published ports bypass ufw and the chain `INPUT`. Limit who can reach them in the chain "
+                     "`DOCKER-USER`, or with a firewall in front of the machines.\n";
     runbook.prerequisites.emplace_back("On each machine: a copy of this folder, Docker with Compose 2 or later, and no "
                                        "other Compose project of the same name.");
-    if (plan.alertmanager.web.hasTls)
+    if (plan.prometheus.web.hasTls || plan.alertmanager.web.hasTls)
         runbook.prerequisites.emplace_back(
-            "A `server_name` in the `tls_config` for amtool, which connects to 127.0.0.1.");
-    runbook.reload.push_back({containerReloadCommand("docker compose exec @NAME@ ", "$(docker compose ps --services)"),
-        "After a change in conf/: makes the servers read their files again.", {}, all});
-    runbook.removal.push_back({"docker compose down", "Removes the containers. The volumes stay.", {}, all});
+            "A `server_name` in the `tls_config` for amtool and promtool, which connect to 127.0.0.1.");
+    runbook.removal.push_back({"docker compose down", "Remove the containers. The volumes stay.", {}, all});
 }
 
 } // namespace halab::exports

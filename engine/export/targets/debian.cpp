@@ -50,8 +50,7 @@ RestartSec=5s
 
 std::string renderHostsFile(const ExportPlan& plan)
 {
-    std::string out = "# Add these lines to /etc/hosts on " + bothOrAll(plan.machineAddresses.size()) +
-        " machines. Then monitoring still works when DNS fails.\n";
+    std::string out = "# The names of the servers. They use the addresses, so you need not add this to /etc/hosts.\n";
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i) {
         out += plan.machineAddresses[i];
         for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
@@ -91,7 +90,11 @@ std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group,
                         formatExtraFlags(group, " @A@", withoutQuoting) +
                         (url.empty() ? "" : " --web.external-url=" + url)},
                 {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers}}) +
-        formatEnvironment(group, "@K@=@V@\n");
+        formatEnvironment(group, "@K@=@V@\n") +
+        (group.release.source == ExportRelease::Source::Debian13
+                ? "\n# These files do not suit Debian 12. Only HA Lab reads it.\n" +
+                    std::string(debianReleaseVariable) + "=13\n"
+                : "");
     return zone.empty()
         ? text
         : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + deploy::zoneVariable + "=" + zone + "\n";
@@ -107,66 +110,51 @@ std::string renderUnitOverride(const ExportPlan& plan, const ServerGroup& group)
     return out + formatResourceLines(group, {"MemoryMax=@SIZE@\n", "MemoryLow=@SIZE@\n", "CPUQuota=@PERCENT@%\n"});
 }
 
-/// Adds the steps that copy a program's secret files to their place on `machine`.
-void addSecretSteps(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member, Runbook& runbook)
+std::string serviceNameOf(deploy::ServerKind kind)
 {
-    if (group.secretFiles.empty())
-        return;
-    const std::string program = programName(group.kind), place = plan.platform.secretsFolderOf(group.kind);
-    const std::string folder =
-        std::string(exportSecretsFolder) + (group.areFilesShared() ? program : member.name) + "/";
-    const std::vector machine{plan.machineNames[member.machineIndex]};
-    if (std::ranges::any_of(
-            plan.missingValues, [&](const MissingValue& value) { return value.name.starts_with(folder); }))
-        runbook.installation.push_back(
-            {"install -D --owner=prometheus --mode=400 --target-directory=" + place + " " + folder + "*",
-                "Installs the secret files, which only the server may read.", {}, machine});
-    for (const GivenSecret& secret : plan.givenSecrets)
-        if (group.kind == deploy::ServerKind::Alertmanager && secret.path.starts_with(folder))
-            runbook.installation.push_back(
-                {fillPlaceholders("chgrp prometheus @F@ && chmod 640 @F@ && URL=$(cat " + secret.path +
-                         ") perl -pi -e 's|" + secret.reference + "|$ENV{URL}|' @F@",
-                     {{"F", "/etc/prometheus/alertmanager.yml"}}),
-                    "Writes the secret URL into the installed alertmanager.yml, on Debian 12 and 13. To change it "
-                    "later, edit it there.",
-                    {}, machine});
+    return kind == deploy::ServerKind::Prometheus ? "prometheus" : "prometheus-alertmanager";
+}
+
+/// Returns the file that lets a plain `amtool` reach the Alertmanager of its machine.
+std::string renderAmtoolDefaults(const ExportPlan& plan, const PlannedServer& member)
+{
+    const ServerGroup& group = plan.alertmanager;
+    return "# Tells amtool where the Alertmanager of this machine is.\nalertmanager.url: " +
+        quotedForYaml(group.web.urlPrefix() + group.addressOf(member) + routePrefixOf(group)) + "\n" +
+        (group.web.isProtected() ? "http.config.file: " + plan.platform.secretsFolderOf(group.kind) +
+                    std::string(toolClientFileName) + "\n"
+                                 : "");
 }
 
 /// Adds the steps that install, reload and remove the programs of one machine.
 void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook)
 {
-    const std::vector machine{plan.machineNames[index]};
-    std::vector<std::string> names, checks;
+    const std::string& machine = plan.machineNames[index];
+    std::vector<std::string> names;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        if (const bool isPrometheus = group->kind == deploy::ServerKind::Prometheus;
-            group->memberOnMachine(index) != nullptr) {
-            names.emplace_back(isPrometheus ? "prometheus" : "prometheus-alertmanager");
-            checks.emplace_back(isPrometheus ? "promtool check config /etc/prometheus/prometheus.yml"
-                                             : "amtool check-config /etc/prometheus/alertmanager.yml");
-        }
-    const std::string packages = joined(names, " "), check = joined(checks, " && ");
-    const auto install = [&](std::string command, std::string description) {
-        runbook.installation.push_back({std::move(command), std::move(description), {}, machine});
+        if (group->memberOnMachine(index) != nullptr)
+            names.push_back(serviceNameOf(group->kind));
+    const std::string packages = joined(names, " ");
+    const auto add = [&](std::vector<RunbookStep>& steps, std::string command, std::string first, std::string later) {
+        steps.push_back({std::move(command), std::move(index == 0 ? first : later), {}, {machine}});
     };
-    install("apt update && apt install " + packages, "Installs the packages.");
-    install("cat hosts >> /etc/hosts", "Lets the servers find each other by name.");
-    install("cp -r --backup=numbered " + machine.front() + "/etc/. /etc/",
-        "Installs the files, and keeps a backup of those that it replaces.");
-    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        if (const PlannedServer* member = group->memberOnMachine(index))
-            addSecretSteps(plan, *group, *member, runbook);
-    install(check, "You see SUCCESS for each file.");
-    install("systemctl daemon-reload && systemctl restart " + packages, "Starts the servers with these files.");
-    const auto addFor = [&](std::vector<RunbookStep>& steps, const std::string& command, std::string description) {
-        if (const auto same = std::ranges::find(steps, command, &RunbookStep::command); same != steps.end())
-            same->machines.push_back(machine.front());
-        else
-            steps.push_back({command, std::move(description), {}, machine});
-    };
-    addFor(runbook.reload, check + " && systemctl reload " + packages,
-        "First make the same change in /etc/prometheus on each machine. This checks the files, and reloads them.");
-    addFor(runbook.removal, "systemctl disable --now " + packages,
-        "Stops the servers for good. The packages, the data and the changes in /etc stay.");
+    add(runbook.installation, "apt update && apt install curl " + packages, "Install the packages.",
+        "Install the packages.");
+    add(runbook.installation, "./apply.sh " + machine,
+        "Install the files and secrets, and start the servers. The script checks the files first, and keeps a backup "
+        "of "
+        "those that it replaces. Its last lines say that each server runs with the new files.",
+        "Install the files and secrets, and start the servers.");
+    add(runbook.reload, "./apply.sh " + machine,
+        "Make each change in this folder, for all machines, and copy it to them. The script checks the files with "
+        "`promtool check config` and `amtool check-config`, and changes nothing after an error. Then it installs them "
+        "and "
+        "the secrets, and removes the files that you have deleted. It reloads each server, or restarts it if a flag "
+        "has "
+        "changed, and confirms that it runs with the new files.",
+        "When that has worked, do the same here.");
+    add(runbook.removal, "systemctl disable --now " + packages,
+        "Stop the servers for good. The packages, the data and the changes in /etc stay.", "Do the same here.");
 }
 
 } // namespace
@@ -174,37 +162,34 @@ void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook
 void writeDebian(const ExportPlan& plan, ExportResult& out)
 {
     addGeneratedFile(out, "hosts", renderHostsFile(plan));
-    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
-        const bool isPrometheus = group->kind == deploy::ServerKind::Prometheus;
-        const std::string service = isPrometheus ? "prometheus" : "prometheus-alertmanager";
+    addConfigFiles(plan, out);
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (std::size_t i = 0; i < group->size(); ++i) {
             const std::string etc = plan.machineNames[group->members[i].machineIndex] + "/etc/";
-            const std::string unit = etc + "systemd/system/" + service;
-            for (ExportedFile file : group->filesOf(i)) {
-                file.path = etc + "prometheus/" + file.path;
-                if (out.file(file.path) == nullptr)
-                    out.files.push_back(std::move(file));
-            }
+            const std::string service = serviceNameOf(group->kind);
+            addGeneratedFile(out, etc + "default/" + service, renderDefaultsFile(plan, *group, i));
             addGeneratedFile(
-                out, std::string(etc).append("default/").append(service), renderDefaultsFile(plan, *group, i));
-            addGeneratedFile(out, unit + ".service.d/ha.conf", renderUnitOverride(plan, *group));
+                out, etc + "systemd/system/" + service + ".service.d/ha.conf", renderUnitOverride(plan, *group));
+            if (group->kind == deploy::ServerKind::Alertmanager)
+                addGeneratedFile(out, etc + "prometheus/amtool.yml", renderAmtoolDefaults(plan, group->members[i]));
         }
-    }
+    addScript(out, "apply.sh", renderApplyScript(plan));
     for (std::size_t i = 0; i < plan.machineCount(); ++i)
         addMachineSteps(plan, i, out.runbook);
-    out.runbook.prerequisites.emplace_back("On each machine: Debian 12 or 13, a root shell, and a copy of this folder. "
-                                           "These files replace an existing configuration of the packages.");
-    auto& steps = out.runbook.verification;
-    steps.push_back({"timedatectl show --property NTPSynchronized",
-        "You see NTPSynchronized=yes. If not, install a time service: apt install systemd-timesyncd", {},
+    const bool isDebian13 = plan.prometheus.release.source == ExportRelease::Source::Debian13;
+    out.runbook.prerequisites.push_back(std::string("On each machine: Debian ") + (isDebian13 ? "13" : "12 or 13") +
+        ", a root shell, and a copy of this folder. These files replace an existing configuration of the packages.");
+    out.runbook.verification.push_back({"timedatectl show --property NTPSynchronized",
+        "Check the clock. You see `NTPSynchronized=yes`. If not, run `apt install systemd-timesyncd`.", {},
         plan.machineNames});
-    addVerificationSteps(plan, out, {.execPrefix = {}});
-    for (RunbookStep& step : steps) // each tool comes with its server's package
-        if (step.promise)
-            step.machines = {
-                machinesOf(plan, step.promise == ExportPromise::AllServersScraped ? plan.prometheus : plan.alertmanager)
-                    .front()};
-    addOutageSteps(plan, out, "systemctl stop prometheus", "systemctl start prometheus", true);
+    addVerificationSteps(
+        plan, out, {.execPrefix = {}, .setLastServerRunning = [](const ServerGroup& group, bool isRunning) {
+                        return (isRunning ? "systemctl start " : "systemctl stop ") + serviceNameOf(group.kind);
+                    }});
+    if (!plan.alertmanager.empty())
+        out.runbook.advice =
+            "Debian's Alertmanager has no web page, so the links to it in notifications show no alerts. "
+            "Use `amtool` on a machine.\n";
 }
 
 } // namespace halab::exports

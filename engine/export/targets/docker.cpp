@@ -25,9 +25,10 @@ constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@START@@FOR@; do
   docker run --detach --name "@PREFIX@@NAME@" --hostname "@NAME@" --network @NETWORK@ \
     --network-alias "@NAME@" --label halab.export=@NETWORK@ \
     --restart unless-stopped --stop-timeout 60 \
+    --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
     --publish "127.0.0.1:@PORT@:9093" \
     --volume "@PREFIX@@NAME@:/alertmanager" \
-    --volume "$PWD/@CONF@:/etc/alertmanager:ro" \
+    --volume "$PWD/@CONF@:/etc/alertmanager:ro,z" \
     @OPTIONS@
     "$ALERTMANAGER" \
     --config.file=/etc/alertmanager/alertmanager.yml \
@@ -45,9 +46,10 @@ constexpr std::string_view dockerPrometheusTemplate = R"sh(@START@@FOR@; do
   docker run --detach --name "@PREFIX@@NAME@" --hostname "@NAME@" --network @NETWORK@ \
     --network-alias "@NAME@" --label halab.export=@NETWORK@ \
     --restart unless-stopped --stop-timeout 300 \
+    --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
     --publish "127.0.0.1:@PORT@:9090" \
     --volume "@PREFIX@@NAME@:/prometheus" \
-    --volume "$PWD/@CONF@:/etc/prometheus:ro" \
+    --volume "$PWD/@CONF@:/etc/prometheus:ro,z" \
     --env "REPLICA=@NAME@" \
     @OPTIONS@
     "$PROMETHEUS" \
@@ -65,7 +67,8 @@ done
 constexpr std::string_view dockerReceiverTemplate =
     R"sh(# Stands in for your pager. To see the notifications: docker logs --follow @PREFIX@@NAME@
 docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @NAME@ \
-  --label halab.export=@NETWORK@ --volume "$PWD/webhook:/www:ro" \
+  --label halab.export=@NETWORK@ --volume "$PWD/webhook:/www:ro,z" \
+  --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
   busybox:@VERSION@ httpd -f -p 8080 -h /www
 )sh";
 
@@ -115,9 +118,9 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
 {
     std::string images;
     if (!plan.prometheus.empty())
-        images += "PROMETHEUS=prom/prometheus:" + std::string(versions::prometheus) + "\n";
+        images += "PROMETHEUS=prom/prometheus:" + plan.prometheus.release.imageTag() + "\n";
     if (!plan.alertmanager.empty())
-        images += "ALERTMANAGER=prom/alertmanager:" + std::string(versions::alertmanager) + "\n";
+        images += "ALERTMANAGER=prom/alertmanager:" + plan.alertmanager.release.imageTag() + "\n";
     std::string text =
         fillPlaceholders(dockerScriptHeaderTemplate, {{"WHO", describeServerCounts(plan)}, {"VERSIONS", images}});
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
@@ -133,23 +136,24 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
     addConfigFiles(plan, out);
     addReceiverScript(plan, out);
     reportDifferingExternalUrls(plan, out);
-    const std::string servers = joinAllServerNames(plan);
-    addContainerSecretsStep(plan, out);
-    out.runbook.installation.push_back({"./start.sh", describeServerCounts(plan) + " start."});
+    addContainerSteps(plan, out,
+        {.exec = "docker exec \"" + prefix + "@NAME@\"",
+            .logsSince = "docker logs --since \"@TIME@\" \"" + prefix + "@NAME@\"",
+            .serversOnThisMachine = composeCommands().serversOnThisMachine});
+    out.runbook.installation.push_back({"./start.sh", "Start the servers."});
     addVerificationSteps(plan, out,
         {.execPrefix = "docker exec " + prefix + "@NAME@ ",
             .logs = receiver.empty() ? "" : "docker logs --follow" + receiver + " &",
-            .stop = "docker stop " + prefix + "@NAME@",
-            .start = "docker start " + prefix + "@NAME@"});
-    out.runbook.reload.push_back({containerReloadCommand("docker exec " + prefix + "@NAME@ ", servers),
-        "After a change in conf/: makes all servers read their files again."});
+            .setLastServerRunning = [&](const ServerGroup& group, bool isRunning) {
+                return (isRunning ? "docker start " : "docker stop ") + prefix + group.members.back().name;
+            }});
     out.runbook.prerequisites.emplace_back(
         "Docker, without a network, containers or volumes of the names in `start.sh`. If "
         "you have some, export again with `--name`.");
     const std::string filter = "--filter label=halab.export=" + plan.platform.name;
     out.runbook.removal.push_back(
         {"docker rm --force $(docker ps --all --quiet " + filter + ") && docker network prune --force " + filter,
-            "Removes the containers and their network. The volumes stay."});
+            "Remove the containers and their network. The volumes stay."});
 }
 
 } // namespace halab::exports

@@ -5,6 +5,7 @@
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
+#include "export/documents/shipped_tests.h"
 #include "export/targets/operator_fields.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
@@ -41,6 +42,7 @@ prometheus:
     image: {tag: @VERSION@}
     # The default of the chart is a single server.
     replicas: @REPLICAS@
+    @SHARDS@
     # Never two on one node. If your cluster has only one node, use "soft".
     podAntiAffinity: hard
     @ZONES@
@@ -94,20 +96,6 @@ extraManifests:
   metadata:
     name: prometheus-@NAME@-targets
   data:
-)yaml";
-
-/// Rule group that alerts when a Prometheus stops. The chart discovers its servers, so a missing pod has no `up` series
-/// that could be 0. The rule therefore counts the running servers. The endpoint filter excludes each pod's config
-/// reloader, which the chart scrapes under the same job.
-constexpr std::string_view chartPrometheusDownRule = R"yaml(- name: servers
-  rules:
-  - alert: PrometheusDown
-    expr: count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@
-    for: 5m
-    labels:
-      severity: @SEVERITY@
-    annotations:
-      summary: "Only {{ $value }} of @N@ Prometheus servers are up."
 )yaml";
 
 /// The parts that the chart installs unless they are disabled.
@@ -202,25 +190,15 @@ std::string chartSpecYaml(const ServerGroup& group)
     return deploy::textOf(embeddableLines({}, fields));
 }
 
-/// Returns whether a job has only static targets, and all of them are exported servers.
-bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
-{
-    for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
-        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&config, "targets")))
-            if (!isAddressOfGroup(plan.prometheus, target.scalar) &&
-                !isAddressOfGroup(plan.alertmanager, target.scalar))
-                return false;
-    return !usesServiceDiscovery(job);
-}
-
-/// Returns additionalScrapeConfigs. The chart scrapes its servers itself, so a job for them stays only if a rule names
+/// Returns additionalScrapeConfigs. The chart scrapes its servers itself, so a job for them stays only if a rule needs
 /// it.
 std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>& jobs)
 {
     const auto& setup = plan.prometheus.members.front().server->prometheus;
     std::string out;
     for (const EmbeddedJob& job : jobs)
-        if (!isSelfMonitoringJob(plan, job.node) || (setup && isJobNamedByRules(*setup, job.name)))
+        if (!plan.usesChartMonitors() || !isSelfMonitoringJob(plan, job.node) ||
+            (setup && isJobNamedByRules(*setup, job.name)))
             out += deploy::textOf(job.lines);
     return out.empty() ? out : "additionalScrapeConfigs:\n" + out;
 }
@@ -249,9 +227,9 @@ deploy::AnnotatedLines programValues(
     const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     deploy::AnnotatedLines out = annotateGeneratedText(fillPlaceholders(
         isPrometheus ? prometheusValuesTemplate : alertmanagerValuesTemplate,
-        {{"NAME", plan.platform.name},
-            {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
-            {"WHY-THREE", indentedText(threeReplicasComment(group), 4)}, {"REPLICAS", std::to_string(group.size())},
+        {{"NAME", plan.platform.name}, {"VERSION", group.release.imageTag()}, {"SHARDS", shardsYaml(group, 4)},
+            {"WHY-THREE", indentedText(threeReplicasComment(group), 4)},
+            {"REPLICAS", std::to_string(group.replicaCount())},
             {"ZONES", zoneSpreadYaml(group, plan.platform.selectorOf(group.kind), 4)},
             {"RESOURCES", kubernetesResourcesYaml(group, 4)}, {"CLAIM", claimSpecYaml(group, 10)},
             {"BUDGET", group.size() > 1 ? "true" : "false # it would block every drain of the only pod"},
@@ -276,23 +254,27 @@ deploy::AnnotatedLines programValues(
     return out;
 }
 
-/// `hasChartRules` means that the chart's own rules watch the servers and send the heartbeat.
-deploy::AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules)
+/// Returns the values with the rules, and adds the tests of the added ones to `result`. `hasChartRules` means that the
+/// chart's own rules watch the servers and send the heartbeat.
+deploy::AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules, ExportResult& result)
 {
     auto files = collectRuleFiles(plan);
     std::erase_if(files, [&](const EmbeddedRuleFile& file) { return file.isGenerated && hasChartRules; });
+    const AddedRules downRule = renderChartDownRule(plan);
     std::set<std::string> names;
-    bool countsServers = false; // an earlier export may have added the alert
+    bool hasDownRule = false; // an earlier export may have added it
     for (const EmbeddedRuleFile& file : files) {
+        const std::string text = deploy::textOf(file.groups);
         names.insert(file.name);
-        countsServers = countsServers ||
-            (!file.isGenerated &&
-                deploy::textOf(file.groups).find("endpoint=\"http-web\"} == 1) <") != std::string::npos);
+        hasDownRule = hasDownRule || text == downRule.text ||
+            (!file.isGenerated && text.find("endpoint=\"http-web\"} == 1) <") != std::string::npos);
     }
-    if (plan.prometheus.size() > 1 && !countsServers)
-        files.push_back({.name = claimResourceName("servers", names),
-            .groups = deploy::linesOf(fillPlaceholders(chartPrometheusDownRule,
-                {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}}))});
+    if (plan.prometheus.size() > 1 && !hasDownRule)
+        files.push_back({.name = claimResourceName("servers", names), .groups = deploy::linesOf(downRule.text)});
+    for (const EmbeddedRuleFile& file : files)
+        if (file.isGenerated || deploy::textOf(file.groups) == downRule.text)
+            addRuleTestFile(result, file.name, "rules/" + file.name + ".yml",
+                file.isGenerated ? plan.addedRules.front().tests : downRule.tests);
     std::ranges::sort(files, {}, &EmbeddedRuleFile::name);
     deploy::AnnotatedLines out = deploy::linesOf(files.empty() ? "" : "\nadditionalPrometheusRulesMap:\n");
     for (EmbeddedRuleFile& file : files) {
@@ -320,14 +302,15 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         appendLines(values, programValues(plan, *group, jobs));
     if (!plan.prometheus.empty()) {
-        appendLines(values, ruleValues(plan, hasChartRules));
+        appendLines(values, ruleValues(plan, hasChartRules, out));
         if (const deploy::AnnotatedLines lists = targetFileEntries(plan.prometheus); !lists.empty())
             appendLines(values,
                 deploy::linesOf(fillPlaceholders(targetsConfigMapHeader, {{"NAME", platform.name}}) +
                     indentedText(escapeHelmTemplate(deploy::textOf(lists)), 2)));
-        out.omissionNotes.emplace_back(
-            "A fixed list of the servers: the chart discovers them, so `up == 0` does not notice a missing pod. With "
-            "several replicas, the alert `PrometheusDown` in values.yaml does.");
+        if (plan.usesChartMonitors())
+            out.omissionNotes.emplace_back("A fixed list of the servers: the chart discovers them, so `up == 0` does "
+                                           "not notice a missing pod. With "
+                                           "several replicas, the alert `PrometheusDown` in values.yaml does.");
     }
     out.files.push_back({.path = "values.yaml", .lines = std::move(values)});
     reportDifferingExternalUrls(plan, out);

@@ -2,7 +2,6 @@
 
 #include "base/text.h"
 #include "export/targets/writers.h"
-#include "export/versions.h"
 
 namespace halab::exports {
 
@@ -430,8 +429,8 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
     addManifestFile(plan, out, "kustomization.yaml",
         fillPlaceholders(kustomizationTemplate,
             {{"RESOURCES", resources}, {"GENERATORS", kustomizeGenerators(plan)},
-                {"PROMETHEUS", std::string(versions::prometheus)},
-                {"ALERTMANAGER", std::string(versions::alertmanager)}}));
+                {"PROMETHEUS", plan.prometheus.release.imageTag()},
+                {"ALERTMANAGER", plan.alertmanager.release.imageTag()}}));
     addConfigFiles(plan, out);
     reportDifferingExternalUrls(plan, out);
 

@@ -2,10 +2,10 @@
 
 #include "base/text.h"
 #include "export/configuration/reasons.h"
+#include "export/documents/shipped_tests.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
 #include "export/targets/yaml_nodes.h"
-#include "export/versions.h"
 
 #include <algorithm>
 #include <array>
@@ -16,6 +16,9 @@
 namespace halab::exports {
 
 namespace {
+
+/// Marks the objects that a reload deletes if the files no longer have them. The user's own may have the other labels.
+constexpr char ownerLabel[] = "halab.export";
 
 constexpr std::string_view alertmanagerResourceTemplate =
     R"yaml(# The operator sets the peers, the advertised address and the cluster label by itself.
@@ -90,6 +93,7 @@ spec:
   version: @VERSION@
   # @WHO@
   replicas: @REPLICAS@
+  @SHARDS@
   @FIELDS@
   serviceAccountName: prometheus-@NAME@
   @WRITABLE@
@@ -183,15 +187,14 @@ deploy::AnnotatedLines renderOperatorTemplate(
     return annotateGeneratedText(fillPlaceholders(text,
         {{"NAME", plan.platform.name}, {"NAMESPACE", plan.platform.nameSpace}, {"PODS", pods},
             {"WHO",
-                group.size() == 1
+                group.shardCount > 1 ? "The replicas of a shard scrape the same targets."
+                    : group.size() == 1
                     ? "A single server."
                     : "The servers are independent: each one scrapes all targets and evaluates all rules."},
-            {"WHY-THREE", indentedText(threeReplicasComment(group), 2)}, {"REPLICAS", std::to_string(group.size())},
-            {"WRITABLE", std::string(podSecurityContext)}, {"ZONES", zoneSpreadYaml(group, pods, 2)},
-            {"RESOURCES", kubernetesResourcesYaml(group, 2)}, {"CLAIM", claimSpecYaml(group, 8)},
-            {"VERSION",
-                std::string(
-                    group.kind == deploy::ServerKind::Prometheus ? versions::prometheus : versions::alertmanager)},
+            {"WHY-THREE", indentedText(threeReplicasComment(group), 2)},
+            {"REPLICAS", std::to_string(group.replicaCount())}, {"WRITABLE", std::string(podSecurityContext)},
+            {"ZONES", zoneSpreadYaml(group, pods, 2)}, {"RESOURCES", kubernetesResourcesYaml(group, 2)},
+            {"CLAIM", claimSpecYaml(group, 8)}, {"VERSION", group.release.imageTag()}, {"SHARDS", shardsYaml(group, 2)},
             {"SELECTORS", selectorsYaml(plan)}, {"FIELDS", indentedText(formatYaml(fields), 2)}}));
 }
 
@@ -199,14 +202,9 @@ deploy::AnnotatedLines renderOperatorTemplate(
 deploy::AnnotatedLines renderOwnedObject(const ExportPlan& plan, const std::string& apiVersion, const std::string& kind,
     const std::string& name, const std::string& section, deploy::AnnotatedLines body)
 {
-    auto labels = plan.selection.objectLabels;
-    labels.try_emplace("app.kubernetes.io/instance", "halab-" + plan.platform.name);
-    const auto formatLabel = [](const auto& label) {
-        return quotedForYaml(label.first) + ": " + quotedForYaml(label.second);
-    };
     deploy::AnnotatedLines out = deploy::linesOf("apiVersion: " + apiVersion + "\nkind: " + kind +
-        "\nmetadata:\n  name: " + name + "\n  namespace: " + plan.platform.nameSpace + "\n  labels: {" +
-        joined(labels, ", ", formatLabel) + "}\n" + section + ":\n");
+        "\nmetadata:\n  name: " + name + "\n  namespace: " + plan.platform.nameSpace +
+        "\n  labels: " + ownedObjectLabels(plan) + "\n" + section + ":\n");
     appendLines(out, std::move(body));
     out.push_back({.text = "---"});
     return out;
@@ -217,7 +215,8 @@ std::optional<yaml::Node> toScrapeConfigSpec(yaml::Node job)
 {
     static constexpr auto fields = std::to_array<std::pair<std::string_view, std::string_view>>(
         {{"job_name", "jobName"}, {"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"},
-            {"metrics_path", "metricsPath"}, {"scheme", "scheme"}, {"static_configs", "staticConfigs"}});
+            {"metrics_path", "metricsPath"}, {"scheme", "scheme"},
+            {"fallback_scrape_protocol", "fallbackScrapeProtocol"}, {"static_configs", "staticConfigs"}});
     yaml::Node spec;
     for (const auto& [key, field] : fields)
         if (yaml::Node value = takeMember(job, key); !value.isNull())
@@ -295,6 +294,17 @@ deploy::AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
 
 } // namespace
 
+std::string ownedObjectLabels(const ExportPlan& plan)
+{
+    auto labels = plan.selection.objectLabels;
+    labels.try_emplace("app.kubernetes.io/instance", "halab-" + plan.platform.name);
+    labels.try_emplace(ownerLabel, plan.platform.name);
+    const auto formatLabel = [](const auto& label) {
+        return quotedForYaml(label.first) + ": " + quotedForYaml(label.second);
+    };
+    return "{" + joined(labels, ", ", formatLabel) + "}";
+}
+
 void writeOperator(const ExportPlan& plan, ExportResult& out)
 {
     if (!plan.alertmanager.empty())
@@ -305,13 +315,19 @@ void writeOperator(const ExportPlan& plan, ExportResult& out)
     for (const ExportedFile& file : out.files)
         files += " --filename " + file.path;
     reportDifferingExternalUrls(plan, out);
+    if (!plan.addedRules.empty() && !plan.addedRules.front().text.empty())
+        addRuleTestFile(out, "ha", "rules/" + plan.platform.name + ".yml", plan.addedRules.front().tests);
+    const std::string prune = " --output=name >applied.txt && " + kubectlPrefix(plan) +
+        "get prometheusrule,scrapeconfig --selector " + ownerLabel + "=" + plan.platform.name +
+        " --output=name | grep -vxFf applied.txt | xargs -r " + kubectlPrefix(plan) + "delete && rm applied.txt";
     out.runbook.prerequisites.emplace_back(
         "prometheus-operator 0.93 or later with its resource definitions, watching this namespace. To install it, see "
         "https://prometheus-operator.dev/docs/getting-started/installation/.");
     const std::string apply = "kubectl apply --server-side";
     addKubernetesSteps(plan, out,
         {.install = "kubectl create --dry-run=server" + files + " && " + apply + files,
-            .update = apply + " --force-conflicts" + files,
+            .update = apply + " --force-conflicts --dry-run=server" + files + " && " + apply + " --force-conflicts" +
+                files + (plan.prometheus.empty() ? "" : prune),
             .remove = "kubectl delete" + files});
 }
 

@@ -182,15 +182,29 @@ std::string claimResourceName(std::string_view text, std::set<std::string>& take
 
 bool isAddressOfGroup(const ServerGroup& group, const std::string& address)
 {
-    return std::ranges::any_of(group.members, [&](const PlannedServer& member) {
-        return address == member.host + ":" + std::to_string(defaultWebPort(group.kind));
-    });
+    return std::ranges::any_of(
+        group.members, [&](const PlannedServer& member) { return address == group.addressOf(member); });
 }
 
 bool usesServiceDiscovery(const yaml::Node& job)
 {
     return std::ranges::any_of(
         job.members, [](const yaml::Member& member) { return member.key.text().ends_with("_sd_configs"); });
+}
+
+bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
+{
+    for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
+        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&config, "targets")))
+            if (!isAddressOfGroup(plan.prometheus, target.scalar) &&
+                !isAddressOfGroup(plan.alertmanager, target.scalar))
+                return false;
+    return !usesServiceDiscovery(job);
+}
+
+std::string shardsYaml(const ServerGroup& group, std::size_t indent)
+{
+    return group.shardCount > 1 ? indentedText("shards: " + std::to_string(group.shardCount) + "\n", indent) : "";
 }
 
 std::string threeReplicasComment(const ServerGroup& alertmanagers)

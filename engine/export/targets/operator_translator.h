@@ -49,8 +49,12 @@ std::string claimResourceName(std::string_view text, std::set<std::string>& take
 bool isAddressOfGroup(const ServerGroup& group, const std::string& address);
 /// Returns whether a job or an `alertmanagers` entry has any *_sd_configs.
 bool usesServiceDiscovery(const yaml::Node& job);
+/// Returns whether a job has only static targets, and all of them are exported servers.
+bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job);
 /// Returns a YAML comment that explains why there are three Alertmanagers, or an empty string for any other count.
 std::string threeReplicasComment(const ServerGroup& alertmanagers);
+/// Returns the field `shards`, or an empty string if there is only one.
+std::string shardsYaml(const ServerGroup& group, std::size_t indent);
 void appendLines(deploy::AnnotatedLines& to, deploy::AnnotatedLines more);
 
 } // namespace halab::exports

@@ -40,7 +40,7 @@ std::string renderServerJob(const ServerGroup& group, const std::string& name, c
         "  static_configs:\n  # Your rules select the servers by these labels, which their ServiceMonitor gave them.\n"
         "  - targets:\n";
     for (const PlannedServer& member : group.members)
-        out += "    - " + member.host + ":" + std::to_string(defaultWebPort(group.kind)) + "\n";
+        out += "    " + addressItem(group.addressOf(member));
     std::string sharedLabels;
     for (const char* label : {"container", "endpoint", "namespace", "service"})
         if (!labels.get(label).empty())

@@ -27,20 +27,31 @@ void addGeneratedFile(ExportResult& out, std::string path, std::string_view text
         {.path = std::move(path), .lines = annotateGeneratedText(text), .isGenerated = true, .isScript = isScript});
 }
 
-std::string configFolderOf(const ServerGroup& group, std::size_t member)
+void addScript(ExportResult& out, std::string path, std::string_view text)
 {
+    out.files.push_back(
+        {.path = std::move(path), .lines = deploy::linesOf(text), .isGenerated = true, .isScript = true});
+}
+
+std::string secretsFolderInExport(const ServerGroup& group, const std::string& server)
+{
+    return std::string(exportSecretsFolder) + (group.areFilesShared() ? programName(group.kind) : server);
+}
+
+std::string configFolderOf(const ExportPlan& plan, const ServerGroup& group, std::size_t member)
+{
+    if (plan.platform.isForDebian)
+        return plan.machineNames[group.members[member].machineIndex] + "/etc/prometheus";
     return group.areFilesShared() ? "conf" : "conf/" + group.members[member].name;
 }
 
 void addConfigFiles(const ExportPlan& plan, ExportResult& out)
 {
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        for (std::size_t i = 0; i < group->files.size(); ++i)
-            for (ExportedFile file : group->files[i]) {
-                file.path = configFolderOf(*group, i) + "/" + file.path;
-                if (out.file(file.path) == nullptr)
-                    out.files.push_back(std::move(file));
-            }
+        for (std::size_t i = 0; i < group->size(); ++i)
+            for (const ExportedFile& file : group->filesOf(i))
+                if (std::string path = configFolderOf(plan, *group, i) + "/" + file.path; out.file(path) == nullptr)
+                    out.files.emplace_back(file).path = std::move(path);
 }
 
 void addReceiverScript(const ExportPlan& plan, ExportResult& out)
@@ -124,8 +135,8 @@ void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out)
 std::string formatExtraFlags(
     const ServerGroup& group, std::string_view lineTemplate, std::string (*quote)(std::string_view))
 {
-    static constexpr std::array<std::string_view, 3> handledPrefixes{
-        "--storage.tsdb.retention.time=", "--storage.tsdb.retention.size=", "--enable-feature=expand"};
+    static constexpr std::array<std::string_view, 2> handledPrefixes{
+        "--storage.tsdb.retention.time=", "--storage.tsdb.retention.size="};
     std::string out;
     for (const std::string& argument : group.arguments)
         if (std::ranges::none_of(
@@ -136,13 +147,15 @@ std::string formatExtraFlags(
 
 std::string secretsMount(const ServerGroup& group, const std::string& server)
 {
-    return "secrets/" + (group.areFilesShared() ? programName(group.kind) : server) + ":/run/secrets:ro";
+    return secretsFolderInExport(group, server) + ":/run/secrets:ro,z";
 }
 
 std::string composeServiceTail(const ServerGroup& group, const std::string& server)
 {
     return (group.secretFiles.empty() ? "" : "    - ./" + secretsMount(group, server) + "\n") +
-        formatResourceLines(group, {"    mem_limit: @SIZE@\n", "    mem_reservation: @SIZE@\n", "    cpus: @CORES@\n"});
+        formatResourceLines(
+            group, {"    mem_limit: @SIZE@\n", "    mem_reservation: @SIZE@\n", "    cpus: @CORES@\n"}) +
+        "    logging: {driver: json-file, options: {max-size: 10m, max-file: '3'}}\n";
 }
 
 std::string composeProjectName(const ExportPlan& plan)

@@ -5,6 +5,7 @@
 #include "export/plan.h"
 #include "export/target.h"
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -18,11 +19,13 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out);
 void writeOperator(const ExportPlan& plan, ExportResult& out);
 void writeHelm(const ExportPlan& plan, ExportResult& out);
 
-/// Adds the configuration files under conf/. Servers whose files differ get a subfolder each.
+/// Adds the configuration files, each server's in its configFolderOf().
 void addConfigFiles(const ExportPlan& plan, ExportResult& out);
-/// Returns the export folder for the configuration files of the server at index `member` in `group`, such as "conf" or
-/// "conf/prometheus-2".
-std::string configFolderOf(const ServerGroup& group, std::size_t member);
+/// Returns the export folder for the configuration files of the server at index `member` in `group`, such as "conf",
+/// "conf/prometheus-2" or "machine-1/etc/prometheus".
+std::string configFolderOf(const ExportPlan& plan, const ServerGroup& group, std::size_t member);
+/// Returns the export folder for a server's secret files. `server` is used if the replicas have different files.
+std::string secretsFolderInExport(const ServerGroup& group, const std::string& server);
 /// Adds the CGI script that prints notifications, if anything is sent to the lab's receiver.
 void addReceiverScript(const ExportPlan& plan, ExportResult& out);
 
@@ -34,6 +37,9 @@ std::string discoveryRbacManifests(const ExportPlan& plan, const std::string& ac
 
 /// Adds a file that the export generates entirely, with explanations attached to its important lines.
 void addGeneratedFile(ExportResult& out, std::string path, std::string_view text, bool isScript = false);
+/// Adds a script that has no settings to explain.
+void addScript(ExportResult& out, std::string path, std::string_view text);
+std::string renderApplyScript(const ExportPlan& plan);
 
 /// Returns the port on 127.0.0.1 at which a single-machine export publishes a server. `member` is the server's index in
 /// `group`.
@@ -71,10 +77,9 @@ std::string formatResourceLines(const ServerGroup& group, const ResourceLineTemp
 /// Returns a copy of `lineTemplate` for each variable, with its name as @K@ and its value as @V@. No value needs
 /// escaping.
 std::string formatEnvironment(const ServerGroup& group, std::string_view lineTemplate);
-/// Returns the mount of a server's secret files for Docker, "secrets/prometheus:/run/secrets:ro". `server` is used if
-/// the replicas have different files.
+/// Returns the mount of a server's secret files for Docker, "secrets/prometheus:/run/secrets:ro,z".
 std::string secretsMount(const ServerGroup& group, const std::string& server);
-/// Returns the lines that follow the other volumes of a Compose service: its secrets and its resources.
+/// Returns the lines that follow the other volumes of a Compose service: its secrets, resources and logging.
 std::string composeServiceTail(const ServerGroup& group, const std::string& server);
 /// Returns the top-level `name` of a compose file, or an empty string if the user has chosen none.
 std::string composeProjectName(const ExportPlan& plan);
@@ -89,37 +94,49 @@ std::string quotedForShell(std::string_view text);
 std::string describeServerCounts(const ExportPlan& plan);
 /// Returns the names separated by spaces: "prometheus-1 prometheus-2".
 std::string joinMemberNames(const ServerGroup& group);
-std::string joinAllServerNames(const ExportPlan& plan);
 
 /// The secret file with the TLS settings and credentials for amtool or promtool.
 inline constexpr std::string_view toolClientFileName = "http-client.yml";
-/// Returns amtool with the flags that connect it to the Alertmanager at `host`, and a trailing space.
-std::string amtoolCommand(const ExportPlan& plan, const std::string& host);
-/// Returns the amtool arguments that send a test alert: "alert add alertname=TryIt severity=page".
-std::string testAlertArguments(const ExportPlan& plan);
-inline constexpr std::string_view testAlertOutcome =
-    "You get one notification for TryIt. The alert ends by itself after a few minutes, which can bring a second one.";
+/// Takes the place of that file if needsCurl() is true.
+inline constexpr std::string_view curlOptionsFileName = "curl-options";
+/// Returns true if the group's promtool cannot use TLS settings or credentials, although the servers need them.
+bool needsCurl(const ServerGroup& group);
+/// Returns the URL of a server for amtool or promtool, any flag for its TLS settings and credentials, and a space.
+std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member);
+/// Returns a command that sends `query` to the first Prometheus. `execPrefix` is as in PlatformCommands.
+std::string queryCommand(const ExportPlan& plan, const std::string& execPrefix, const std::string& query);
+/// Returns the flag that promtool needs to read the rules, after a space, or an empty string.
+std::string promtoolFeatureFlag(const ExportPlan& plan);
 
-/// Templates of the shell commands with which a user verifies an export on one platform. @NAME@ stands for a server's
-/// name, and @PROGRAM@ for its program.
+/// The shell commands with which a user verifies an export on one platform.
 struct PlatformCommands {
-    std::string execPrefix; ///< Runs the rest of the command inside a server.
+    /// Runs the rest of the command inside a server. @NAME@ stands for its name, and @PROGRAM@ for its program.
+    std::string execPrefix;
     /// The shell command that shows the received notifications. Empty if notifications go to the user's own receiver.
     std::string logs = {};
-    std::string stop = {}, start = {}; ///< Stop one Prometheus, and start it again. Empty if that is not possible.
+    /// Returns the command that stops the last server of a group, or starts it again.
+    std::function<std::string(const ServerGroup& group, bool isRunning)> setLastServerRunning;
 };
 void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const PlatformCommands& commands);
-/// Adds the steps that stop the last Prometheus and start it again, if an alert would report that. They are for its
-/// machine if `namesMachine` is set.
-void addOutageSteps(const ExportPlan& plan, ExportResult& out, const std::string& stop, const std::string& start,
-    bool namesMachine = false);
 /// Returns the names of the machines that have a server of `group`.
 std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& group);
-/// Adds the step that lets the containers read their secret files, if there are any.
-void addContainerSecretsStep(const ExportPlan& plan, ExportResult& out, std::vector<std::string> machines = {});
-/// Returns a command that sends SIGHUP from inside each container. After `docker kill`, Docker would no longer restart
-/// them.
-std::string containerReloadCommand(const std::string& execPrefix, const std::string& servers);
+
+/// The commands that reload.sh needs. @NAME@ stands for a server's name.
+struct ContainerCommands {
+    std::string exec; ///< Runs its arguments inside the server, without a terminal.
+    std::string logsSince; ///< Prints the server's log since @TIME@.
+    /// Returns a shell word for the names of the group's servers, separated by spaces.
+    std::function<std::string(const ServerGroup& group)> serversOnThisMachine;
+};
+/// Adds the step that sets the file modes, and reload.sh with its step.
+void addContainerSteps(const ExportPlan& plan, ExportResult& out, const ContainerCommands& commands);
+/// Returns the commands of Docker Compose, for services that have the names of the servers.
+ContainerCommands composeCommands();
+
+/// Returns the command that creates or updates the Secret with the group's secret files, for the operator's targets.
+std::string storeSecretsCommand(const ExportPlan& plan, const ServerGroup& group);
+/// Returns the labels of the rules and jobs of an `operator` export, as a YAML flow map.
+std::string ownedObjectLabels(const ExportPlan& plan);
 /// Returns "kubectl --namespace NAME ".
 std::string kubectlPrefix(const ExportPlan& plan);
 struct KubernetesCommands {

@@ -151,6 +151,31 @@ private Q_SLOTS:
         QVERIFY(urlField->hasFocus());
     }
 
+    void savesChosenReleaseAndDoesNotDowngradeIt()
+    {
+        const QTemporaryDir folder;
+        LabWindow lab;
+        Student student(lab.window());
+        auto* page = openExportPage(lab, student);
+        page->showDeployment(QStringLiteral("Quay"), deploy::readDeployment(test::composePairFiles({})).deployment);
+        auto* release = student.find<QLineEdit>(QStringLiteral("exportPrometheusRelease"));
+        release->setText(QStringLiteral("1.8"));
+        QVERIFY(!page->settingsForm()->isValid());
+        lab.pictures(QStringLiteral("export-release"));
+        release->setText(QStringLiteral("3.5.1"));
+        page->save(folder.path());
+        const QString compose = folder.filePath(QStringLiteral("compose.yaml"));
+        QVERIFY(student.waitFor([&] { return readFileBytes(compose).contains("prometheus:v3.5.1"); }));
+
+        release->clear();
+        selectRowById(*page->files(), QStringLiteral("compose.yaml"));
+        QVERIFY(page->text()->text().contains(QLatin1String("prometheus:v2.53.5")));
+        page->save(folder.path());
+        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
+        QApplication::activeModalWidget()->close();
+        QVERIFY(page->text()->text().contains(QLatin1String("prometheus:v3.5.1")));
+    }
+
     void asksBeforeLosingAlerts()
     {
         LabWindow lab;

@@ -68,6 +68,7 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
         return false;
     }
     m_deployment = std::move(*deployment);
+    m_existingReleases = {};
     m_settingsForm->setMachines(exports::listExportedMachines(m_deployment));
     std::set<std::string> machines;
     for (const auto& server : m_deployment.servers)
@@ -83,7 +84,9 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
 
 void ExportPage::regenerate()
 {
-    auto generated = convert::exportWithDiagram(m_deployment, m_settingsForm->target(), m_settingsForm->answers());
+    exports::ExportOptions options = m_settingsForm->answers();
+    options.existingReleases = m_existingReleases;
+    auto generated = convert::exportWithDiagram(m_deployment, m_settingsForm->target(), options);
     m_trial->cancel();
     m_pendingSaveFolder.clear();
     m_saveButton->setEnabled(generated.has_value() && m_settingsForm->isValid());
@@ -167,6 +170,14 @@ void ExportPage::save(const QString& folder)
     const auto path = folder.toStdString();
     if (const auto status = checkIsNoInput(path, m_inputPaths); !status)
         return showMessageBox(this, sanitizeText(status.error().toString()));
+    if (const auto releases = readExportedReleases(path); std::exchange(m_existingReleases, releases) != releases) {
+        const bool hadLosses = m_export.alertVerdicts.hasLosses();
+        regenerate(); // so that the export in that folder is not downgraded
+        if (m_export.files.empty() || (!hadLosses && m_export.alertVerdicts.hasLosses()))
+            return showMessageBox(this,
+                tr("The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.")
+                    .arg(sanitizeLine(folder)));
+    }
     if (!isTrialFinished() && exportFolderState(path) != ExportFolderState::Occupied) {
         m_pendingSaveFolder = folder;
         return m_trial->start();

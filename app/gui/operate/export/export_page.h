@@ -72,6 +72,7 @@ private:
 
     deploy::Deployment m_deployment;
     exports::ExportResult m_export;
+    exports::ReleaseChoice m_existingReleases; ///< Those of the export in the folder that was last chosen.
     std::vector<std::string> m_inputPaths;
     QString m_pendingSaveFolder; ///< The folder to save to once the simulated test of the export finishes.
 

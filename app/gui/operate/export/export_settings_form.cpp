@@ -1,12 +1,14 @@
 #include "gui/operate/export/export_settings_form.h"
 
 #include "base/i18n.h"
+#include "export/plan.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/pair_list.h"
 
+#include <QCheckBox>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -72,6 +74,7 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
             .title = tr("As in the files"),
             .about = tr("Keeps the intervals in the files.")}});
     column->addWidget(m_timings);
+    addReleaseFields();
 
     m_namesBox = new QWidget(this);
     auto* names = new QGridLayout(m_namesBox);
@@ -120,8 +123,35 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     showFieldsOfTarget();
 }
 
+void ExportSettingsForm::addReleaseFields()
+{
+    m_releasesBox = new QWidget(this);
+    auto* grid = new QGridLayout(m_releasesBox);
+    grid->setContentsMargins(0, 6, 0, 0);
+    const auto addField = [&](const char* name, const QString& program, int column) {
+        auto* field = makeField(name, tr("Release of %1").arg(program), tr("default"), m_releasesBox);
+        field->setToolTip(tr("Enter a release, or newest. By default, the export keeps the release in your files."));
+        grid->addWidget(makeHeading(program, m_releasesBox), 0, column);
+        grid->addWidget(field, 1, column);
+        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        return field;
+    };
+    m_prometheusReleaseField = addField("exportPrometheusRelease", QStringLiteral("Prometheus"), 0);
+    m_alertmanagerReleaseField = addField("exportAlertmanagerRelease", QStringLiteral("Alertmanager"), 1);
+    layout()->addWidget(m_releasesBox);
+    m_debian13Box = new QCheckBox(tr("Only for Debian 13"), this);
+    m_debian13Box->setObjectName(QStringLiteral("exportDebian13"));
+    m_debian13Box->setToolTip(tr("Keeps the settings and receivers that Debian 12 lacks, such as Teams."));
+    connect(m_debian13Box, &QCheckBox::toggled, this, &ExportSettingsForm::onInputChanged);
+    layout()->addWidget(m_debian13Box);
+}
+
+bool ExportSettingsForm::isForDebian() const { return exports::platformTraitsOf(target()).isForDebian; }
+
 void ExportSettingsForm::showFieldsOfTarget()
 {
+    m_releasesBox->setVisible(!isForDebian());
+    m_debian13Box->setVisible(isForDebian());
     m_machinesBox->setVisible(target().needsMachineAddresses);
     m_namesBox->setVisible(!target().defaultName.empty());
     m_nameField->setPlaceholderText(
@@ -175,6 +205,8 @@ const exports::ExportTarget& ExportSettingsForm::target() const
 QList<QLineEdit*> ExportSettingsForm::activeFields() const
 {
     auto out = target().needsMachineAddresses ? m_machineFields : QList<QLineEdit*>();
+    if (!isForDebian())
+        out << m_prometheusReleaseField << m_alertmanagerReleaseField;
     if (!target().defaultName.empty())
         out << m_nameField;
     if (target().hasNamespace)
@@ -184,7 +216,7 @@ QList<QLineEdit*> ExportSettingsForm::activeFields() const
 
 exports::ExportOptions ExportSettingsForm::answers() const
 {
-    const auto validatedText = [](QLineEdit* field, Status (*check)(const std::string&)) {
+    const auto validatedText = [](QLineEdit* field, const auto& check) {
         const auto text = field->text().trimmed().toStdString();
         const auto status = text.empty() ? Status() : check(text);
         setLook(field, "state", status ? QString() : QStringLiteral("wrong"));
@@ -198,6 +230,21 @@ exports::ExportOptions ExportSettingsForm::answers() const
             const auto text = validatedText(field, exports::validateMachineAddress);
             out.machineAddresses.push_back(text.empty() ? field->placeholderText().toStdString() : text);
         }
+    const auto releaseIn = [&](QLineEdit* field, deploy::ServerKind kind) {
+        std::optional<deploy::Version> release;
+        validatedText(field, [&](const std::string& text) {
+            return exports::parseExportVersion(kind, text).and_then([&](const deploy::Version& version) {
+                release = version;
+                return Status();
+            });
+        });
+        return release;
+    };
+    if (isForDebian())
+        out.releases.needsDebian13 = m_debian13Box->isChecked();
+    else
+        out.releases = {.prometheus = releaseIn(m_prometheusReleaseField, deploy::ServerKind::Prometheus),
+            .alertmanager = releaseIn(m_alertmanagerReleaseField, deploy::ServerKind::Alertmanager)};
     if (!target().defaultName.empty())
         out.name = validatedText(m_nameField, exports::validateExportName);
     if (target().hasNamespace)

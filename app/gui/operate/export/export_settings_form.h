@@ -1,7 +1,7 @@
 #pragma once
 
-// The form on the export page for what a lab doesn't specify: the target platform, timings, names, machine addresses,
-// and the URLs for notifications and the heartbeat.
+// The form on the export page for what a lab doesn't specify: the target platform, timings, releases, names, machine
+// addresses, and the URLs for notifications and the heartbeat.
 
 #include "export/target.h"
 
@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+class QCheckBox;
 class QGridLayout;
 class QLineEdit;
 
@@ -46,12 +47,18 @@ Q_SIGNALS:
 
 private:
     void onInputChanged();
+    void addReleaseFields();
     void showFieldsOfTarget();
+    bool isForDebian() const;
     QList<QLineEdit*> activeFields() const;
 
     PairList* m_targets = nullptr;
     bool m_isTargetChosen = false;
     TabStrip* m_timings = nullptr;
+    QWidget* m_releasesBox = nullptr;
+    QLineEdit* m_prometheusReleaseField = nullptr;
+    QLineEdit* m_alertmanagerReleaseField = nullptr;
+    QCheckBox* m_debian13Box = nullptr;
     QWidget* m_machinesBox = nullptr;
     QWidget* m_namesBox = nullptr;
     QLineEdit* m_nameField = nullptr;

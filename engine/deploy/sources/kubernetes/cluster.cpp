@@ -147,7 +147,8 @@ std::vector<ManifestCluster> readClusters(DeploymentInput& input)
     ManifestCluster loose;
     loose.site = "kubernetes";
     for (const auto& [name, text] : input.files) {
-        if (consumedFiles.contains(name) || isRenderedFile(name) || !looksLikeManifest(text) || containsOnlyCrds(text))
+        if (consumedFiles.contains(name) || isRenderedFile(name) || name.ends_with(".md") || !looksLikeManifest(text) ||
+            containsOnlyCrds(text))
             continue;
         if (const auto chart = chartOfTemplate(input, name); !chart.empty()) {
             loose.isComplete = false;

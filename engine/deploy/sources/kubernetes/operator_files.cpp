@@ -132,9 +132,9 @@ std::string jobNameOf(const Manifest& scrapeConfig)
 /// Converts a ScrapeConfig to a scrape job in YAML. Returns an empty string if it uses unsupported fields.
 std::string renderScrapeJob(const Manifest& manifest)
 {
-    static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> fieldNames{
+    static constexpr std::array<std::pair<std::string_view, std::string_view>, 5> fieldNames{
         {{"scrapeInterval", "scrape_interval"}, {"scrapeTimeout", "scrape_timeout"}, {"metricsPath", "metrics_path"},
-            {"scheme", "scheme"}}};
+            {"scheme", "scheme"}, {"fallbackScrapeProtocol", "fallback_scrape_protocol"}}};
     const auto* spec = memberOf(manifest.root.get(), "spec");
     const auto isSupported = [](const yaml::Member& member) {
         return member.key.scalar == "jobName" || member.key.scalar == "staticConfigs" ||

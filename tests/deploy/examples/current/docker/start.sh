@@ -16,9 +16,10 @@ for n in 1 2; do
   docker run --detach --name "alertmanager-$n" --hostname "alertmanager-$n" --network prometheus \
     --network-alias "alertmanager-$n" --label halab.export=prometheus \
     --restart unless-stopped --stop-timeout 60 \
+    --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
     --publish "127.0.0.1:$((9092 + n)):9093" \
     --volume "alertmanager-$n:/alertmanager" \
-    --volume "$PWD/conf:/etc/alertmanager:ro" \
+    --volume "$PWD/conf:/etc/alertmanager:ro,z" \
     "$ALERTMANAGER" \
     --config.file=/etc/alertmanager/alertmanager.yml \
     --storage.path=/alertmanager \
@@ -33,9 +34,10 @@ for n in 1 2; do
   docker run --detach --name "prometheus-$n" --hostname "prometheus-$n" --network prometheus \
     --network-alias "prometheus-$n" --label halab.export=prometheus \
     --restart unless-stopped --stop-timeout 300 \
+    --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
     --publish "127.0.0.1:$((9089 + n)):9090" \
     --volume "prometheus-$n:/prometheus" \
-    --volume "$PWD/conf:/etc/prometheus:ro" \
+    --volume "$PWD/conf:/etc/prometheus:ro,z" \
     --env "REPLICA=prometheus-$n" \
     "$PROMETHEUS" \
     --config.file=/etc/prometheus/prometheus.yml \
@@ -46,5 +48,6 @@ done
 
 # Stands in for your pager. To see the notifications: docker logs --follow webhook
 docker run --detach --name webhook --network prometheus --network-alias webhook \
-  --label halab.export=prometheus --volume "$PWD/webhook:/www:ro" \
+  --label halab.export=prometheus --volume "$PWD/webhook:/www:ro,z" \
+  --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
   busybox:1.37 httpd -f -p 8080 -h /www

@@ -64,7 +64,7 @@ kind: ScrapeConfig
 metadata:
   name: ha-prometheus
   namespace: monitoring
-  labels: {app.kubernetes.io/instance: halab-ha}
+  labels: {app.kubernetes.io/instance: halab-ha, halab.export: ha}
 spec:
   jobName: prometheus
   staticConfigs:
@@ -80,7 +80,7 @@ kind: PrometheusRule
 metadata:
   name: ha
   namespace: monitoring
-  labels: {app.kubernetes.io/instance: halab-ha}
+  labels: {app.kubernetes.io/instance: halab-ha, halab.export: ha}
 spec:
   groups:
   - name: high-availability
@@ -176,7 +176,7 @@ kind: PrometheusRule
 metadata:
   name: ha-rules
   namespace: monitoring
-  labels: {app.kubernetes.io/instance: halab-ha}
+  labels: {app.kubernetes.io/instance: halab-ha, halab.export: ha}
 spec:
   groups:
   - name: core

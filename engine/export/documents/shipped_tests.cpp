@@ -1,0 +1,209 @@
+#include "export/documents/shipped_tests.h"
+
+#include "base/ranges.h"
+#include "base/text.h"
+#include "export/targets/writers.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace halab::exports {
+
+namespace {
+
+constexpr std::size_t routeTestsMax = 200; ///< Each starts amtool once.
+
+constexpr std::string_view testScriptTemplate = R"sh(#!/bin/sh
+# Checks the configuration, and runs the tests in tests/. Needs promtool and amtool of the releases in README.md.
+# The variables PROMTOOL and AMTOOL can name them.
+# shellcheck source=/dev/null
+set -eu
+cd "$(dirname "$0")"
+promtool() { command "${PROMTOOL:-promtool}"@FEATURES@ "$@"; }
+amtool() { command "${AMTOOL:-amtool}" "$@"; }
+
+# check_rules FOLDER: checks each rule file in it.
+check_rules() {
+  grep -rl '^ *groups:' "$1" | while IFS= read -r file; do promtool check rules "$file" || exit 1; done
+}
+
+# expect RECEIVERS LABEL...: fails unless $config sends an alert with these labels to exactly these receivers.
+expect() {
+  receivers=$1
+  shift
+  output=$(amtool config routes test --config.file="$config" --verify.receivers="$receivers" "$@" 2>&1) && return
+  printf 'The alert %s should go to %s, but amtool says:\n%s\n' "$*" "$receivers" "$output" >&2
+  exit 1
+}
+
+@EXTRACTION@
+@CHECKS@
+echo 'All tests passed.'
+)sh";
+
+constexpr std::string_view extractionTemplate =
+    R"sh(# The tools cannot read @FILES@, so they get the rules and routes in a temporary folder.
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cp -R tests "$work"
+mkdir "$work/rules"
+@RULES@
+@ROUTES@
+cd "$work"
+
+)sh";
+
+constexpr std::string_view operatorRuleExtraction = R"sh(cat ./*.yaml | awk -v folder="$work/rules" '
+  /^[^ #]/ { is_spec = 0 }
+  /^kind:/ { is_rule = $2 == "PrometheusRule"; name = "" }
+  is_spec { print > file }
+  /^  name:/ && name == "" { name = $2; gsub(/[^a-z0-9.-]/, "", name) }
+  is_rule && /^spec: *$/ { is_spec = 1; close(file); file = folder "/" name (seen[name]++ ? NR : "") ".yml" }'
+)sh";
+
+constexpr std::string_view chartRuleExtraction = R"sh(awk -v folder="$work/rules" '
+  /^[^ #]/ { is_inside = $1 == "additionalPrometheusRulesMap:"; next }
+  is_inside && /^  [^ #]/ { gsub(/[^a-z0-9.-]/, "", $1); close(file); file = folder "/" $1 ".yml"; next }
+  is_inside && file != "" { print > file }' values.yaml
+)sh";
+
+constexpr std::string_view routeExtractionTemplate = R"sh(awk '
+  /^ ? ?[^ #]/ { is_inside = 0 }
+  is_inside { sub(/^    /, ""); print }
+  /^[a-zA-Z]/ { section = $1 }
+  section == "@SECTION@:" && /^  @KEY@:/ { is_inside = 1 }' @FILE@ >"$work/alertmanager.yml"
+)sh";
+
+constexpr std::string_view routeTestsHeader =
+    R"(# Who gets which alert. Each line has the receivers, and then the labels of an alert. ../test.sh runs them.
+# Change a line if you mean to change its route, and add one for each new route.
+)";
+
+void collectMatchedNames(const deploy::DeployedRoute& route, std::set<std::string, std::less<>>& out)
+{
+    for (const model::Matcher& matcher : route.matchers)
+        out.insert(matcher.name());
+    for (const deploy::DeployedRoute& child : route.routes)
+        collectMatchedNames(child, out);
+}
+
+/// Returns true if all releases of amtool read the label in the same way from a command line.
+bool isPortableLabel(const model::Labels::View& label)
+{
+    return model::isValidLabelName(label.first) && std::ranges::none_of(label.second, [](unsigned char c) {
+        return c < ' ' || c == '"' || c == '\\' || c == 0x7f;
+    });
+}
+
+/// Returns the labels of each alert of the export, and of one made-up alert for each route.
+std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported)
+{
+    std::vector<model::Labels> out;
+    for (model::Labels labels : exported.exampleLabelsOfRoutes()) {
+        if (!labels.has(model::alertNameLabel))
+            labels.set(model::alertNameLabel, "Example");
+        out.push_back(std::move(labels));
+    }
+    for (const auto& [name, rules] : exported.rules())
+        for (const DeployedRule& rule : rules)
+            if (rule.text.isAlert)
+                std::ranges::copy(
+                    exported.deliver(rule, predictSeriesLabels(rule.text)).alerts, std::back_inserter(out));
+    return out;
+}
+
+std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts)
+{
+    const auto setup = deploy::readAlertmanagerSetup(deploy::makeDocument(deploy::textOf(files.back().lines), {}),
+        alertmanager::closestRelease(plan.alertmanager.release.number()));
+    std::set<std::string, std::less<>> names{model::alertNameLabel};
+    collectMatchedNames(setup.route, names);
+    std::set<std::string> lines;
+    for (std::size_t i = 0; i < alerts.size() && lines.size() < routeTestsMax; ++i) {
+        std::map<std::string, std::string> labels;
+        std::string arguments;
+        bool isPortable = true;
+        for (const auto& label : alerts[i])
+            if (names.contains(label.first)) {
+                isPortable = isPortable && isPortableLabel(label);
+                labels.emplace(label);
+                arguments += " " + quotedForShell(std::string(label.first) + "=\"" + std::string(label.second) + "\"");
+            }
+        const std::string receivers = joined(setup.matchingRoutes(labels), ",",
+            [](const deploy::DeployedRoute* route) { return route->receiver.value; });
+        if (isPortable && !receivers.empty() && !containsValue(receivers, '\n'))
+            lines.insert("expect " + quotedForShell(receivers) + arguments + "\n");
+    }
+    return std::string(routeTestsHeader) + joined(lines, "");
+}
+
+std::string renderExtraction(const ExportPlan& plan)
+{
+    const bool isChart = plan.platform.isForChart();
+    const std::string routes = fillPlaceholders(routeExtractionTemplate,
+        {{"SECTION", isChart ? "alertmanager" : "stringData"}, {"KEY", isChart ? "config" : "alertmanager.yaml"},
+            {"FILE", isChart ? "values.yaml" : "alertmanager.yaml"}});
+    return fillPlaceholders(extractionTemplate,
+        {{"FILES", isChart ? "values.yaml" : "manifests"},
+            {"RULES", std::string(isChart ? chartRuleExtraction : operatorRuleExtraction)},
+            {"ROUTES", plan.alertmanager.empty() ? "" : routes}});
+}
+
+/// Returns "" for the first of several files, and then "-2".
+std::string numberedSuffix(std::size_t index) { return index == 0 ? "" : "-" + std::to_string(index + 1); }
+
+/// Returns the folders that hold a copy of the group's files, each with the index of its set in ServerGroup::files.
+std::vector<std::pair<std::string, std::size_t>> listConfigFolders(const ExportPlan& plan, const ServerGroup& group)
+{
+    std::vector<std::pair<std::string, std::size_t>> out;
+    for (std::size_t i = 0; i < group.size(); ++i)
+        out.emplace_back(
+            plan.platform.hasOperator ? "." : configFolderOf(plan, group, i), group.areFilesShared() ? 0 : i);
+    out.erase(std::ranges::unique(out).begin(), out.end());
+    return out;
+}
+
+} // namespace
+
+void addRuleTestFile(ExportResult& out, const std::string& name, const std::string& rulePath, const std::string& tests)
+{
+    out.files.push_back({.path = "tests/" + name + ".test.yml",
+        .lines = deploy::linesOf("# Unit tests of the rules with which the servers watch each other. ../test.sh runs "
+                                 "them.\nrule_files:\n- " +
+            quotedForYaml("../" + rulePath) + "\n" + tests)});
+}
+
+void addShippedTests(const ExportPlan& plan, const AlertingSetup& exported, ExportResult& out)
+{
+    std::string checks;
+    const auto prometheusFolders = listConfigFolders(plan, plan.prometheus);
+    for (std::size_t i = 0; i < prometheusFolders.size(); ++i) {
+        const auto& [folder, index] = prometheusFolders[i];
+        if (plan.platform.hasOperator) {
+            checks += "check_rules rules\n";
+            continue;
+        }
+        checks += "promtool check config --syntax-only " + quotedForShell(folder + "/prometheus.yml") +
+            "\ncheck_rules " + quotedForShell(folder) + "\n";
+        if (const AddedRules& rules = plan.addedRules.at(index); !rules.text.empty())
+            addRuleTestFile(out, "ha" + numberedSuffix(i), folder + "/" + rules.path, rules.tests);
+    }
+    if (std::ranges::any_of(out.files, [](const ExportedFile& file) { return file.path.ends_with(".test.yml"); }))
+        checks += "promtool test rules tests/*.test.yml\n";
+    const auto alerts = listExampleAlerts(exported);
+    for (const auto& [folder, index] : listConfigFolders(plan, plan.alertmanager)) {
+        const std::string path = "tests/routes" + numberedSuffix(index) + ".txt";
+        if (out.file(path) == nullptr)
+            out.files.push_back({.path = path,
+                .lines = deploy::linesOf(renderRouteTests(plan, plan.alertmanager.files[index], alerts))});
+        checks += "config=" + quotedForShell(folder + "/alertmanager.yml") + "\namtool check-config \"$config\"\n. ./" +
+            path + "\n";
+    }
+    addScript(out, "test.sh",
+        fillPlaceholders(testScriptTemplate,
+            {{"FEATURES", promtoolFeatureFlag(plan)},
+                {"EXTRACTION", plan.platform.hasOperator ? renderExtraction(plan) : ""}, {"CHECKS", checks}}));
+}
+
+} // namespace halab::exports

@@ -1,0 +1,227 @@
+#include "export/review/alerting_setup.h"
+
+#include "base/ranges.h"
+#include "base/text.h"
+#include "deploy/sources/kubernetes/operator.h"
+#include "drill/alert_condition.h"
+#include "export/plan.h"
+#include "export/review/matcher_examples.h"
+#include "export/targets/yaml_nodes.h"
+#include "lint/server_facts.h"
+#include "prometheus/template/expander.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace halab::exports {
+
+namespace {
+
+ExportRelease assumedReleaseOf(const deploy::DeployedServer& server)
+{
+    if (server.version)
+        return {.version = *server.version};
+    return runsPrometheus3(server) ? ExportRelease{.version = newestExportVersion(server.kind)}
+                                   : debianReleaseOf(server.kind, true);
+}
+
+AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRelease& release)
+{
+    const prometheus::Traits& traits = prometheus::closestRelease(release.number());
+    AlertSender out{.server = &server, .release = &traits, .semantics = *traits.semantics};
+    const auto hasFeature = [&](std::string_view name) {
+        return std::ranges::any_of(server.flagsNamed("enable-feature"),
+            [&](const deploy::SourceValue* flag) { return containsValue(splitAt(flag->value, ','), name); });
+    };
+    out.semantics.hasExperimentalFunctions = hasFeature("promql-experimental-functions");
+    out.semantics.allowsDurationExpressions |= hasFeature("promql-duration-expr");
+    if (const auto& root = mainConfigFile(server)->document.root)
+        out.targets = listStaticTargets(*root, traits.addsDefaultPort && !hasFeature("no-default-scrape-port"));
+    const auto expanded = lint::externalLabelsOf(server);
+    for (const auto& [name, value] : server.prometheus->externalLabels)
+        out.externalLabels.set(name, expanded && expanded->contains(name) ? expanded->at(name) : value.value);
+    return out;
+}
+
+/// Adds the alerts that `sender` posts for a result of `rule`: one for each entry of `alertmanagers` that keeps it.
+void addSentAlerts(
+    const AlertSender& sender, const RuleText& rule, const model::Labels& series, std::set<model::Labels>& out)
+{
+    prometheus::TemplateData data;
+    data.labels = series;
+    data.externalLabels = sender.externalLabels;
+    data.value = 1;
+    data.release = sender.release;
+    model::Labels labels = series;
+    for (const auto& [name, text] : rule.labels)
+        labels.set(name, text.find("{{") == std::string::npos ? text : prometheus::expandOrError(name, text, data));
+    labels.set(model::alertNameLabel, rule.name);
+    for (const auto& [name, value] : sender.externalLabels)
+        if (!labels.has(name))
+            labels.set(name, value);
+    const deploy::PrometheusSetup& setup = *sender.server->prometheus;
+    if (!prometheus::relabel(labels, setup.alertRelabelling))
+        return;
+    if (setup.alertmanagers.empty()) // the export adds them
+        out.insert(labels);
+    for (const deploy::AlertmanagerTargets& entry : setup.alertmanagers)
+        if (model::Labels relabelled = labels; prometheus::relabel(relabelled, entry.alertRelabelling))
+            out.insert(std::move(relabelled));
+}
+
+void collectRouteMatchers(const deploy::DeployedRoute& route, std::vector<model::Matcher>& out)
+{
+    out.insert(out.end(), route.matchers.begin(), route.matchers.end());
+    for (const deploy::DeployedRoute& child : route.routes)
+        collectRouteMatchers(child, out);
+}
+
+void collectRouteExamples(
+    const deploy::DeployedRoute& route, std::vector<model::Matcher> matchers, std::set<model::Labels>& out)
+{
+    matchers.insert(matchers.end(), route.matchers.begin(), route.matchers.end());
+    out.insert(withExampleValues({}, matchers));
+    for (const deploy::DeployedRoute& child : route.routes)
+        collectRouteExamples(child, matchers, out);
+}
+
+model::Labels groupLabelsOn(const deploy::DeployedRoute& route, const model::Labels& alert)
+{
+    if (containsValue(route.groupBy, "..."))
+        return alert;
+    model::Labels out;
+    for (const std::string& name : route.groupBy)
+        out.set(name, alert.get(name));
+    return out;
+}
+
+} // namespace
+
+AlertingSetup::AlertingSetup(const deploy::Deployment& deployment, const std::string& heartbeatAlert,
+    const std::optional<ExportRelease>& prometheusRelease)
+{
+    std::set<std::string> routerTexts;
+    for (const deploy::DeployedServer& server : deployment.servers) {
+        const deploy::ServerFile* main = server.kind == deploy::ServerKind::Other ? nullptr : mainConfigFile(server);
+        if (main != nullptr && server.prometheus)
+            m_senders.push_back(makeAlertSender(server, prometheusRelease.value_or(assumedReleaseOf(server))));
+        else if (main != nullptr && server.alertmanager && routerTexts.insert(main->document.text).second)
+            addRouter(server);
+    }
+    for (const AlertSender& sender : m_senders)
+        addRules(sender);
+    for (const DeployedRule& rule : rulesNamed(heartbeatAlert))
+        for (const model::Labels& labels : deliver(rule, predictSeriesLabels(rule.text)).alerts) {
+            const auto heartbeat = std::make_shared<alertmanager::Alert>();
+            heartbeat->labels = labels;
+            for (Router& router : m_routers)
+                for (alertmanager::InhibitRule& inhibitRule : router.inhibitRules)
+                    inhibitRule.add(heartbeat);
+        }
+}
+
+void AlertingSetup::addRules(const AlertSender& sender)
+{
+    for (const deploy::ServerFile* file : filesReferencedBy(*sender.server, *mainConfigFile(*sender.server))) {
+        const bool isGenerated = file->document.text.starts_with(deploy::kubernetes::generatedRulesHeader);
+        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "groups")))
+            for (const yaml::Node& node : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
+                RuleText text{.isAlert = deploy::memberOf(&node, "alert") != nullptr,
+                    .name = memberText(&node, "alert") + memberText(&node, "record"),
+                    .expression = std::string(trimmed(memberText(&node, "expr"), " \n")),
+                    .labels = deploy::stringMapOf(deploy::memberOf(&node, "labels"))};
+                text.labels.merge(deploy::stringMapOf(deploy::memberOf(&group, "labels")));
+                // The user may have written a rule of their own into the generated file.
+                const bool isAdded = isGenerated && (isAddedAlert(text.name) || text.expression == "vector(1)");
+                auto& namesakes = m_rulesByName[text.name];
+                const auto [index, isNew] = m_indexByRule.try_emplace(text, namesakes.size());
+                if (isNew)
+                    namesakes.push_back({.text = std::move(text), .isAdded = isAdded});
+                namesakes[index->second].senders.push_back(&sender);
+            }
+    }
+}
+
+void AlertingSetup::addRouter(const deploy::DeployedServer& server)
+{
+    Router& router = m_routers.emplace_back(Router{.setup = &*server.alertmanager});
+    collectRouteMatchers(router.setup->route, m_routeMatchers);
+    const alertmanager::Traits& release = server.alertmanagerRelease();
+    auto config = alertmanager::loadConfig(mainConfigFile(server)->document.text, {}, release);
+    if (!config)
+        return;
+    for (const alertmanager::InhibitRuleConfig& rule : config->inhibitRules)
+        router.inhibitRules.emplace_back(rule, release);
+    router.config = std::move(*config);
+}
+
+const std::vector<DeployedRule>& AlertingSetup::rulesNamed(const std::string& name) const
+{
+    static const std::vector<DeployedRule> none;
+    const auto found = m_rulesByName.find(name);
+    return found == m_rulesByName.end() ? none : found->second;
+}
+
+std::string AlertingSetup::routingKeyOf(const model::Labels& alert) const
+{
+    std::string out;
+    for (const model::Matcher& matcher : m_routeMatchers)
+        out += matcher.matches(alert) ? '1' : '0';
+    return out;
+}
+
+std::vector<model::Labels> AlertingSetup::exampleLabelsOfRoutes() const
+{
+    std::set<model::Labels> out;
+    for (const Router& router : m_routers)
+        collectRouteExamples(router.setup->route, {}, out);
+    return {out.begin(), out.end()};
+}
+
+void AlertingSetup::route(const Router& router, AlertDelivery& delivery) const
+{
+    std::map<std::string, std::set<std::pair<const deploy::DeployedRoute*, model::Labels>>> groupsByReceiver;
+    for (const model::Labels& alert : delivery.alerts) {
+        const auto [routes, isNew] = router.routesByKey.try_emplace(routingKeyOf(alert));
+        if (isNew)
+            routes->second = router.setup->matchingRoutes({alert.begin(), alert.end()});
+        delivery.areRoutesKnown = delivery.areRoutesKnown && !routes->second.empty();
+        delivery.isInhibited = delivery.isInhibited || std::ranges::any_of(router.inhibitRules, [&](const auto& rule) {
+            return rule.inhibitedBy(alert, {}) != nullptr;
+        });
+        for (const deploy::DeployedRoute* matched : routes->second)
+            groupsByReceiver[matched->receiver.value].emplace(matched, groupLabelsOn(*matched, alert));
+    }
+    for (const auto& [name, groups] : groupsByReceiver) {
+        ReceiverDelivery& out = delivery.receivers[name];
+        out.notificationCount = std::max(out.notificationCount, groups.size());
+        for (const auto& group : groups) {
+            const Duration interval = std::max(group.first->repeatInterval, group.first->groupInterval);
+            out.repeatInterval = out.repeatInterval == Duration{} ? interval : std::min(out.repeatInterval, interval);
+        }
+        if (const deploy::DeployedReceiver* receiver = router.setup->receiver(name))
+            for (const deploy::DeployedIntegration& integration : receiver->integrations)
+                out.integrations.insert(integration.type);
+        if (const alertmanager::ReceiverConfig* receiver = router.config ? router.config->receiver(name) : nullptr)
+            out.sendsResolved =
+                std::ranges::any_of(receiver->integrations, &alertmanager::IntegrationConfig::sendResolved);
+    }
+}
+
+AlertDelivery AlertingSetup::deliver(const DeployedRule& rule, const model::Labels& series) const
+{
+    AlertDelivery out{.areRoutesKnown = !m_routers.empty()};
+    for (const AlertSender* sender : rule.senders)
+        addSentAlerts(*sender, rule.text, series, out.alerts);
+    for (const Router& router : m_routers)
+        route(router, out);
+    return out;
+}
+
+model::Labels predictSeriesLabels(const RuleText& rule)
+{
+    const drill::AlertCondition condition(rule.expression);
+    return condition.retainedLabels(condition.seriesOf({}, {}));
+}
+
+} // namespace halab::exports

@@ -1,0 +1,178 @@
+// Writes apply.sh, with which the owner of a Debian export installs it and applies each later change.
+
+#include "base/text.h"
+#include "export/targets/writers.h"
+
+namespace halab::exports {
+
+namespace {
+
+constexpr std::string_view applyScriptTemplate = R"sh(#!/bin/sh
+# ./apply.sh MACHINE: installs the files and secrets of that machine, and makes its servers use them. Run it there, as
+# root. It changes nothing unless the files pass their checks.
+set -eu
+umask 022
+cd "$(dirname "$0")"
+fail() { echo "$*" >&2 && exit 1; }
+
+machine=${1:-}
+case $machine in
+@MACHINES@
+*) fail "Name this machine, as in: ./apply.sh @FIRST@" ;;
+esac
+[ "$(id -u)" = 0 ] || fail "Run this as root."
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+new=$work/etc
+cp -R "$machine/etc" "$new"
+
+# address_of SERVICE: prints the address and port at which it listens.
+address_of() { sed -n 's/^ARGS=.*--web.listen-address=\([^ "]*\).*/\1/p' "$new/default/$1"; }
+
+# add_secrets FOLDER PROGRAM
+add_secrets() {
+  for file in "$1"/*; do
+    [ ! -f "$file" ] || install -D -m 600 "$file" "$new/prometheus/secrets/$2/${file##*/}"
+  done
+}
+
+# Debian 12's Alertmanager cannot read a URL from a file. So https://NAME.invalid/ stands for the secret file NAME.
+insert_secret_urls() {
+  for file in "$new"/prometheus/secrets/alertmanager/*; do
+    [ ! -f "$file" ] || NAME=${file##*/} URL=$(cat "$file") \
+      perl -pi -e 's|https://\Q$ENV{NAME}\E\.invalid/|$ENV{URL}|' "$new/prometheus/alertmanager.yml"
+  done
+}
+
+# with_new_paths FILE COMMAND...: runs COMMAND on a copy of FILE that refers to the new files, not to those in /etc.
+with_new_paths() {
+  copy=$new/prometheus/.checked.yml
+  sed "s|/etc/prometheus/|$new/prometheus/|g" "$1" >"$copy"
+  echo "Checking $machine/etc/prometheus/${1##*/}"
+  shift
+  "$@" "$copy" >"$work/output" 2>&1 ||
+    fail "$(sed "s|$new/|$machine/etc/|g; /^Checking .*checked.yml/d" "$work/output")
+Nothing was changed."
+  rm "$copy"
+}
+
+check() {
+  for service in $services; do
+    host=$(address_of "$service" | sed 's/:[0-9]*$//; s/[][]//g')
+    ! command -v ip >/dev/null || ip route get "$host" 2>/dev/null | grep -q '^local' ||
+      fail "The files of $machine are for the address $host, which this machine does not have. Nothing was changed."
+  done
+  grep -rhv --exclude-dir=secrets '^ *#' "$new" >"$work/settings"
+  if grep -E 'REPLACE[-]ME|https://[^/]*\.invalid/' "$work/settings" >/dev/null; then
+    fail "A secret is still to be filled in. README.md lists them. Nothing was changed."
+  fi
+  grep -oE '/etc/prometheus/secrets/[a-z]+/[[:alnum:]._-]+' "$work/settings" | while read -r file; do
+    [ -f "$new${file#/etc}" ] || [ -f "$file" ] || fail "${file#/etc/prometheus/} is missing. Nothing was changed."
+    [ -f "$new${file#/etc}" ] || install -D -m 600 "$file" "$new${file#/etc}" # it exists only on this machine
+  done
+  [ ! -f "$new/default/prometheus" ] || with_new_paths "$new/prometheus/prometheus.yml" promtool check config
+  [ ! -f "$new/default/prometheus-alertmanager" ] ||
+    with_new_paths "$new/prometheus/alertmanager.yml" amtool check-config
+  for file in "$new"/prometheus/*web.yml; do
+    [ ! -f "$file" ] || [ ! -f "$new/default/prometheus" ] || with_new_paths "$file" promtool check web-config
+  done
+}
+
+backup=/var/backups/halab/$(date +%Y%m%d-%H%M%S)
+back_up() {
+  case $1 in prometheus/secrets/*) return 0 ;; esac
+  [ ! -f "/etc/$1" ] || install -D -m 600 "/etc/$1" "$backup/etc/$1"
+}
+
+# Installs the new files, and removes those of the last run that this folder no longer has.
+install_files() {
+  list=/etc/prometheus/.installed-files
+  (cd "$new" && find . -type f | cut -c3-) >"$work/list"
+  (cd "$new" && find prometheus -type d) | while IFS= read -r folder; do install -d -m 755 "/etc/$folder"; done
+  while IFS= read -r file; do
+    cmp -s "$new/$file" "/etc/$file" || back_up "$file"
+    case $file in
+    prometheus/secrets/*) install -C -D -m 400 -o prometheus "$new/$file" "/etc/$file" ;;
+    prometheus/amtool.yml | systemd/*) install -C -D -m 644 "$new/$file" "/etc/$file" ;;
+    *) install -C -D -m 640 -g prometheus "$new/$file" "/etc/$file" ;;
+    esac
+  done <"$work/list"
+  [ ! -f $list ] || grep -vxFf "$work/list" $list | while IFS= read -r file; do
+    back_up "$file"
+    rm -f "/etc/$file"
+    echo "Removed /etc/$file"
+  done
+  cp "$work/list" $list
+  [ ! -d "$backup" ] || echo "The previous files are in $backup"
+}
+
+# loaded_at SERVICE: prints when it has last loaded its files. Prints nothing if its metrics need TLS or a password.
+loaded_at() {
+  case $1 in
+  prometheus) path=@PROMETHEUS-PATH@ ;;
+  *) path=@ALERTMANAGER-PATH@ ;;
+  esac
+  curl --silent --fail --globoff --noproxy '*' --max-time 5 "http://$(address_of "$1")$path" |
+    grep '^[a-z]*_config_last_reload_success_timestamp_seconds [1-9]' || true
+}
+
+# flags_of SERVICE: prints a checksum of the files that it reads only when it starts.
+flags_of() { cat "/etc/default/$1" "/etc/systemd/system/$1.service.d"/* 2>/dev/null | cksum; }
+
+# activate SERVICE: reloads it, or restarts it unless it runs with these flags. Waits until it has loaded the files.
+activate() {
+  before=$(loaded_at "$1") started=$(date +%s) action=reload patience=30
+  running=/etc/prometheus/.running-$1
+  if ! flags_of "$1" | cmp -s - "$running" || ! systemctl is-active --quiet "$1"; then
+    action=restart patience=600
+  fi
+  systemctl $action "$1"
+  while [ $(($(date +%s) - started)) -le $patience ]; do
+    sleep 1
+    systemctl is-active --quiet "$1" || break
+    now=$(loaded_at "$1")
+    if [ -n "$now" ]; then
+      [ "$now" != "$before" ] || continue
+    else
+      journalctl --unit "$1" --since "@$started" | grep -q 'Completed loading of configuration file' || continue
+    fi
+    flags_of "$1" >"$running"
+    echo "$1 runs with the new files, after a $action."
+    return
+  done
+  fail "$1 has not loaded the new files. Leave the other machines as they are, and read: journalctl --unit $1"
+}
+
+services=
+for service in prometheus-alertmanager prometheus; do
+  [ ! -f "$new/default/$service" ] || services="$services $service"
+done
+[ -z "$prometheus_secrets" ] || add_secrets "$prometheus_secrets" prometheus
+[ -z "$alertmanager_secrets" ] || { add_secrets "$alertmanager_secrets" alertmanager && insert_secret_urls; }
+check
+install_files
+systemctl daemon-reload
+for service in $services; do activate "$service"; done
+)sh";
+
+} // namespace
+
+std::string renderApplyScript(const ExportPlan& plan)
+{
+    std::string machines;
+    for (std::size_t i = 0; i < plan.machineCount(); ++i) {
+        machines += plan.machineNames[i] + ")";
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+            const PlannedServer* member = group->memberOnMachine(i);
+            machines += " " + programName(group->kind) +
+                "_secrets=" + (member != nullptr ? secretsFolderInExport(*group, member->name) : "''");
+        }
+        machines += " ;;\n";
+    }
+    return fillPlaceholders(applyScriptTemplate,
+        {{"MACHINES", machines}, {"FIRST", plan.machineNames.front()},
+            {"PROMETHEUS-PATH", quotedForShell(routePrefixOf(plan.prometheus) + "/metrics")},
+            {"ALERTMANAGER-PATH", quotedForShell(routePrefixOf(plan.alertmanager) + "/metrics")}});
+}
+
+} // namespace halab::exports
