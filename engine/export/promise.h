@@ -32,6 +32,7 @@ struct TrialPlan {
     /// The receivers whose address is dead or still to be filled in, each with a sentence that says so. The trial
     /// has stand-ins for them.
     std::map<std::string, std::string> unreachableReceivers = {};
+    std::set<std::string> unfilledAddresses = {}; ///< Addresses of the input that the user still has to replace.
 };
 
 /// The result of testing one expected behaviour of an exported deployment (an ExportPromise).

@@ -271,6 +271,9 @@ Result<ExportResult> exportDeployment(
     out.missingValues = findMissingValues(*plan, out.files);
     out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
     out.trialPlan.unreachableReceivers = findUnreachableReceivers(*plan, out.missingValues);
+    for (const MissingValue& value : out.missingValues)
+        if (value.kind == MissingValue::Kind::DeadAddress)
+            out.trialPlan.unfilledAddresses.insert(value.text);
     out.unusedOptions = findUnusedOptions(source, *plan);
     for (const GivenSecret& secret : plan->givenSecrets)
         out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});

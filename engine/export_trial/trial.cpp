@@ -217,6 +217,7 @@ exports::PromiseOutcome Trial::testScraping()
     while (m_stage.now() < m_startTime + m_cluster.settlingTime && shouldContinue())
         m_stage.advanceTime(trialTimeStep);
     std::set<std::string> down = m_cluster.unreachableTargets, unscraped;
+    std::erase_if(down, [&](const std::string& target) { return m_plan.unfilledAddresses.contains(target); });
     for (const auto& [server, node] : m_cluster.nodeNameByServer)
         unscraped.insert(node);
     const auto servers = unscraped;

@@ -3,6 +3,7 @@
 
 #include "convert/cluster.h"
 #include "deploy/production_pair.h"
+#include "export/documents/summary.h"
 #include "export_trial/export_trial.h"
 #include "support/registry.h"
 
@@ -232,5 +233,4 @@ private Q_SLOTS:
 };
 
 HALAB_TEST(ExportRunbookTest, "export_runbook")
-#include "export/documents/summary.h"
 #include "export_runbook_test.moc"

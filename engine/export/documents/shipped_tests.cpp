@@ -46,7 +46,7 @@ constexpr std::string_view extractionTemplate =
     R"sh(# The tools cannot read @FILES@, so they get the rules and routes in a temporary folder.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-cp -R tests "$work"
+[ ! -d tests ] || cp -R tests "$work"
 mkdir "$work/rules"
 @RULES@
 @ROUTES@

@@ -61,7 +61,10 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
     for (const MissingValue& value : exported.missingValues)
         addNoteOnce(names,
             value.name.find(secretPlaceholder) == std::string::npos ? value.name : std::string(secretPlaceholder));
-    const bool hasStandIns = !exported.outcomes.empty() && !exported.trialPlan.unreachableReceivers.empty();
+    const TrialPlan& plan = exported.trialPlan;
+    const bool hasStandIns = (!plan.unreachableReceivers.empty() || !plan.unfilledAddresses.empty()) &&
+        std::ranges::any_of(exported.outcomes,
+            [](const PromiseOutcome& outcome) { return outcome.verdict != PromiseOutcome::Verdict::NotTried; });
     if (names.size() > namesMax) {
         names.resize(namesMax);
         names.emplace_back("…");

@@ -68,8 +68,10 @@ struct SettingsComparison {
             if (old.value == now.value)
                 compare(pathOf(old), old, now);
             else if (now.value != secretPlaceholder) // the README asks for the secrets separately
-                parts.push_back(
-                    describe(old) + (valueOf(now).empty() ? " has changed" : " is now " + markdownCode(valueOf(now))));
+                parts.push_back(describe(old) +
+                    (valueOf(now).empty() || path.starts_with("platform settings")
+                            ? " has changed"
+                            : " is now " + markdownCode(valueOf(now))));
         }
         for (const auto& [name, child] : remaining)
             if (isDescribedByChildren(path, *child))

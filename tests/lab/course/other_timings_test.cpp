@@ -1,5 +1,6 @@
 // Tests that every lab passes with its own solutions in each timing that every_lab_test.cpp leaves out.
 
+#include "lab/loading/theory.h"
 #include "lab/solved_labs.h"
 #include "support/registry.h"
 
@@ -38,5 +39,4 @@ private Q_SLOTS:
 };
 
 HALAB_TEST(OtherTimingsTest, "other_timings")
-#include "lab/loading/theory.h"
 #include "other_timings_test.moc"
