@@ -16095,10 +16095,6 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
         <translation>Version von %1</translation>
     </message>
     <message>
-        <source>default</source>
-        <translation>Standard</translation>
-    </message>
-    <message>
         <source>Enter a release, or newest. By default, the export keeps the release in your files.</source>
         <translation>Gib eine Version oder newest ein. Ohne Angabe behält der Export die Version aus deinen Dateien.</translation>
     </message>
@@ -16109,6 +16105,10 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
     <message>
         <source>Keeps the settings and receivers that Debian 12 lacks, such as Teams.</source>
         <translation>Behält die Einstellungen und Empfänger, die Debian 12 fehlen, etwa Teams.</translation>
+    </message>
+    <message>
+        <source>default release</source>
+        <translation>Standardversion</translation>
     </message>
 </context>
 <context>

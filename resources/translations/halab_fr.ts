@@ -16095,10 +16095,6 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
         <translation>Version de %1</translation>
     </message>
     <message>
-        <source>default</source>
-        <translation>par défaut</translation>
-    </message>
-    <message>
         <source>Enter a release, or newest. By default, the export keeps the release in your files.</source>
         <translation>Saisissez une version, ou newest. Par défaut, l&apos;export garde la version de vos fichiers.</translation>
     </message>
@@ -16109,6 +16105,10 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
     <message>
         <source>Keeps the settings and receivers that Debian 12 lacks, such as Teams.</source>
         <translation>Garde les réglages et les destinataires qui manquent à Debian 12, comme Teams.</translation>
+    </message>
+    <message>
+        <source>default release</source>
+        <translation>version par défaut</translation>
     </message>
 </context>
 <context>

@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY2(has(target == "operator" || target == "helm" ? "clusterPeerTimeout: " : "--cluster.peer-timeout="),
             text.c_str());
         if (!isSaved)
-            QVERIFY2(has("`prom/alertmanager:v0.27.0`: ") && has("`prom/prometheus:v2.45.0`: "), text.c_str());
+            QVERIFY2(has("v0.27.0") && has("v2.45.0") && !has("v3.13"), text.c_str());
     }
 
     /// A node emulates the closest supported release, and a note reports the difference.

@@ -1,6 +1,7 @@
 // Runs the scripts that an export ships, and compares its verdicts with the routes that the real amtool takes.
 // HALAB_SEED and HALAB_CASES choose the generated rules and routes.
 
+#include "base/i18n.h"
 #include "deploy/production_pair.h"
 #include "oracle/processes.h"
 #include "support/registry.h"

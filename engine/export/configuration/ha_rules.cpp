@@ -219,9 +219,11 @@ std::vector<RuleScenario::Series> seriesOfCause(
     const AddedAlertCause& cause, const HaRuleOptions& options, bool isFaulty)
 {
     const std::size_t count = std::max<std::size_t>(options.alertmanagerCount, 1);
+    const auto& servers =
+        (cause.kind == deploy::ServerKind::Prometheus ? options.prometheus : options.alertmanager).labels;
     std::vector<RuleScenario::Series> out;
-    for (const model::Labels& server :
-        (cause.kind == deploy::ServerKind::Prometheus ? options.prometheus : options.alertmanager).labels)
+    out.reserve(servers.size());
+    for (const model::Labels& server : servers)
         out.push_back({std::string(cause.metric), server,
             fillPlaceholders(isFaulty && out.empty() ? cause.faultyValues : cause.healthyValues,
                 {{"N", std::to_string(count)}, {"FEWER", std::to_string(count - 1)}})});

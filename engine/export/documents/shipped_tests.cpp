@@ -2,6 +2,7 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
+#include "deploy/sources/source.h"
 #include "export/targets/writers.h"
 
 #include <algorithm>

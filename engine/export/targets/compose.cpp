@@ -138,7 +138,7 @@ std::string renderComposeService(const ExportPlan& plan, const ServerGroup& grou
 ContainerCommands composeCommands()
 {
     return {.exec = "docker compose exec -T \"@NAME@\"",
-        .logsSince = "docker compose logs --since \"@TIME@\" \"@NAME@\"",
+        .logsSince = R"(docker compose logs --since "@TIME@" "@NAME@")",
         .serversOnThisMachine = [](const ServerGroup& group) { return "'" + joinMemberNames(group) + "'"; }};
 }
 

@@ -138,7 +138,7 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
     reportDifferingExternalUrls(plan, out);
     addContainerSteps(plan, out,
         {.exec = "docker exec \"" + prefix + "@NAME@\"",
-            .logsSince = "docker logs --since \"@TIME@\" \"" + prefix + "@NAME@\"",
+            .logsSince = R"(docker logs --since "@TIME@" ")" + prefix + "@NAME@\"",
             .serversOnThisMachine = composeCommands().serversOnThisMachine});
     out.runbook.installation.push_back({"./start.sh", "Start the servers."});
     addVerificationSteps(plan, out,

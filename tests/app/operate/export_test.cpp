@@ -91,8 +91,8 @@ private Q_SLOTS:
         page->save(target); // deferred until the export has been verified
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
         QVERIFY(summaryOf(*page).contains(QStringLiteral("8 of 8")));
-        QCOMPARE(
-            student.find<QLabel>(QStringLiteral("exportChecked"))->text(), "Next: install it as README.md describes.");
+        QCOMPARE(student.find<QLabel>(QStringLiteral("exportChecked"))->text(),
+            "Next: install it as README.md describes. REPORT.md says what has changed.");
         QVERIFY(readFileBytes(target + QStringLiteral("/REPORT.md")).contains("Holds after"));
         const auto* openButton = student.find(QStringLiteral("exportOpen"));
         QVERIFY(openButton && openButton->hasFocus());

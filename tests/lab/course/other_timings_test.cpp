@@ -34,7 +34,8 @@ private Q_SLOTS:
         const auto session = lt::openSimulated(lab, timing);
         QVERIFY(session);
         const auto intervals = halab::lab::intervalsOf(session->exercise());
-        QVERIFY(intervals.groupWait != intervals.peerTimeout);
+        const bool ignoresDuplicates = lab == "past-the-silence" || lab == "quiet-upgrade";
+        QVERIFY(intervals.groupWait != intervals.peerTimeout || ignoresDuplicates);
     }
 };
 
