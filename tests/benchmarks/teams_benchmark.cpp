@@ -1,5 +1,6 @@
 // Measures how the CPU time of `check` and `export` grows with the number of teams that share one operator-managed
-// pair. Each team has a Service, a ServiceMonitor, a PrometheusRule and an AlertmanagerConfig.
+// pair. Each team has a Service, a ServiceMonitor, a PrometheusRule and an AlertmanagerConfig. The last line is for one
+// team with many rules.
 //
 //     benchmark_teams
 
@@ -51,10 +52,30 @@ std::map<std::string, std::string> makeFiles(int teamCount)
     return out;
 }
 
-/// Returns the shortest of three times that `command` needs to read and process the files, in milliseconds.
-double measure(int teamCount, const std::function<void(const deploy::DeploymentInput&)>& command)
+/// Returns the files of one team with five rules for each of `metricCount` metrics.
+std::map<std::string, std::string> makeRuleFiles(int metricCount)
 {
-    const auto files = makeFiles(teamCount);
+    auto out = makeFiles(1);
+    for (int i = 0; i < metricCount; ++i) {
+        const std::string name = "metric" + std::to_string(i);
+        std::string& text = out[name + ".yaml"] =
+            "apiVersion: monitoring.coreos.com/v1\nkind: PrometheusRule\nmetadata: {name: NAME, namespace: team0}\n"
+            "spec:\n  groups:\n  - name: NAME\n    rules:\n"
+            "    - {record: 'job:NAME:rate', expr: 'sum by (job) (rate(NAME_total[5m]))'}\n"
+            "    - {alert: NAMEHigh, expr: 'job:NAME:rate > 10', for: 5m}\n"
+            "    - {alert: NAMEGone, expr: 'absent(NAME_total)'}\n"
+            "    - {alert: NAMEFails, expr: 'NAME_errors / NAME_total > 0.1', labels: {severity: page}}\n"
+            "    - {alert: NAMEFull, expr: 'predict_linear(NAME_free[1h], 3600) < 0'}\n";
+        replaceAll(text, "NAME", name);
+    }
+    return out;
+}
+
+using Command = std::function<void(const deploy::DeploymentInput&)>;
+
+/// Returns the shortest of three times that `command` needs to read and process the files, in milliseconds.
+double measure(const std::map<std::string, std::string>& files, const Command& command)
+{
     double best = std::numeric_limits<double>::max();
     for (int i = 0; i < 3; ++i) {
         const std::clock_t start = std::clock();
@@ -64,10 +85,10 @@ double measure(int teamCount, const std::function<void(const deploy::DeploymentI
     return best;
 }
 
-void report(const char* name, const std::function<void(const deploy::DeploymentInput&)>& command)
+void report(const char* name, std::map<std::string, std::string> (*makeInput)(int), const Command& command)
 {
-    const double few = measure(40, command), many = measure(400, command);
-    std::printf("%-7s 40 teams %6.0f ms, 400 teams %6.0f ms, ratio %.1f\n", name, few, many, many / few);
+    const double few = measure(makeInput(40), command), many = measure(makeInput(400), command);
+    std::printf("%-14s small %6.0f ms, ten times as large %6.0f ms, ratio %.1f\n", name, few, many, many / few);
 }
 
 } // namespace
@@ -75,10 +96,13 @@ void report(const char* name, const std::function<void(const deploy::DeploymentI
 int main()
 {
     bool hasFailed = false;
-    report("check", [&](const auto& input) { hasFailed = lint::checkDeployment(input).empty() || hasFailed; });
-    report("export", [&](const auto& input) {
+    const auto check = [&](const auto& input) { hasFailed = lint::checkDeployment(input).empty() || hasFailed; };
+    const auto write = [&](const auto& input) {
         hasFailed =
             !exports::exportDeployment(input.deployment, *exports::findExportTarget("operator"), {}) || hasFailed;
-    });
+    };
+    report("check, teams", makeFiles, check);
+    report("export, teams", makeFiles, write);
+    report("export, rules", makeRuleFiles, write);
     return hasFailed ? 1 : 0;
 }
