@@ -45,6 +45,9 @@ cp $conf/rules/cranes.yml saved.yml
 echo '  - alert: [' >>$conf/rules/cranes.yml
 is_refused cranes.yml
 cmp saved.yml /etc/prometheus/rules/cranes.yml
+echo 'scrape_confgs: []' >>$conf/prometheus.yml
+is_refused "parsing YAML file $conf/prometheus.yml"
+sed -i '$d' $conf/prometheus.yml
 
 rm $conf/rules/cranes.yml
 printf %s https://pager.example/Rotated7Lm9Xw4 >secrets/alertmanager/notification-url

@@ -50,11 +50,11 @@ tls_config: {ca_file: @PROMETHEUS-SECRETS@tls.crt}
 )md";
 
 constexpr std::string_view debianTlsSteps =
-    R"md(In `etc/default/prometheus`, add `--web.config.file=/etc/prometheus/prometheus-web.yml` to `ARGS`. In `etc/default/prometheus-alertmanager`, add `--web.config.file=/etc/prometheus/alertmanager-web.yml`.
+    R"md(In each machine's subfolder, open `etc/default/prometheus`, and add `--web.config.file=/etc/prometheus/prometheus-web.yml` to `ARGS`. In `etc/default/prometheus-alertmanager`, add `--web.config.file=/etc/prometheus/alertmanager-web.yml`.
 
 Create `secrets/alertmanager/http-client.yml` with the line `tls_config: {ca_file: /etc/prometheus/secrets/alertmanager/tls.crt}`. In `amtool.yml`, change `http:` to `https:`, and add the line `http.config.file: /etc/prometheus/secrets/alertmanager/http-client.yml`.
 
-Apply the change to one machine after the other, without a long pause. In between, each Prometheus reaches only the Alertmanager of its own machine. Alerts still arrive, but your rules may report the other servers as down. From now on, query Prometheus like this:
+Apply the change to one machine after the other, without a long pause. In between, each Prometheus reaches only the Alertmanager of its own machine. Alerts still arrive, but your rules may report the other servers as down. From now on, run `amtool` without `--alertmanager.url`, and query Prometheus like this:
 
 ```sh
 curl --globoff --cacert secrets/tls.crt '@URL@/api/v1/query?query=up'
@@ -110,10 +110,11 @@ constexpr std::string_view machineRecipe =
     R"md(The other machines keep alerting meanwhile, and report the missing servers. The new Alertmanager gets the silences from the others. The new Prometheus starts without the old samples.
 
 1. Switch the old machine off.
-2. If the new one has another address, replace the old address in all files: `grep -rlw OLD * | xargs sed -i 's/OLD\b/NEW/g'`. With TLS, then repeat the first commands of *Switch on TLS*, so that the certificate has the new address.
-3. Copy this folder to the new machine, and follow *Install* in README.md for the name of the old one. Give it the releases that the other machines have.
+2. If the new one has another address, replace the old address in all files: `grep -rlw OLD * | xargs sed -i 's/OLD\b/NEW/g'`. With TLS, then repeat the commands of *Switch on TLS* that create the certificate.
+3. Copy this folder to the new machine, and follow *Install* in README.md for the name of the old one.
 4. If the address has changed, @OTHERS@
 5. Show the cluster as under *Verify* in README.md. You see all addresses again.
+6. If its releases are older than those of the other machines, follow *Upgrade* on it. `--version` shows them.
 )md";
 
 constexpr std::string_view nodeRecipe =
@@ -171,9 +172,9 @@ PlatformRecipes folderRecipesOf(const ExportPlan& plan)
 PlatformRecipes debianRecipesOf(const ExportPlan& plan)
 {
     PlatformRecipes out = folderRecipesOf(plan);
-    out.apply = "copy the folder to each machine, and run `./apply.sh MACHINE` there, on one machine after the other. "
-                "Each machine has its own copy of the configuration in this folder, so make the same change in each. "
-                "The script replaces what you have edited in `/etc`.";
+    out.apply = "copy the folder with `secrets/` to each machine, and run `./apply.sh MACHINE` there, on one machine "
+                "after the other. Each machine's subfolder has its own copy of the configuration, so make the same "
+                "change in each. The script replaces what you have edited in `/etc`.";
     out.tls += fillPlaceholders(
         debianTlsSteps, {{"URL", "https://" + plan.machineHost(0) + ":9090" + routePrefixOf(plan.prometheus)}});
     out.upgrade = debianUpgradeRecipe;
@@ -197,7 +198,8 @@ PlatformRecipes containerRecipesOf(const ExportPlan& plan, bool usesCompose)
             : "In " + file + ", give each " + lint::kindName(group.kind, 1) + " the volume " +
                 markdownCode((usesCompose ? "./" : "$PWD/") + secretsMount(group, group.members.front().name)) + ". ";
     };
-    out.apply = hasMachines ? "copy the folder to each machine, and run `./reload.sh` there." : "run `./reload.sh`.";
+    out.apply = hasMachines ? "copy the folder with `secrets/` to each machine, and run `./reload.sh` there."
+                            : "run `./reload.sh`.";
     if (const std::string mount = describeMount(plan.alertmanager); !mount.empty())
         out.mountSecret = mount + "Then " + recreate + ".";
     out.tls += describeMount(plan.prometheus) + describeMount(plan.alertmanager) + "In " + file +

@@ -11,7 +11,7 @@ constexpr std::string_view recipesIntroduction = R"md(# Recipes
 
 Make each change in this folder, and then **apply** it: @APPLY@
 
-`./test.sh` checks a change before any server sees it. [README.md](README.md) says what it needs.
+Indent each snippet like the lines beside it. `./test.sh` checks a change before any server sees it. [README.md](README.md) says what it needs.
 )md";
 
 constexpr std::string_view addTargetRecipe = R"md(
@@ -90,7 +90,7 @@ constexpr std::string_view rotationRecipe = R"md(
 1. Create the new secret at the service, and keep the old one valid.
 2. Write it into its file: `printf %s 'NEW' >secrets/PROGRAM/NAME`. If you wrote the old one into a configuration file, change it there.
 3. Apply the change.
-4. Send a test alert as under *Verify* in README.md, with labels that lead to that receiver. When it has arrived, revoke the old secret.
+4. Send a test alert as under *Add a receiver*, with labels that lead to your receiver. Give it a new name, because a repeated alert does not notify again. When it has arrived, revoke the old secret.
 )md";
 
 } // namespace

@@ -48,10 +48,11 @@ insert_secret_urls() {
 with_new_paths() {
   copy=$new/prometheus/.checked.yml
   sed "s|/etc/prometheus/|$new/prometheus/|g" "$1" >"$copy"
-  echo "Checking $machine/etc/prometheus/${1##*/}"
+  name=${1##*/}
+  echo "Checking $machine/etc/prometheus/$name"
   shift
   "$@" "$copy" >"$work/output" 2>&1 ||
-    fail "$(sed "s|$new/|$machine/etc/|g; /^Checking .*checked.yml/d" "$work/output")
+    fail "$(sed "s|$new/|$machine/etc/|g; /^Checking .*checked.yml/d; s|[.]checked[.]yml|$name|" "$work/output")
 Nothing was changed."
   rm "$copy"
 }
