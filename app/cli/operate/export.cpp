@@ -115,13 +115,11 @@ struct ReleaseFlags {
     {
         flags.string("prometheus-release", prometheus,
             "The release of Prometheus, such as 3.5.0, or newest. Empty: that of the input, if it can run the pair. "
-            "Not "
-            "for the target debian.");
+            "Not for the target debian.");
         flags.string("alertmanager-release", alertmanager, "Likewise for Alertmanager, such as 0.28.1.");
         flags.string("debian-release", debian,
             "With the target debian: 12 for files that suit Debian 12 and 13, or 13 for Debian 13 alone. Empty: 12, "
-            "unless "
-            "the input or the replaced export needs 13.");
+            "unless the input or the replaced export needs 13.");
     }
 
     Status applyTo(exports::ExportOptions& options) const
