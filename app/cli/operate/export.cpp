@@ -172,8 +172,8 @@ void printExportSummary(const exports::ExportResult& exported, const SavedExport
         terminal::line("These files were not tried.");
 }
 
-/// Tests the exported files in a simulation, and returns `exported` with the results added. On a terminal, prints a
-/// progress line for each guarantee that is tested.
+/// Tests the exported files in a simulation, and returns `exported` with the results added. On a terminal, a status
+/// line names the guarantee that is being tested.
 exports::ExportResult runTrialWithProgress(exports::ExportResult exported)
 {
     std::size_t lastReported = 0;
@@ -181,8 +181,8 @@ exports::ExportResult runTrialWithProgress(exports::ExportResult exported)
     return export_trial::runExportTrial(
         std::move(exported), [&](exports::ExportPromise promise, std::size_t done, std::size_t total) {
             if (isTerminal && std::exchange(lastReported, done + 1) != done + 1)
-                terminal::errorPage("Trying " + std::to_string(done + 1) + " of " + std::to_string(total) + ": " +
-                    exports::describePromise(promise) + "\n");
+                terminal::statusOnStderr("Trying " + std::to_string(done + 1) + " of " + std::to_string(total) + ": " +
+                    exports::describePromise(promise));
             return true;
         });
 }
