@@ -34,7 +34,7 @@ private Q_SLOTS:
         const auto session = lt::openSimulated(lab, timing);
         QVERIFY(session);
         const auto intervals = halab::lab::intervalsOf(session->exercise());
-        const bool ignoresDuplicates = lab == "past-the-silence" || lab == "quiet-upgrade";
+        const bool ignoresDuplicates = lab.endsWith("past-the-silence") || lab.endsWith("quiet-upgrade");
         QVERIFY(intervals.groupWait != intervals.peerTimeout || ignoresDuplicates);
     }
 };
