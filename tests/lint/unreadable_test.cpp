@@ -1,6 +1,7 @@
 // Tests linting a partly unreadable deployment. Hides each file in turn, and then a random sample of values. Hidden
 // input must never add a lint error. If the findings change, a gap (deploy::Gap) must be reported.
 
+#include "base/text.h"
 #include "deploy/composed_pair.h"
 #include "deploy/paths.h"
 #include "host/world.h"
@@ -93,6 +94,13 @@ private Q_SLOTS:
                 name.ends_with(".yml") || name.ends_with(".yaml") || after.findings != before.findings;
             QVERIFY2(isReportedAsGap || !mustBeReported, failureMessage(name + " is not named", files).c_str());
         }
+    }
+
+    static void objectOfUnknownKindMayBeAnAlertmanager()
+    {
+        auto files = loadFiles(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/deploy/examples/current");
+        replaceAll(files.texts.at("operator/alertmanager.yaml"), "\nkind: Alertmanager\n", "\nkind: '{{ kind }}'\n");
+        QVERIFY(!summarizeLint(files).errors.contains("alerts-not-accepted"));
     }
 
     void unreadableValueIsGapNotError_data() { addDeploymentRows(); }

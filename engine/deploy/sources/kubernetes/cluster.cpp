@@ -162,7 +162,7 @@ std::vector<ManifestCluster> readClusters(DeploymentInput& input)
         }
         for (const SourceDocument& document : documentsOf(input, name)) {
             for (Manifest& manifest : manifestsOf(document)) {
-                loose.isComplete = loose.isComplete && !isTemplate(manifest.name);
+                loose.isComplete = loose.isComplete && !isTemplate(manifest.name) && !isTemplate(manifest.kind);
                 loose.objects.push_back(std::move(manifest));
             }
             if (document.root != nullptr || !looksLikeManifest(document.text))
