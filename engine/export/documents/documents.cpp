@@ -55,8 +55,7 @@ std::string missingValuesSection(const ExportResult& exported)
                "printf %s 'VALUE' > FOLDER/FILE`. `.gitignore` keeps `secrets/` out of git.\n";
     if (hasPlaceholders)
         out += "\nDo not commit a file after you have written a secret into it, such as a URL with a token. Keep other "
-               "users of the "
-               "machine out of this folder, too: `chmod 700 .`\n";
+               "users of the machine out of this folder, too: `chmod 700 .`\n";
     return markdownSection("Fill in", {}, out);
 }
 
@@ -139,20 +138,16 @@ std::string renderReadme(const ExportResult& exported)
     out += markdownSection("Verify",
         "Take one step at a time, and wait for its result. Repeat a command that only shows something. The times are "
         "from a simulation. Yours can be longer by a scrape, an evaluation and a `group_interval`, which is 5 minutes "
-        "by "
-        "default.",
+        "by default.",
         formatSteps(exported, runbook.verification) + markdownParagraph(runbook.heartbeat));
     out += markdownSection("Reload", {},
         formatSteps(exported, runbook.reload) +
             "\n[RECIPES.md](RECIPES.md) has the usual changes: a new target or receiver, a silence, a new secret, TLS, "
-            "an "
-            "upgrade and a new machine.\n");
+            "an upgrade and a new machine.\n");
     out += markdownSection("Test",
         "This script checks the files, and runs the unit tests in `tests/`. They cover the rules with which the "
-        "servers "
-        "watch each other, and who gets which alert. It needs only `promtool` and `amtool` of the releases named at "
-        "the "
-        "end, so it also suits your CI.",
+        "servers watch each other, and who gets which alert. It needs only `promtool` and `amtool` of the releases "
+        "named at the end, so it also suits your CI.",
         "```sh\n./test.sh\n```\n");
     out += markdownSection("Remove",
         runbook.heartbeat.empty() ? "" : "First pause the service that gets the heartbeat, or it warns you.",
@@ -199,8 +194,7 @@ std::string renderReport(const ExportResult& exported)
         markdownSection("Alerts that wait for a value", {}, markdownList(listAlerts(verdicts, AlertFate::Waiting))) +
         markdownSection("Kept alerts",
             "HA Lab made up samples that make each rule fire, and gave them to the input and to the export, each with "
-            "its "
-            "own release. Then it followed the alert through their labels, relabelling and routes.",
+            "its own release. Then it followed the alert through their labels, relabelling and routes.",
             markdownList(listAlerts(verdicts, AlertFate::Kept))) +
         markdownSection("What was left out", {}, markdownList(exported.omissionNotes)) +
         markdownSection("What was changed",

@@ -91,8 +91,7 @@ Apply the change. The pods restart one at a time. While old and new ones differ,
 constexpr std::string_view gossipTlsNote =
     "\nThis protects the web ports. The same file can [add passwords](https://prometheus.io/docs/prometheus/latest/"
     "configuration/https/). [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) also encrypts "
-    "the "
-    "traffic between the Alertmanagers.\n";
+    "the traffic between the Alertmanagers.\n";
 
 constexpr std::string_view debianUpgradeRecipe =
     R"md(Upgrade one machine at a time. Its package restarts each server, and the other machine keeps alerting. Keep your own configuration files if `apt` asks.

@@ -57,8 +57,7 @@ std::string describeMachines(const ExportTarget& target, const ExportPlan& plan)
     if (plan.platform.hasTestReceiver && plan.machineCount() > 1)
         out += std::string(out.empty() ? "" : "\n") +
             "Here all servers run on one machine, so they fail together. This is fine for a test. For production, "
-            "export "
-            "again with `--target=compose-two-machines`, `debian` or `kubernetes`.\n";
+            "export again with `--target=compose-two-machines`, `debian` or `kubernetes`.\n";
     else if (!target.needsMachineAddresses && !out.empty())
         out += "\nThis target does not tie a server to one of these machines.\n";
     return out;
@@ -69,22 +68,18 @@ std::string describeReleases(const ExportPlan& plan)
 {
     if (plan.prometheus.release.source == ExportRelease::Source::Debian13)
         return "These files are for the packages of Debian 13: Prometheus 2.53 and Alertmanager 0.28. HA Lab's own "
-               "tests "
-               "let these programs check files and flags like these.\n";
+               "tests let these programs check files and flags like these.\n";
     if (plan.platform.isForDebian)
         return "These files are for the packages of Debian 12 and 13: Prometheus 2.42 or 2.53, and Alertmanager 0.25 "
-               "or "
-               "0.28. Use the same release on all machines. HA Lab's own tests run pairs like this one with the "
-               "programs "
-               "of Debian 12. Those of Debian 13 only check their files and flags.\n";
+               "or 0.28. Use the same release on all machines. HA Lab's own tests run pairs like this one with the "
+               "programs of Debian 12. Those of Debian 13 only check their files and flags.\n";
     std::vector<std::string> releases;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         if (!group->empty())
             releases.push_back(lint::kindName(group->kind, 1) + " " + group->release.imageTag());
     return "These files are for " + lint::joinWithAnd(releases) +
         ". HA Lab has not run these images. Its own tests let Prometheus 2.53 and 3.5 and Alertmanager 0.28 and 0.33 "
-        "check "
-        "files and flags like these. They run none of the recipes for this target." +
+        "check files and flags like these. They run none of the recipes for this target." +
         (plan.platform.hasOperator
                 ? " They also apply such files with prometheus-operator 0.87.1, without running the pods."
                 : "") +
@@ -108,8 +103,7 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
         (!plan.alertmanager.empty() && !plan.alertmanager.web.hasTls))
         runbook.advice.insert(0,
             "By default, both programs work without passwords and without encryption. [RECIPES.md](RECIPES.md) says "
-            "how "
-            "to switch on TLS.\n" +
+            "how to switch on TLS.\n" +
                 std::string(runbook.advice.empty() ? "" : "\n"));
 }
 

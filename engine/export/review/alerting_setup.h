@@ -56,7 +56,7 @@ struct AlertDelivery {
     bool isInhibited = false; ///< The heartbeat inhibits the alert, and so does at all times.
 };
 
-/// Must not outlive the deployment, which has passed through withoutOperator().
+/// Follows alerts through a deployment, which must outlive this object. Pass the result of withoutOperator().
 class AlertingSetup {
 public:
     /// If `prometheusRelease` is std::nullopt, each server has the release that its files name or suggest.

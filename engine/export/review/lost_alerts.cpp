@@ -213,7 +213,8 @@ private:
         }
     }
 
-    /// An outside service waits for the heartbeat, so a longer interval is a loss. A lab's interval may grow.
+    /// A slower heartbeat may be lost, because an outside service waits for it. A lab's may take up to
+    /// heartbeatTimeout.
     void compareHeartbeats(const AlertDelivery& before, const AlertDelivery& after, AlertVerdict& out) const
     {
         for (const auto& [name, now] : after.receivers)

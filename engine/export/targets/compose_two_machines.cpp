@@ -227,8 +227,7 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     runbook.installation.push_back({"echo net.ipv" + std::string(hasIpv6 ? "6" : "4") +
             ".ip_nonlocal_bind=1 | sudo tee /etc/sysctl.d/60-monitoring.conf && sudo sysctl --system",
         "Let Docker publish the ports before the machine has its address. Otherwise the containers can stay down after "
-        "a "
-        "boot.",
+        "a boot.",
         {}, all});
     for (const std::string& machine : all)
         runbook.installation.push_back({"cp " + machine + ".env .env && docker compose up --detach",

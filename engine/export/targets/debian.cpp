@@ -50,7 +50,7 @@ RestartSec=5s
 
 std::string renderHostsFile(const ExportPlan& plan)
 {
-    std::string out = "# The names of the servers. They use the addresses, so you need not add this to /etc/hosts.\n";
+    std::string out = "# The servers reach each other by address, so you need not add these names to /etc/hosts.\n";
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i) {
         out += plan.machineAddresses[i];
         for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
@@ -142,16 +142,13 @@ void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook
         "Install the packages.");
     add(runbook.installation, "./apply.sh " + machine,
         "Install the files and secrets, and start the servers. The script checks the files first, and keeps a backup "
-        "of "
-        "those that it replaces. Its last lines say that each server runs with the new files.",
+        "of those that it replaces. Its last lines say that each server runs with the new files.",
         "Install the files and secrets, and start the servers.");
     add(runbook.reload, "./apply.sh " + machine,
         "Make each change in this folder, for all machines, and copy it to them. The script checks the files with "
         "`promtool check config` and `amtool check-config`, and changes nothing after an error. Then it installs them "
-        "and "
-        "the secrets, and removes the files that you have deleted. It reloads each server, or restarts it if a flag "
-        "has "
-        "changed, and confirms that it runs with the new files.",
+        "and the secrets, and removes the files that you have deleted. It reloads each server, or restarts it if a "
+        "flag has changed, and confirms that it runs with the new files.",
         "When that has worked, do the same here.");
     add(runbook.removal, "systemctl disable --now " + packages,
         "Stop the servers for good. The packages, the data and the changes in /etc stay.", "Do the same here.");

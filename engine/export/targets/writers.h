@@ -97,7 +97,7 @@ std::string joinMemberNames(const ServerGroup& group);
 
 /// The secret file with the TLS settings and credentials for amtool or promtool.
 inline constexpr std::string_view toolClientFileName = "http-client.yml";
-/// Takes the place of that file if needsCurl() is true.
+/// The secret file with the same settings for curl, which replaces a promtool that cannot read them.
 inline constexpr std::string_view curlOptionsFileName = "curl-options";
 /// Returns true if the group's promtool cannot use TLS settings or credentials, although the servers need them.
 bool needsCurl(const ServerGroup& group);
