@@ -149,11 +149,13 @@ Result<convert::ClusterFiles> readAsCluster(const std::vector<std::string>& path
     const auto absolute = [](const std::string& path) {
         return QFileInfo(QString::fromStdString(path)).absoluteFilePath().toStdString();
     };
-    if (!options.rendersWithTools && std::ranges::find(paths, "-") == paths.end()) // an export can read these again
-        cluster->files[convert::importedFromFileName] = joined(paths, "\n", absolute) + "\n" +
-            (options.deploymentName.empty()
-                    ? ""
-                    : std::string(convert::importedDeploymentPrefix) + absolute(selected->name) + "\n");
+    if (options.rendersWithTools || std::ranges::find(paths, "-") != paths.end()) // these cannot be read again
+        return cluster;
+    cluster->files[convert::importedChecksumsFileName] = convert::formatImportedChecksums(input->files);
+    cluster->files[convert::importedFromFileName] = joined(paths, "\n", absolute) + "\n" +
+        (options.deploymentName.empty()
+                ? ""
+                : std::string(convert::importedDeploymentPrefix) + absolute(selected->name) + "\n");
     return cluster;
 }
 

@@ -22,6 +22,8 @@ bool isEarlierOutput(OutputKind kind, std::string_view prefix)
             contains("default-src 'none'; img-src data:; style-src 'unsafe-inline'");
     case OutputKind::Svg:
         return prefix.starts_with("<svg xmlns=") && contains("font-family=\"Inter, ");
+    case OutputKind::Patch:
+        return prefix.starts_with("--- a/") || prefix.starts_with("--- \"a/");
     case OutputKind::Png:
         return prefix.starts_with("\x89PNG");
     case OutputKind::Link:

@@ -77,15 +77,15 @@ std::string formatTimingsYaml(int members)
         return std::to_string(std::max(secondsMin, (lastPosition + 1) * peerTimeoutSeconds)) + "s";
     };
     const std::string path = "      /etc/alertmanager/alertmanager.yml: ";
-    const std::string workshop =
-        lastPosition < 4 ? " {}\n" : "\n    files:\n" + path + "{route.group_interval: " + interval(60, 15) + "}\n";
-    return "timings: # the first one is the default\n  workshop:" + workshop +
+    return "timings: # the first one is the default\n  workshop:\n    files:\n" + path +
+        "{route.group_wait: 10s, route.group_interval: " + (lastPosition < 4 ? "1m" : interval(60, 15)) +
+        ", route.repeat_interval: 5m}\n" +
         R"(  classroom: # the same, with less waiting
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 2s, global.scrape_timeout: 1s, global.evaluation_interval: 2s}
       /etc/prometheus/rules.yml: {groups.0.rules.0.for: 4s}
 )" + path +
-        "{route.group_wait: 2s, route.group_interval: " + interval(6, 3) + R"(}
+        "{route.group_wait: 2s, route.group_interval: " + interval(6, 3) + R"(, route.repeat_interval: 5m}
     args:
       alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 3s}
 )";
@@ -100,21 +100,23 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
     addWorkshopNodes(nodes, NodeKind::Alertmanager, counts.alertmanagers);
     addWorkshopNodes(nodes, NodeKind::Prometheus, counts.prometheus);
     setFullPeerLists(nodes);
+    std::ranges::for_each(nodes, lab::useRealIntervals);
     const std::string receiver = nodes.front().name;
     lab::renameNode(nodes, receiver, receiver); // alertmanager.yml now calls it by its node's name
     std::ranges::stable_sort(
         nodes, {}, [](const NodeSpec& node) { return std::ranges::find(nodeKindOrder, node.kind); });
     const lab::ClusterMetadata head{.title = lab::workshopTitle,
         .timingsYaml = formatTimingsYaml(counts.alertmanagers),
-        .site = spreadOverMachines(nodes, counts)};
+        .site = spreadOverMachines(nodes, counts),
+        .hasRealIntervals = true};
     return {.files = lab::generateLabFiles(head, nodes), .notes = {}};
 }
 
 ClusterFiles buildEmptyCluster()
 {
-    // The preset marks the intervals of the nodes to come as the workshop's, which an export replaces.
     return {
-        .files = lab::generateLabFiles({.title = lab::workshopTitle, .timingsYaml = "timings:\n  workshop: {}\n"}, {}),
+        .files = lab::generateLabFiles(
+            {.title = lab::workshopTitle, .timingsYaml = "timings:\n  workshop: {}\n", .hasRealIntervals = true}, {}),
         .notes = {}};
 }
 

@@ -4,6 +4,7 @@
 #include "base/display_escape.h"
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/lab_text.h"
 #include "convert/operated_nodes.h"
@@ -104,8 +105,12 @@ Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes,
     simplifyAliases();
     for (const UnreachableAddress& unreachable : m_unreachable) {
         keepUnreachable(unreachable);
-        if (unreachable.purpose == AddressPurpose::Scrape)
-            out.unreachableTargets.insert(unreachable.address.value);
+        if (unreachable.purpose != AddressPurpose::Scrape)
+            continue;
+        out.unreachableTargets.insert(unreachable.address.value);
+        for (NodeSpec* scraper : nodesOf(*unreachable.from))
+            if (!containsValue(scraper->unreachable, unreachable.address.value))
+                scraper->unreachable.push_back(unreachable.address.value);
     }
     static constexpr std::array order{
         NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};

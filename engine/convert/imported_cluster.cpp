@@ -1,12 +1,15 @@
 #include "convert/imported_cluster.h"
 
+#include "base/hash.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "convert/cluster_nodes.h"
-#include "convert/running_lab.h"
+#include "convert/design_deployment.h"
 #include "convert/selection.h"
 #include "export/plan.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace halab::convert {
@@ -101,12 +104,11 @@ Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, c
     return out;
 }
 
-Result<deploy::Deployment> restoreImportedSettings(
-    const Disk& disk, const std::string& folder, const deploy::Deployment& cluster)
+Result<std::optional<deploy::DeploymentInput>> readImportedFiles(const Disk& disk, const std::string& folder)
 {
     const std::string listPath = folder + "/" + importedFromFileName;
     if (!disk.exists(listPath))
-        return cluster;
+        return std::nullopt;
     const auto list = disk.read(listPath);
     HALAB_TRY(list);
     auto paths = deploy::splitLines(*list);
@@ -116,12 +118,20 @@ Result<deploy::Deployment> restoreImportedSettings(
         paths.pop_back();
     }
     auto files = deploy::collectFiles(disk, paths);
-    if (files) {
-        deploy::addReferencedFiles(disk, std::nullopt, *files);
-        files->options = options;
-    }
-    const auto source =
-        files ? selectDeployment(deploy::readDeployment(std::move(*files))) : tl::unexpected(files.error());
+    HALAB_TRY(files);
+    deploy::addReferencedFiles(disk, std::nullopt, *files);
+    files->options = options;
+    return deploy::readDeployment(std::move(*files));
+}
+
+Result<deploy::Deployment> restoreImportedSettings(
+    const Disk& disk, const std::string& folder, const deploy::Deployment& cluster)
+{
+    const std::string listPath = folder + "/" + importedFromFileName;
+    const auto input = readImportedFiles(disk, folder);
+    if (input && !*input)
+        return cluster;
+    const auto source = input ? selectDeployment(**input) : tl::unexpected(input.error());
     if (!source)
         return fail(ErrorKind::NotFound,
             "the export needs the files from which this cluster was opened: " + source.error().toString() +
@@ -130,13 +140,26 @@ Result<deploy::Deployment> restoreImportedSettings(
     return applyClusterEdits(source->deployment, cluster);
 }
 
-std::map<std::string, std::string> labFilesToSave(const Disk& disk, const std::string& folder,
-    const std::string& timing, const std::map<std::string, std::string>& files)
+std::string formatImportedChecksums(const std::map<std::string, std::string>& texts)
 {
-    auto out = separateTiming(disk, folder, timing, files);
-    if (const auto list = disk.read(folder + "/" + importedFromFileName))
-        out[importedFromFileName] = *list;
-    return out;
+    std::set<std::string> lines;
+    for (const auto& [path, text] : texts)
+        lines.insert(std::to_string(fnv1a(text)) + "\n");
+    return joined(lines, "");
+}
+
+bool isImportedText(const std::string& checksums, const std::string& text)
+{
+    return containsValue(splitAt(checksums, '\n'), std::to_string(fnv1a(text)));
+}
+
+std::map<std::string, std::string> labFilesToSave(
+    const Disk& disk, const std::string& folder, std::map<std::string, std::string> files)
+{
+    for (const char* name : {importedFromFileName, importedChecksumsFileName})
+        if (const auto text = disk.read(folder + "/" + name))
+            files[name] = *text;
+    return files;
 }
 
 } // namespace halab::convert

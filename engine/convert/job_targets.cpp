@@ -1,6 +1,7 @@
 #include "convert/job_targets.h"
 
 #include "base/url.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "deploy/paths.h"
 #include "deploy/yaml_values.h"
 #include "export/plan.h"
@@ -26,19 +27,6 @@ const yaml::Node* findScrapeConfigNode(
             if (const auto* name = deploy::memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
                 return &config;
     return nullptr;
-}
-
-/// Returns the fixed address that the job's relabelling writes to __address__, or std::nullopt. Such a job queries an
-/// exporter about its targets.
-std::optional<std::string> relabelledExporterAddress(const yaml::Node* job)
-{
-    for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(job, "relabel_configs"))) {
-        const auto* label = deploy::memberOf(&rule, "target_label");
-        const auto* address = deploy::memberOf(&rule, "replacement");
-        if (label && address && label->scalar == "__address__" && address->scalar.find('$') == std::string::npos)
-            return address->scalar;
-    }
-    return std::nullopt;
 }
 
 void appendFileTargets(const deploy::ServerFile& file, std::vector<deploy::SourceValue>& out)
@@ -80,7 +68,7 @@ std::vector<deploy::SourceValue> targetsOfJob(const deploy::DeployedServer& serv
     if (node == nullptr)
         return out;
     appendFileSdTargets(server, *main, node, out);
-    if (const auto exporter = relabelledExporterAddress(node); exporter && !out.empty())
+    if (const auto exporter = lab::relabelledExporterAddress(*node); exporter && !out.empty())
         out = {{.value = *exporter, .location = job.location}};
     return out;
 }

@@ -14,21 +14,17 @@ Result<deploy::Deployment> readLabFolder(const Disk& disk, const std::string& fo
     const auto exercise = lab::loadExercise(disk, folder);
     auto out = deploy::makeLabDeployment(*nodes, folder, exercise ? exercise->site : lab::Site{});
     if (exercise)
-        setLabProperties(out, *exercise);
+        setLabProperties(out, lab::designOriginOf(*exercise), exercise->title);
     return out;
 }
 
-void setLabProperties(deploy::Deployment& deployment, const lab::Exercise& exercise)
+void setLabProperties(deploy::Deployment& deployment, lab::DesignOrigin origin, const std::string& title)
 {
-    deployment.isLab = hasLabTimings(exercise);
-    if (deployment.isLab && exercise.isCluster() && exercise.title != lab::workshopTitle)
-        deployment.clusterName = lab::labIdFromTitle(exercise.title);
-}
-
-bool hasLabTimings(const lab::Exercise& exercise)
-{
-    return !exercise.isCluster() || exercise.title == lab::workshopTitle ||
-        containsValue(exercise.timings, "workshop") || containsValue(exercise.timings, "classroom");
+    using enum lab::DesignOrigin;
+    deployment.isLab = origin != Deployment;
+    deployment.hasRealIntervals = origin == Drawing;
+    if ((origin == Workshop || origin == Drawing) && title != lab::workshopTitle)
+        deployment.clusterName = lab::labIdFromTitle(title);
 }
 
 } // namespace halab::convert

@@ -2,6 +2,7 @@
 
 // Reads a lab folder as the deployment that it describes.
 
+#include "cluster/design/document.h"
 #include "deploy/sources/lab.h"
 #include "host/disk.h"
 
@@ -11,10 +12,7 @@ namespace halab::convert {
 /// column.
 Result<deploy::Deployment> readLabFolder(const Disk& disk, const std::string& folder);
 
-/// Returns true if the intervals were chosen for teaching, as in an exercise or the workshop. Returns false for a
-/// cluster made from a user's own files, whose intervals are the user's choice.
-bool hasLabTimings(const lab::Exercise& exercise);
-/// Sets Deployment::isLab and Deployment::clusterName.
-void setLabProperties(deploy::Deployment& deployment, const lab::Exercise& exercise);
+/// Sets Deployment::isLab, Deployment::hasRealIntervals and Deployment::clusterName.
+void setLabProperties(deploy::Deployment& deployment, lab::DesignOrigin origin, const std::string& title);
 
 } // namespace halab::convert

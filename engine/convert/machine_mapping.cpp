@@ -1,6 +1,7 @@
 #include "convert/machine_mapping.h"
 
 #include "base/i18n.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "convert/server_node.h"
 #include "deploy/paths.h"
 #include "lint/server_facts.h"
@@ -77,7 +78,7 @@ MachineMapping::MachineMapping(const deploy::Deployment& deployment, std::set<st
             keys.insert(machineKey(server));
     }
     const auto nameFor = [&](const std::string& preferred) {
-        return *takenNames.insert(claimNodeName(preferred, used)).first;
+        return *takenNames.insert(lab::claimNodeName(preferred, used)).first;
     };
     std::map<std::string, std::string> zones;
     for (const deploy::DeployedServer& server : deployment.servers) {

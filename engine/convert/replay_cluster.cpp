@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/text.h"
 #include "cluster/design/lab_text.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/cluster.h"
@@ -28,7 +29,7 @@ ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec)
 {
     std::set<std::string> taken;
     auto receiver = lab::workshopNode(lab::NodeKind::Receiver, {});
-    receiver.name = claimNodeName(spec.receiver, taken);
+    receiver.name = lab::claimNodeName(spec.receiver, taken);
     setFlag(receiver, "answer.delay", {formatGoDuration(spec.receiverDelay)});
     std::vector<lab::NodeSpec> nodes;
     std::vector<std::string> peers;
@@ -38,7 +39,7 @@ ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec)
     const auto text = formatReplayConfig(spec, receiver);
     for (std::size_t i = 0; i < count; ++i) {
         auto& node = nodes.emplace_back(lab::workshopNode(lab::NodeKind::Alertmanager, {receiver}));
-        node.name = claimNodeName("alertmanager-" + std::to_string(i + 1), taken);
+        node.name = lab::claimNodeName("alertmanager-" + std::to_string(i + 1), taken);
         node.publish = {{node.webPort, static_cast<std::uint16_t>(node.webPort + i)}};
         for (auto& [path, file] : node.files)
             file = node.originalFiles[path] = text;

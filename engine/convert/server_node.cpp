@@ -5,6 +5,9 @@
 #include "base/letters.h"
 #include "base/regex.h"
 #include "base/release_flag.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/design/secret_stand_ins.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
@@ -331,29 +334,13 @@ std::string expandUrlVariables(std::string text, ClusterNotes& notes)
 
 } // namespace
 
-std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken, std::size_t lengthMax)
+std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node)
 {
-    const auto isAllowed = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
-            c == '.';
-    };
-    std::string stem;
-    static constexpr std::size_t suffixLength = 20; // Pod names differ in their last characters.
-    std::string shorter(preferred);
-    if (shorter.size() > lengthMax)
-        shorter.replace(lengthMax - suffixLength - 1, shorter.size() - lengthMax + 1, " ");
-    for (const char c : shorter)
-        if (isAllowed(c) || (!stem.empty() && stem.back() != '-'))
-            stem += isAllowed(c) ? c : '-';
-    stem.erase(0, stem.find_first_not_of("-_."));
-    while (stem.ends_with('-') || stem.ends_with('.'))
-        stem.pop_back();
-    if (stem.empty() || IpAddress::parse(stem) || lab::isRole(stem) || stem == "student" || stem == "localhost")
-        stem = "node" + (stem.empty() ? stem : "-" + stem);
-    std::string name = stem;
-    for (int n = 2; !taken.insert(name).second; ++n)
-        name = stem + "-" + std::to_string(n);
-    return name;
+    const auto config = lab::loadMainConfig(node);
+    auto standIns = config ? lab::listSecretStandIns(*config, lab::mainConfigPathOf(node)) : lab::SecretStandIns();
+    for (const auto& [path, text] : standIns.files)
+        addNodeFile(node, path, text, "conf/stand-ins/" + std::string(fileNameOf(path)));
+    return std::move(standIns.services);
 }
 
 bool isLabManagedFlag(std::string_view name)
@@ -397,7 +384,7 @@ Result<lab::NodeSpec> makeServerNode(
     const deploy::DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes)
 {
     NodeSpec node;
-    node.name = claimNodeName(server.name, taken);
+    node.name = lab::claimNodeName(server.name, taken);
     node.kind = toNodeKind(server.kind);
     node.webPort = lab::kindOf(node.kind).webPort;
     copySupportedFlags(server, node, notes);

@@ -14,11 +14,6 @@
 
 namespace halab::convert {
 
-/// Returns a valid, unused node name derived from `preferred`, and adds it to `taken`. "monitoring/prometheus:0"
-/// becomes "monitoring-prometheus-0". A name longer than `lengthMax` loses its middle; the default leaves space for a
-/// numeric suffix in a DNS label.
-std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken, std::size_t lengthMax = 60);
-
 /// Returns true if the lab controls this flag itself: the configuration path, the addresses and TLS.
 bool isLabManagedFlag(std::string_view name);
 

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/server_node.h"
 #include "deploy/paths.h"
@@ -21,15 +22,6 @@ using lab::NodeKind, lab::NodeSpec;
 
 constexpr std::size_t receiverNodesMax = 8, targetNodesMax = 5;
 
-NodeSpec makeStandInNode(NodeKind kind, std::string_view name, std::set<std::string>& taken)
-{
-    NodeSpec node;
-    node.kind = kind;
-    node.webPort = lab::kindOf(kind).webPort;
-    node.name = claimNodeName(name, taken);
-    return node;
-}
-
 /// Returns `host` if it is a simple name such as "webhook". Returns `fallback` for "localhost", addresses and dotted
 /// names.
 std::string simpleHostNameOr(const std::string& host, const std::string& fallback)
@@ -38,8 +30,6 @@ std::string simpleHostNameOr(const std::string& host, const std::string& fallbac
         host.find('.') == std::string::npos && host.find(':') == std::string::npos && host != "localhost";
     return isSimpleName ? host : fallback;
 }
-
-bool isMail(const lab::NotificationEndpoint& service) { return service.integration == "email"; }
 
 /// Returns the distinct hosts of `services`, in order of first appearance.
 std::vector<std::string> distinctServiceHosts(const std::vector<lab::NotificationEndpoint>& services)
@@ -65,30 +55,7 @@ std::string standInTitle(
         : joinAbbreviated({receivers.begin(), receivers.end()}) + " (" + node + ")";
 }
 
-std::string formatTargetCount(std::size_t count)
-{
-    return I18n::tr("%n target|%n targets", nullptr, static_cast<int>(count));
-}
-
 } // namespace
-
-std::string formatNodeAlias(const lab::NodeSpec& node, const Endpoint& endpoint, std::uint16_t nodePort)
-{
-    std::string host = kernel::HostAliasTable::isLocalhost(endpoint.host) ? "localhost" : endpoint.host;
-    if (endpoint.port == 0)
-        return host;
-    if (host.find(':') != std::string::npos)
-        host = "[" + host + "]";
-    const bool isNativePort = endpoint.port == node.webPort || endpoint.port == lab::kindOf(node.kind).secondaryPort;
-    const std::string name = host + ":" + std::to_string(endpoint.port);
-    return nodePort == (isNativePort ? endpoint.port : node.webPort) ? name : name + ":" + std::to_string(nodePort);
-}
-
-void addNodeAlias(lab::NodeSpec& node, const std::string& name)
-{
-    if (std::ranges::find(node.names, name) == node.names.end())
-        node.names.push_back(name);
-}
 
 std::vector<lab::NodeSpec> makeReceiverStandIns(
     const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes)
@@ -106,9 +73,9 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(
             const bool isShared = hostIndex == dedicatedCount;
             const auto baseName = isShared         ? std::string("other-services")
                 : service.integration == "webhook" ? simpleHostNameOr(host, genericName)
-                : isMail(service)                  ? std::string("mail")
+                : service.isMail()                 ? std::string("mail")
                                                    : service.integration;
-            out.push_back(makeStandInNode(NodeKind::Receiver, baseName, taken));
+            out.push_back(lab::makeStandInNode(NodeKind::Receiver, baseName, taken));
             out.back().hasGenericName = baseName == genericName;
             out.back().plays = isShared ? std::to_string(hosts.size() - dedicatedCount) + " other services" : host;
             const std::vector<std::string> sharedHosts(
@@ -120,11 +87,8 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(
                         isShared ? joined(sharedHosts) : host}),
                 ClusterNote::Kind::AcceptingStandIn, out.back().name);
         }
-        NodeSpec* const node = &out[std::min(hostIndex, dedicatedCount)];
-        const auto nodePort = isMail(service) ? lab::kindOf(NodeKind::Receiver).secondaryPort : node->webPort;
-        if (host != node->name || service.endpoint.port != nodePort)
-            addNodeAlias(*node, formatNodeAlias(*node, service.endpoint, nodePort));
-        skipsTls = skipsTls || service.endpoint.port == 443 || isMail(service);
+        lab::addServiceAlias(out[std::min(hostIndex, dedicatedCount)], service);
+        skipsTls = skipsTls || service.endpoint.port == 443 || service.isMail();
     }
     if (skipsTls)
         notes.emplace_back(I18n::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
@@ -142,23 +106,26 @@ std::vector<lab::NodeSpec> makeTargetStandIns(
             const std::string baseName = isShared ? "other-targets"
                 : endpoints.size() == 1           ? simpleHostNameOr(endpoints.front().host, job)
                                                   : job;
-            out.push_back(makeStandInNode(NodeKind::Target, baseName, taken));
-            out.back().plays = endpoints.size() == 1
-                ? endpoints.front().toString()
-                : formatText(I18n::tr("%1 of the job %2"), {formatTargetCount(endpoints.size()), job});
+            out.push_back(lab::makeStandInNode(NodeKind::Target, baseName, taken));
+            out.back().plays = lab::describeJobTargets(job, endpoints);
         }
         NodeSpec& node = out.back();
-        for (const Endpoint& endpoint : endpoints)
-            if (endpoint.host != node.name || endpoint.port != node.webPort)
-                addNodeAlias(node, formatNodeAlias(node, endpoint, node.webPort));
+        lab::addTargetAliases(node, endpoints);
         sharedTargetCount += isShared ? endpoints.size() : 0;
         if (isShared)
-            node.plays = formatText(I18n::tr("%1 of other jobs"), {formatTargetCount(sharedTargetCount)});
+            node.plays = formatText(I18n::tr("%1 of other jobs"), {lab::formatTargetCount(sharedTargetCount)});
     }
     for (const NodeSpec& node : out)
-        notes.emplace_back(formatText(
-            I18n::tr("%1 stands in for %2. It answers scrapes, without the real metrics."), {node.name, node.plays}));
+        notes.emplace_back(describeStandIn(node));
     return out;
+}
+
+std::string describeStandIn(const lab::NodeSpec& node)
+{
+    return formatText(node.kind == NodeKind::Target
+            ? I18n::tr("%1 stands in for %2. It answers scrapes, without the real metrics.")
+            : I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this machine."),
+        {node.name, node.plays});
 }
 
 void addStandInTemplates(const deploy::DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes)

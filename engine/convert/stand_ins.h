@@ -14,12 +14,6 @@
 
 namespace halab::convert {
 
-/// Formats the shortest entry of NodeSpec::names that routes `endpoint` to the node's `nodePort`, such as
-/// "192.0.2.11:9095:9093".
-std::string formatNodeAlias(const lab::NodeSpec& node, const Endpoint& endpoint, std::uint16_t nodePort);
-/// Adds `name` to NodeSpec::names unless it is already there.
-void addNodeAlias(lab::NodeSpec& node, const std::string& name);
-
 /// Creates a receiver node for each host in `services`. If there are too many hosts, the remaining ones share one node.
 std::vector<lab::NodeSpec> makeReceiverStandIns(
     const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes);
@@ -27,6 +21,9 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(
 /// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
 std::vector<lab::NodeSpec> makeTargetStandIns(
     const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes);
+
+/// Returns a sentence that says what a stand-in does.
+std::string describeStandIn(const lab::NodeSpec& node);
 
 /// Defines the templates that the receivers of `server` use and that may be in files which were not read.
 void addStandInTemplates(const deploy::DeployedServer& server, lab::NodeSpec& node, ClusterNotes& notes);

@@ -3,6 +3,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "convert/job_targets.h"
@@ -79,7 +80,7 @@ void DeploymentTranslator::routeToNode(
             // It is reachable on localhost, so the machine inferred from its address is unreliable.
             node.machine.clear();
     }
-    addNodeAlias(node, formatNodeAlias(node, endpoint, nodePort));
+    lab::addNodeAlias(node, lab::formatNodeAlias(node, endpoint, nodePort));
 }
 
 void DeploymentTranslator::addAddressGuess(
@@ -150,13 +151,13 @@ bool DeploymentTranslator::addBalancer(const deploy::DeployedServer& from, const
         return false;
     NodeSpec balancer;
     balancer.kind = NodeKind::Balancer;
-    balancer.name = claimNodeName("balancer", m_takenNames);
+    balancer.name = lab::claimNodeName("balancer", m_takenNames);
     balancer.webPort = lab::kindOf(balancer.kind).webPort;
     balancer.plays = endpointOf(address.value).host;
     for (const deploy::DeployedServer* server : reach.servers)
         for (const NodeSpec* node : nodesOf(*server))
             balancer.arguments.push_back("--target=" + node->name + ":" + std::to_string(node->webPort));
-    addNodeAlias(balancer, formatNodeAlias(balancer, endpointOf(address.value), balancer.webPort));
+    lab::addNodeAlias(balancer, lab::formatNodeAlias(balancer, endpointOf(address.value), balancer.webPort));
     m_notes.emplace_back(
         formatText(I18n::tr("%1 stands in for the load balancer at %2."), {balancer.name, address.value}));
     m_nodes.push_back(std::move(balancer));

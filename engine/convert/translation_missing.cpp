@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/server_node.h"
@@ -53,7 +54,7 @@ void DeploymentTranslator::addMissingNodes()
     addStandIns();
     const auto addNode = [&](NodeKind kind) -> NodeSpec& {
         auto node = lab::workshopNode(kind, m_nodes);
-        node.name = claimNodeName(node.name, m_takenNames);
+        node.name = lab::claimNodeName(node.name, m_takenNames);
         node.isInvented = true;
         return m_nodes.emplace_back(std::move(node));
     };
@@ -65,7 +66,7 @@ void DeploymentTranslator::addMissingNodes()
     std::vector<std::string> peers;
     for (const std::string& address : m_missingAlertmanagers) {
         NodeSpec& node = addNode(NodeKind::Alertmanager);
-        addNodeAlias(node, formatNodeAlias(node, endpointOf(address), node.webPort));
+        lab::addNodeAlias(node, lab::formatNodeAlias(node, endpointOf(address), node.webPort));
         peers.push_back(node.name + ":" + std::to_string(gossipPort));
         m_guesses.emplace_back(
             formatText(I18n::tr("The Alertmanager at “%1” was not read. %2 takes its place here, with HA Lab's "

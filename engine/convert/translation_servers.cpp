@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/release.h"
 #include "convert/server_node.h"
 #include "convert/stand_ins.h"
@@ -98,13 +99,13 @@ void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, co
             const std::string defaultName = (isAlertmanager ? "alertmanager-" : "prometheus-") + std::to_string(i + 1);
             if (i == 0)
                 m_takenNames.erase(node.name);
-            instance.name =
-                claimNodeName(hasName ? endpoint.host.substr(0, endpoint.host.find('.')) : defaultName, m_takenNames);
+            instance.name = lab::claimNodeName(
+                hasName ? endpoint.host.substr(0, endpoint.host.find('.')) : defaultName, m_takenNames);
         }
         if (i < addresses.size()) {
             m_servedAddresses.insert(addresses[i]);
             if (endpoint.host != instance.name || endpoint.port != instance.webPort)
-                addNodeAlias(instance, formatNodeAlias(instance, endpoint, instance.webPort));
+                lab::addNodeAlias(instance, lab::formatNodeAlias(instance, endpoint, instance.webPort));
         }
         peers.push_back(instance.name + ":" + std::to_string(gossipPort));
         m_nodeIndices[&server].push_back(m_nodes.size());

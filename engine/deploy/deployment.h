@@ -98,6 +98,7 @@ struct ServerPlacement {
     bool isZoneAssumed = false;
     /// True if nothing prevents this server from running on the same machine as another server of its kind.
     bool mayShareMachine = false;
+    std::string address = {}; ///< The IP address that a design gives the machine. May be empty.
 };
 
 /// How long a server may take to become ready before a Kubernetes probe restarts it.
@@ -285,6 +286,7 @@ struct IgnoredSetting {
 
 struct Deployment {
     bool isLab = false; ///< read from a lab, whose intervals are shortened for teaching
+    bool hasRealIntervals = false; ///< True for a lab whose intervals and releases are meant for real servers.
     /// The name that the user gave to a cluster built in HA Lab, as a label value. Empty if there is none.
     std::string clusterName;
     std::vector<DeployedServer> servers;

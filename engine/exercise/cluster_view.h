@@ -83,6 +83,7 @@ struct NodeView {
 
     /// Replaces `name` on the node's card if it is not empty. Set by picture::planDiagram().
     std::string cardTitle = {};
+    std::string routeText = {}; ///< LinkView::routeText of the links to a receiver. Set by picture::planDiagram().
 
     const std::string& shownName() const { return cardTitle.empty() ? name : cardTitle; }
     bool operator==(const NodeView&) const = default;
@@ -144,6 +145,9 @@ struct LinkView {
     /// For a remote write or alert link: the external labels that the sender adds.
     std::map<std::string, std::string> externalLabels = {};
     std::string receivers = {}; ///< For a notification link: the names of its receivers in alertmanager.yml.
+    /// For a notification link in a user's cluster: which alerts it carries, such as "severity=page". Empty if the
+    /// Alertmanager has only one route. Recordings do not store it.
+    std::string routeText = {};
     /// The port at which `from` is configured to reach `to`, if `to` does not serve HTTP there. Otherwise 0.
     std::uint16_t wrongPort = 0;
     /// Says why the link leads nowhere although the network works, such as "wrong port 9095". Empty for a working link.

@@ -2,7 +2,9 @@
 
 // An edit of a user's own cluster: its nodes, links, machines and zones.
 
+#include <map>
 #include <string>
+#include <vector>
 
 namespace halab::lab {
 
@@ -22,6 +24,9 @@ struct DesignEdit {
     /// Adds a node of the kind with the keyword `name`, on the machine `to` if that is not empty. It is linked like the
     /// last node of its kind. A receiver, and the first node of a kind, have no links.
     static constexpr char addNode[] = "add-node";
+    /// Like `addNode`, but also links a receiver and the first node of a kind.
+    static constexpr char addLinkedNode[] = "add-linked-node";
+    static constexpr char restore[] = "restore"; ///< Brings back the removed node `name`.
     static constexpr char replicate[] = "replicate"; ///< Adds a node with the settings and links of the node `name`.
     /// Exchanges the places in the picture of the nodes `name` and `to`, or of their machines if these differ.
     static constexpr char swap[] = "swap";
@@ -29,7 +34,10 @@ struct DesignEdit {
     static constexpr char spread[] = "spread";
     static constexpr char link[] = "link"; ///< Configures a link from the node `name` to the node `to`.
     static constexpr char unlink[] = "unlink";
-    static constexpr char undo[] = "undo"; ///< Reverts the latest edit.
+    /// Writes `values` to the form of the part `name`, or adds a part if `name` is empty. See forms/design_form.h.
+    static constexpr char configure[] = "configure";
+    static constexpr char removePart[] = "remove-part"; ///< Removes the job, receiver or rule `name`.
+    static constexpr char undo[] = "undo"; ///< Reverts the latest edit, typed change or fault.
     static constexpr char redo[] = "redo";
 
     std::string verb; ///< One of the constants above.
@@ -37,6 +45,10 @@ struct DesignEdit {
     std::string layer = {}; ///< For `link` and `unlink`: the keyword of the link's LinkLayer.
     /// For a link to a receiver: the alerts that it gets, such as `severity="page"`. Empty means all.
     std::string matchers = {};
+    std::string part = {}; ///< For `configure` and `removePart`: the keyword of the PartKind.
+    std::map<std::string, std::string> values = {}; ///< For `configure`: the fields to change, by their keys.
+    std::string onlyNode = {}; ///< If not empty, only this replica's files change.
+    std::vector<std::string> others = {}; ///< More names, to each of which the edit applies as it does to `name`.
 
     bool operator==(const DesignEdit&) const = default;
 };

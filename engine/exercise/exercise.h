@@ -48,6 +48,10 @@ struct NodeSpec {
     bool mayShareMachine = false; ///< its place is not known: it may run on one machine with another such node
     bool isInvented = false; ///< HA Lab added it to a deployment that has no such node
     Duration replay{}; ///< of a Prometheus: so long it is not ready when it starts with data
+    std::vector<std::string> originalArguments = {}; ///< `arguments` without those of the timing. Set by the loader.
+    /// Addresses that the node scrapes but cannot reach in the real deployment. They get no stand-in.
+    std::vector<std::string> unreachable = {};
+    bool isDerived = false; ///< True for a stand-in that withStandIns() added. It is not part of the design.
 };
 
 /// Nodes with the same text are localhost to each other.
@@ -56,6 +60,7 @@ std::string localhostOf(const NodeSpec& node);
 struct MachineSpec {
     std::string name;
     std::string zone = {}; ///< empty = not said
+    std::string address = {}; ///< The IP address of the real machine, for exports. May be empty.
 
     bool operator==(const MachineSpec&) const = default;
 };
@@ -236,6 +241,7 @@ struct Exercise {
     std::vector<Variable> variables;
     std::vector<NodeSpec> nodes;
     Site site; ///< the loader has completed it
+    bool hasRealIntervals = false; ///< True if an export must keep the intervals and releases of the nodes.
     std::vector<Action> setup; ///< done before the first step; the student finds out
     std::vector<Check> ready, invariants;
     std::vector<Narration> narration;

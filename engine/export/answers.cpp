@@ -3,6 +3,7 @@
 #include "base/regex.h"
 #include "base/url.h"
 #include "base/yaml.h"
+#include "cluster/nodes/names.h"
 #include "export/target.h"
 #include "host/address.h"
 
@@ -34,7 +35,7 @@ Status validateNamespace(const std::string& name) { return validateDnsLabel(name
 
 Status validateMachineAddress(const std::string& address)
 {
-    if (IpAddress::parse(address) && address.find_first_not_of("0123456789abcdefABCDEF.:") == std::string::npos)
+    if (lab::isPlainIpAddress(address))
         return {};
     return fail(ErrorKind::InvalidInput, "enter an IP address, such as 192.0.2.11 or 2001:db8::11");
 }

@@ -92,12 +92,14 @@ std::vector<std::string> chooseMachineNames(const std::vector<deploy::ServerPlac
     return out;
 }
 
-/// Returns the address of each machine: one that the input gives a server on it, or else an example.
+/// Returns the address of each machine: that of the design, or one that the input gives a server on it, or else an
+/// example.
 std::vector<std::string> chooseMachineAddresses(const ExportPlan& plan)
 {
     std::vector<std::string> out(plan.machineCount());
+    std::ranges::transform(plan.machinePlacements, out.begin(), &deploy::ServerPlacement::address);
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        for (const PlannedServer& member : plan.isLab ? std::vector<PlannedServer>() : group->members)
+        for (const PlannedServer& member : plan.hasLabNodes ? std::vector<PlannedServer>() : group->members)
             for (const std::string& address :
                 member.server != nullptr ? lint::machineAddressesOf(*member.server) : std::set<std::string>())
                 if (out[member.machineIndex].empty() && !containsValue(out, address))
@@ -130,7 +132,7 @@ void assignMachines(ExportPlan& plan)
 std::vector<ExportedMachine> listExportedMachines(const deploy::Deployment& deployment)
 {
     ExportPlan plan;
-    plan.isLab = deployment.isLab;
+    plan.hasLabNodes = deployment.isLab;
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const deploy::DeployedServer* server : deployment.serversOfKind(group->kind))
             group->members.push_back({.server = server, .name = {}, .host = {}});

@@ -297,7 +297,8 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
     plan.options = &options;
     plan.platform = platform;
     plan.redactor = std::move(redactor);
-    plan.isLab = deployment.isLab;
+    plan.isLab = deployment.isLab && !deployment.hasRealIntervals;
+    plan.hasLabNodes = deployment.isLab;
     plan.clusterName = deployment.clusterName.empty() ? "high-availability" : deployment.clusterName;
     plan.originalAddresses.emplace(deployment);
     for (const deploy::DeployedServer* other : deployment.serversOfKind(deploy::ServerKind::Other))

@@ -164,6 +164,7 @@ struct ExportPlan {
     ServerGroup prometheus{.kind = deploy::ServerKind::Prometheus},
         alertmanager{.kind = deploy::ServerKind::Alertmanager};
     bool isLab = false; ///< The source is a lab, whose intervals are shortened for teaching.
+    bool hasLabNodes = false; ///< True if the source is a lab, even one with real intervals.
     ReleaseChoice inputReleases;
     std::string clusterName; ///< The value of the external label `cluster`, if the export adds that.
     std::string labReceiverHost; ///< Host name of the lab's notification receiver.

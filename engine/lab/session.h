@@ -43,6 +43,9 @@ struct SessionOptions {
     SavedRun resume = {};     ///< the steps that are done already: the lab plays them again
     bool labPauses = false;   ///< time stands still where the exercise has something to say
     bool records = false;     ///< all of it is taken down, for recording()
+    /// True while a journal from before release 1.4 is replayed. Its cluster got no stand-ins, and its undo took back
+    /// only gestures.
+    bool usesLegacyEditing = false;
     std::function<void(const Event&)> listener = {}; ///< hears the trace from before the first node starts, but no secrets
 };
 
@@ -69,6 +72,7 @@ struct DemoMove {
     int step = -1; ///< For Kind::ReturnToStep.
 };
 
+struct DesignState;
 struct Exercise;
 struct PostedAlert;
 struct Snapshot;
@@ -145,13 +149,12 @@ public:
 
     // Of a cluster to play with (Exercise::isCluster); an exercise answers with a sentence.
 
-    /// A further node of this kind, as its siblings are configured: it joins at once. Its name. Errors in a sentence.
-    virtual Result<std::string> addNode(NodeKind kind, Actor by) = 0;
-    virtual Status removeNode(const std::string& node, Actor by) = 0;  ///< stops it, and takes it out of the others' configuration
-    virtual Status restoreNode(const std::string& node, Actor by) = 0; ///< undoes removeNode
     /// Changes its nodes, links, machines or zones. Returns the name of what was added, or that something went to.
     virtual Result<std::string> redesign(const DesignEdit& change, Actor by) = 0;
-    /// The cluster as it is now, as the files of a lab folder: "lab.yaml", "conf/alertmanager.yml".
+    /// Returns the design from which the running nodes are derived. An exercise has one too, without a history.
+    /// `pendingEdits` are typed changes that no node has got yet. They are applied to the returned design only.
+    virtual DesignState designState(const std::vector<LabCommand>& pendingEdits) const = 0;
+    /// The design as it is now, with the lab's timing as a preset, as the files of a lab folder: "lab.yaml", "conf/alertmanager.yml".
     virtual std::map<std::string, std::string> asLabFiles() const = 0;
 
     /// The run so far as the bytes of a file (recording/recording.h), where the options asked for it. `journal`: what came

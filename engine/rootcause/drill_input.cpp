@@ -3,9 +3,11 @@
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
 #include "cluster/design/lab_text.h"
+#include "cluster/design/stand_ins.h"
 #include "convert/placeholder_values.h"
 #include "convert/rejected_settings.h"
 #include "convert/selection.h"
+#include "convert/stand_ins.h"
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/rendering.h"
@@ -114,6 +116,11 @@ Result<DrillInput> drillInputFromExercise(Result<lab::Exercise> exercise, const 
         out.serverNameByNode[server.name] = server.name;
     }
     out.cluster = {.nodes = exercise->nodes, .site = exercise->site, .notes = lab::parseHeaderNotes(exercise->text)};
+    if (exercise->isCluster())
+        out.cluster.nodes = lab::withStandIns(std::move(out.cluster.nodes), exercise->site);
+    for (const lab::NodeSpec& node : out.cluster.nodes)
+        if (node.isDerived)
+            out.cluster.notes.push_back(convert::describeStandIn(node));
     if (!exercise->isCluster())
         out.cluster.notes = {
             formatText(I18n::tr("The lab has its files and flags from before the first step, with the timing %1."),

@@ -1,5 +1,6 @@
 #include "rootcause/finding_aliases.h"
 
+#include "cluster/design/stand_in_nodes.h"
 #include "convert/machine_mapping.h"
 #include "convert/server_node.h"
 #include "drill/findings.h"
@@ -33,8 +34,8 @@ FormerNames findFormerNames(const DrillInput& input, const deploy::Deployment& d
         if (server == deployment.servers.end())
             continue;
         if (std::set<std::string> none;
-            node.name == convert::claimNodeName(drilled->name, none)) // not named after an address
-            out[node.name] = convert::claimNodeName(server->name, taken, formerLengthMax);
+            node.name == lab::claimNodeName(drilled->name, none)) // not named after an address
+            out[node.name] = lab::claimNodeName(server->name, taken, formerLengthMax);
         lab::NodeSpec placed;
         machines.assignPlacement(*server, placed);
         out[node.machine] = placed.machine;

@@ -84,9 +84,11 @@ ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std
 {
     // The replay runs this long, so that the trace digest covers the nodes loading their files.
     constexpr std::chrono::seconds startupTime{1};
+    auto journal = makeEmptyJournal(labId, {}, seed);
+    journal.editsDesign = true;
     return {.kind = ShareLinkKind::Cluster,
         .files = files,
-        .journal = makeEmptyJournal(labId, {}, seed),
+        .journal = std::move(journal),
         .until = lab::journal::JournalPosition::endOf(startupTime)};
 }
 

@@ -1272,6 +1272,50 @@
         <source>%1 has no links yet. Drag from the dot on its card to another card.</source>
         <translation>%1 hat noch keine Verbindungen. Zieh vom Punkt an seiner Karte zu einer anderen Karte.</translation>
     </message>
+    <message>
+        <source>Change the settings of %1</source>
+        <translation>Einstellungen von %1 ändern</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Change the flags of %1</source>
+        <translation>Flags von %1 ändern</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation>%1 von %2 ändern</translation>
+    </message>
+    <message>
+        <source>New machine</source>
+        <translation>Neue Maschine</translation>
+    </message>
+    <message>
+        <source>New targets</source>
+        <translation>Neue Targets</translation>
+    </message>
+    <message>
+        <source>Job: %1</source>
+        <translation>Job: %1</translation>
+    </message>
+    <message>
+        <source>New receiver</source>
+        <translation>Neuer Empfänger</translation>
+    </message>
+    <message>
+        <source>Receiver: %1</source>
+        <translation>Empfänger: %1</translation>
+    </message>
+    <message>
+        <source>New rule</source>
+        <translation>Neue Regel</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>Regel: %1</translation>
+    </message>
 </context>
 <context>
     <name>FaultMenu</name>
@@ -9663,10 +9707,6 @@
         <translation>Keine Art von Server hat alle Replikate auf %1.</translation>
     </message>
     <message>
-        <source>The configuration of %1 was edited since. Take that edit back first.</source>
-        <translation>Die Konfiguration von %1 wurde seither geändert. Nimm zuerst diese Änderung zurück.</translation>
-    </message>
-    <message>
         <source>This link comes from service discovery (%1), so it cannot be deleted here. Change the discovery or its list of targets.</source>
         <translation>Diese Verbindung stammt aus der Service Discovery (%1) und lässt sich hier nicht löschen. Ändere die Discovery oder ihre Liste der Targets.</translation>
     </message>
@@ -11442,6 +11482,446 @@
         <source>The trial cannot divide the targets among shards.</source>
         <translation>Der Probelauf kann die Targets nicht auf Shards verteilen.</translation>
     </message>
+    <message>
+        <source>This cluster does not say what your files were when it was opened. Open them again.</source>
+        <translation>Dieser Cluster sagt nicht, wie deine Dateien beim Öffnen aussahen. Öffne sie noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 has changed since this cluster was opened. Open your files again.</source>
+        <translation>%1 hat sich geändert, seit dieser Cluster geöffnet wurde. Öffne deine Dateien noch einmal.</translation>
+    </message>
+    <message>
+        <source>A host name has lower-case letters, digits, dashes and dots, as in mon1.example.org.</source>
+        <translation>Ein Hostname hat Kleinbuchstaben, Ziffern, Bindestriche und Punkte, wie mon1.example.org.</translation>
+    </message>
+    <message>
+        <source>The name “%1” is already in use.</source>
+        <translation>Der Name „%1“ ist schon vergeben.</translation>
+    </message>
+    <message>
+        <source>%1 would refuse this: %2</source>
+        <translation>%1 würde das ablehnen: %2</translation>
+    </message>
+    <message>
+        <source>No server has “%1”.</source>
+        <translation>Kein Server hat „%1“.</translation>
+    </message>
+    <message>
+        <source>Enter a name of up to 100 characters.</source>
+        <translation>Gib einen Namen mit höchstens 100 Zeichen ein.</translation>
+    </message>
+    <message>
+        <source>Write a number and a unit, such as 30s, 5m, 4h or 15d.</source>
+        <translation>Schreib eine Zahl mit Einheit, etwa 30s, 5m, 4h oder 15d.</translation>
+    </message>
+    <message>
+        <source>Choose an entry of the list.</source>
+        <translation>Wähle einen Eintrag der Liste.</translation>
+    </message>
+    <message>
+        <source>This text is too long.</source>
+        <translation>Dieser Text ist zu lang.</translation>
+    </message>
+    <message>
+        <source>The cluster has no “%1”.</source>
+        <translation>Im Cluster gibt es „%1“ nicht.</translation>
+    </message>
+    <message>
+        <source>Enter an IP address, such as 10.0.0.11.</source>
+        <translation>Gib eine IP-Adresse ein, etwa 10.0.0.11.</translation>
+    </message>
+    <message>
+        <source>%1 already has this address.</source>
+        <translation>%1 hat diese Adresse schon.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Hostname</translation>
+    </message>
+    <message>
+        <source>IP address</source>
+        <translation>IP-Adresse</translation>
+    </message>
+    <message>
+        <source>Alertmanagers need it to gossip. If you leave it empty, the export asks for it.</source>
+        <translation>Alertmanager brauchen sie für den Gossip. Lässt du sie leer, fragt der Export danach.</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zone</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>optional</translation>
+    </message>
+    <message>
+        <source>The machines of a zone fail together.</source>
+        <translation>Die Maschinen einer Zone fallen gemeinsam aus.</translation>
+    </message>
+    <message>
+        <source>Use an unused name of lower-case letters, digits and dashes, as in eu-west-1.</source>
+        <translation>Nimm einen freien Namen aus Kleinbuchstaben, Ziffern und Bindestrichen, wie eu-west-1.</translation>
+    </message>
+    <message>
+        <source>With the rule&apos;s own labels, its alerts reach no receiver.</source>
+        <translation>Mit den eigenen Labels der Regel erreichen ihre Alarme keinen Empfänger.</translation>
+    </message>
+    <message>
+        <source>No rule reaches it with its own labels.</source>
+        <translation>Keine Regel erreicht ihn mit ihren eigenen Labels.</translation>
+    </message>
+    <message>
+        <source>Its alerts reach: %1</source>
+        <translation>Ihre Alarme erreichen: %1</translation>
+    </message>
+    <message>
+        <source>These rules reach it: %1</source>
+        <translation>Diese Regeln erreichen ihn: %1</translation>
+    </message>
+    <message>
+        <source>HA Lab finds no labels that lead to this receiver.</source>
+        <translation>HA Lab findet keine Labels, die zu diesem Empfänger führen.</translation>
+    </message>
+    <message>
+        <source>No message arrived within 4 minutes.</source>
+        <translation>Innerhalb von 4 Minuten kam keine Nachricht an.</translation>
+    </message>
+    <message>
+        <source>After %1, it gets this message:</source>
+        <translation>Nach %1 bekommt er diese Nachricht:</translation>
+    </message>
+    <message>
+        <source>Write it on one line.</source>
+        <translation>Schreib es in eine Zeile.</translation>
+    </message>
+    <message>
+        <source>Never enter the secret itself. Name the file that will hold it, starting with a slash, or leave this empty.</source>
+        <translation>Gib nie das Geheimnis selbst ein. Nenne die Datei, in der es stehen wird, mit einem Schrägstrich am Anfang, oder lass das Feld leer.</translation>
+    </message>
+    <message>
+        <source>Enter a URL that starts with http:// or https://.</source>
+        <translation>Gib eine URL ein, die mit http:// oder https:// beginnt.</translation>
+    </message>
+    <message>
+        <source>This URL has a secret. Leave this field empty, so that it is read from a file.</source>
+        <translation>Diese URL enthält ein Geheimnis. Lass das Feld leer, damit sie aus einer Datei gelesen wird.</translation>
+    </message>
+    <message>
+        <source>Enter a value, such as %1.</source>
+        <translation>Gib einen Wert ein, etwa %1.</translation>
+    </message>
+    <message>
+        <source>Enter a number, such as %1.</source>
+        <translation>Gib eine Zahl ein, etwa %1.</translation>
+    </message>
+    <message>
+        <source>Which alerts it gets</source>
+        <translation>Welche Alarme er bekommt</translation>
+    </message>
+    <message>
+        <source>All that no other receiver takes</source>
+        <translation>Alle, die kein anderer Empfänger nimmt</translation>
+    </message>
+    <message>
+        <source>Some, instead of the other receivers</source>
+        <translation>Manche, statt der anderen Empfänger</translation>
+    </message>
+    <message>
+        <source>Some or all, as well as the others</source>
+        <translation>Manche oder alle, zusätzlich zu den anderen</translation>
+    </message>
+    <message>
+        <source>As the routes in the file say</source>
+        <translation>Wie es die Routen in der Datei sagen</translation>
+    </message>
+    <message>
+        <source>Alerts with these labels</source>
+        <translation>Alarme mit diesen Labels</translation>
+    </message>
+    <message>
+        <source>all alerts</source>
+        <translation>alle Alarme</translation>
+    </message>
+    <message>
+        <source>Write labels like this: severity=&quot;critical&quot;, team=&quot;db&quot;</source>
+        <translation>Schreib Labels so: severity=&quot;critical&quot;, team=&quot;db&quot;</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>It gets an alert that always fires, about every 5 minutes. Let it call you when that stops.</source>
+        <translation>Er bekommt etwa alle 5 Minuten einen Alarm, der immer feuert. Lass dich anrufen, wenn das aufhört.</translation>
+    </message>
+    <message>
+        <source>In the lab, a stand-in answers. Nothing leaves this machine.</source>
+        <translation>Im Lab antwortet ein Stellvertreter. Nichts verlässt diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>Another service</source>
+        <translation>Ein anderer Dienst</translation>
+    </message>
+    <message>
+        <source>It stands in alertmanager.yml now. Name a file to replace it.</source>
+        <translation>Es steht jetzt in alertmanager.yml. Nenne eine Datei, die es ersetzt.</translation>
+    </message>
+    <message>
+        <source>You can leave this empty. The export tells you which file to create.</source>
+        <translation>Du kannst das leer lassen. Der Export sagt dir, welche Datei du anlegen musst.</translation>
+    </message>
+    <message>
+        <source>A heartbeat comes from Prometheus. Add one first.</source>
+        <translation>Ein Heartbeat kommt von Prometheus. Füge zuerst einen hinzu.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot rename this receiver. Rename it in the file.</source>
+        <translation>HA Lab kann diesen Empfänger nicht umbenennen. Benenne ihn in der Datei um.</translation>
+    </message>
+    <message>
+        <source>Webhook URL, read from this file</source>
+        <translation>Webhook-URL, aus dieser Datei gelesen</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Routing key, read from this file</source>
+        <translation>Routing-Key, aus dieser Datei gelesen</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>An</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Mail server</source>
+        <translation>Mailserver</translation>
+    </message>
+    <message>
+        <source>User name, if the server needs one</source>
+        <translation>Benutzername, falls der Server einen braucht</translation>
+    </message>
+    <message>
+        <source>Password, read from this file</source>
+        <translation>Passwort, aus dieser Datei gelesen</translation>
+    </message>
+    <message>
+        <source>Workflow URL, read from this file</source>
+        <translation>Workflow-URL, aus dieser Datei gelesen</translation>
+    </message>
+    <message>
+        <source>Bot token, read from this file</source>
+        <translation>Bot-Token, aus dieser Datei gelesen</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <translation>Chat-ID</translation>
+    </message>
+    <message>
+        <source>URL, if it has no secret</source>
+        <translation>URL, falls sie kein Geheimnis enthält</translation>
+    </message>
+    <message>
+        <source>URL, read from this file</source>
+        <translation>URL, aus dieser Datei gelesen</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>Heartbeat service</source>
+        <translation>Heartbeat-Dienst</translation>
+    </message>
+    <message>
+        <source>Use letters, digits and underscores, as in DiskAlmostFull.</source>
+        <translation>Nimm Buchstaben, Ziffern und Unterstriche, wie in DiskAlmostFull.</translation>
+    </message>
+    <message>
+        <source>Enter a PromQL expression.</source>
+        <translation>Gib einen PromQL-Ausdruck ein.</translation>
+    </message>
+    <message>
+        <source>Name of the alert</source>
+        <translation>Name des Alarms</translation>
+    </message>
+    <message>
+        <source>Expression</source>
+        <translation>Ausdruck</translation>
+    </message>
+    <message>
+        <source>PromQL. Each series of its result becomes an alert.</source>
+        <translation>PromQL. Aus jeder Zeitreihe des Ergebnisses wird ein Alarm.</translation>
+    </message>
+    <message>
+        <source>Fires after (for)</source>
+        <translation>Feuert nach (for)</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Schweregrad</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Scrapes every</source>
+        <translation>Scrapt alle</translation>
+    </message>
+    <message>
+        <source>Evaluates rules every</source>
+        <translation>Wertet Regeln aus alle</translation>
+    </message>
+    <message>
+        <source>First notification after</source>
+        <translation>Erste Benachrichtigung nach</translation>
+    </message>
+    <message>
+        <source>Reports changes every</source>
+        <translation>Meldet Änderungen alle</translation>
+    </message>
+    <message>
+        <source>Reminds every</source>
+        <translation>Erinnert alle</translation>
+    </message>
+    <message>
+        <source>Write it in hours, such as 120h.</source>
+        <translation>Schreib es in Stunden, etwa 120h.</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Maschine</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keiner</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Keeps its data for</source>
+        <translation>Behält seine Daten für</translation>
+    </message>
+    <message>
+        <source>External URL</source>
+        <translation>Externe URL</translation>
+    </message>
+    <message>
+        <source>For the links in notifications. Like the machine, it applies only to this server.</source>
+        <translation>Für die Links in Benachrichtigungen. Wie die Maschine gilt sie nur für diesen Server.</translation>
+    </message>
+    <message>
+        <source>Enter at least one address.</source>
+        <translation>Gib mindestens eine Adresse ein.</translation>
+    </message>
+    <message>
+        <source>A job can have %1 addresses here.</source>
+        <translation>Ein Job kann hier %1 Adressen haben.</translation>
+    </message>
+    <message>
+        <source>Write each address as host:port. The scheme and the path have fields of their own.</source>
+        <translation>Schreib jede Adresse als host:port. Schema und Pfad haben eigene Felder.</translation>
+    </message>
+    <message>
+        <source>“%1” is no address. Write host:port.</source>
+        <translation>„%1“ ist keine Adresse. Schreib host:port.</translation>
+    </message>
+    <message>
+        <source>“%1” has no port. The node exporter uses 9100.</source>
+        <translation>„%1“ hat keinen Port. Der Node Exporter nutzt 9100.</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>Job</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>Adressen</translation>
+    </message>
+    <message>
+        <source>Paste a list of host:port. In the lab, a stand-in answers for them.</source>
+        <translation>Füge eine Liste von host:port ein. Im Lab antwortet ein Stellvertreter für sie.</translation>
+    </message>
+    <message>
+        <source>Scheme</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Pfad</translation>
+    </message>
+    <message>
+        <source>A path starts with a slash, as in /metrics.</source>
+        <translation>Ein Pfad beginnt mit einem Schrägstrich, wie /metrics.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for real addresses. Change them in its settings.</source>
+        <translation>%1 vertritt echte Adressen. Ändere sie in seinen Einstellungen.</translation>
+    </message>
+    <message>
+        <source>everything else</source>
+        <translation>alles andere</translation>
+    </message>
+    <message>
+        <source>%1 routes</source>
+        <translation>%1 Routen</translation>
+    </message>
+    <message>
+        <source>%1 was removed. A patch does not remove servers.</source>
+        <translation>%1 wurde entfernt. Ein Patch entfernt keine Server.</translation>
+    </message>
+    <message>
+        <source>%1 is new. A patch does not add nodes, but an export does.</source>
+        <translation>%1 ist neu. Ein Patch fügt keine Knoten hinzu, ein Export schon.</translation>
+    </message>
+    <message>
+        <source>%1 was moved. A patch does not move servers, but an export does.</source>
+        <translation>%1 wurde verschoben. Ein Patch verschiebt keine Server, ein Export schon.</translation>
+    </message>
+    <message>
+        <source>%1 is not in your files.</source>
+        <translation>%1 steht nicht in deinen Dateien.</translation>
+    </message>
+    <message>
+        <source>Your files do not say how %1 reaches %2. Check the address %3.</source>
+        <translation>Deine Dateien sagen nicht, wie %1 zu %2 kommt. Prüfe die Adresse %3.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 is new or generated, so its changes have no place in your files.</source>
+        <translation>%1 von %2 ist neu oder erzeugt, darum haben die Änderungen keinen Platz in deinen Dateien.</translation>
+    </message>
+    <message>
+        <source>Several servers share %1, but only some of them were changed.</source>
+        <translation>Mehrere Server teilen sich %1, aber nur einige wurden geändert.</translation>
+    </message>
+    <message>
+        <source>The changed configuration is rendered from %1, which HA Lab cannot patch.</source>
+        <translation>Die geänderte Konfiguration wird aus %1 erzeugt. Das kann HA Lab nicht patchen.</translation>
+    </message>
+    <message>
+        <source>%1 has another release now. Change its image or package yourself.</source>
+        <translation>%1 hat jetzt eine andere Version. Ändere sein Image oder Paket selbst.</translation>
+    </message>
+    <message>
+        <source>HA Lab finds no place for a flag of %1. Add it yourself: %2</source>
+        <translation>HA Lab findet keinen Platz für ein Flag von %1. Füge es selbst hinzu: %2</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot remove a flag of %1. Remove it yourself: %2</source>
+        <translation>HA Lab kann ein Flag von %1 nicht entfernen. Entferne es selbst: %2</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -12080,6 +12560,29 @@
     </message>
 </context>
 <context>
+    <name>LayerText</name>
+    <message>
+        <source>scrapes</source>
+        <translation>Scrapes</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>%1 zeigen</translation>
+    </message>
+</context>
+<context>
     <name>LintList</name>
     <message>
         <source>%1, flags</source>
@@ -12566,41 +13069,6 @@
     <message>
         <source>HA Lab only reads from running servers</source>
         <translation>HA Lab liest nur von laufenden Servern</translation>
-    </message>
-</context>
-<context>
-    <name>ReceiverLinkDialog</name>
-    <message>
-        <source>All alerts</source>
-        <translation>Alle Alarme</translation>
-    </message>
-    <message>
-        <source>Only alerts with these labels</source>
-        <translation>Nur Alarme mit diesen Labels</translation>
-    </message>
-    <message>
-        <source>Link a receiver</source>
-        <translation>Empfänger verbinden</translation>
-    </message>
-    <message>
-        <source>Which alerts does %1 get?</source>
-        <translation>Welche Alarme bekommt %1?</translation>
-    </message>
-    <message>
-        <source>Add the link</source>
-        <translation>Verbindung hinzufügen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Other receivers keep the alerts that they get now.</source>
-        <translation>Andere Empfänger behalten die Alarme, die sie jetzt bekommen.</translation>
-    </message>
-    <message>
-        <source>Write labels like this: severity=&quot;page&quot;, team=&quot;db&quot;</source>
-        <translation>Schreib Labels so: severity=&quot;page&quot;, team=&quot;db&quot;</translation>
     </message>
 </context>
 <context>
@@ -13925,8 +14393,8 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Der Kurs hat %1 Übungen und %2 Challenges. Du hast %3 davon geschafft.</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -14657,18 +15125,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>Undone: %1</source>
         <translation>Zurückgenommen: %1</translation>
     </message>
-    <message>
-        <source>“%1” cannot be undone. Undo again to take back what came before it.</source>
-        <translation>„%1“ lässt sich nicht rückgängig machen. Ein weiteres Rückgängig nimmt zurück, was davor war.</translation>
-    </message>
-    <message>
-        <source>Change the flags of %1</source>
-        <translation>Flags von %1 ändern</translation>
-    </message>
-    <message>
-        <source>Change %1 of %2</source>
-        <translation>%1 von %2 ändern</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::ClusterPage</name>
@@ -14732,10 +15188,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Dein Cluster</translation>
     </message>
     <message>
-        <source>Built here</source>
-        <translation>Hier gebaut</translation>
-    </message>
-    <message>
         <source>Open files…</source>
         <translation>Dateien öffnen…</translation>
     </message>
@@ -14768,10 +15220,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>%1 Hinweise</translation>
     </message>
     <message>
-        <source>Your files are not changed</source>
-        <translation>Deine Dateien bleiben unverändert</translation>
-    </message>
-    <message>
         <source>Open other files…</source>
         <translation>Andere Dateien öffnen…</translation>
     </message>
@@ -14790,10 +15238,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>%1 has a different text there now. Correct it on its page Configuration.</source>
         <translation>%1 hat dort inzwischen einen anderen Text. Korrigiere ihn auf der Seite Konfiguration.</translation>
-    </message>
-    <message>
-        <source>A copy. The original is not changed</source>
-        <translation>Eine Kopie. Das Original wird nicht verändert</translation>
     </message>
     <message>
         <source>No problems found, but not everything could be checked.</source>
@@ -14831,13 +15275,13 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>The export adds a heartbeat alert and its route.</source>
         <translation>Der Export fügt einen Heartbeat-Alarm und seine Route hinzu.</translation>
     </message>
+    <message>
+        <source>Apply to my files…</source>
+        <translation>Auf meine Dateien anwenden…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterTools</name>
-    <message>
-        <source>Build</source>
-        <translation>Bauen</translation>
-    </message>
     <message>
         <source>Guide</source>
         <translation>Anleitung</translation>
@@ -14845,6 +15289,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Fire an alert</source>
         <translation>Alarm auslösen</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
     </message>
 </context>
 <context>
@@ -15267,6 +15715,33 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::DesignCommandBar</name>
+    <message>
+        <source>Fire an alert</source>
+        <translation>Alarm auslösen</translation>
+    </message>
+    <message>
+        <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
+        <translation>Die Prometheus-Server einen Alarm senden lassen (Strg+Umschalt+F)</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Save the design to a folder (Ctrl+S)</source>
+        <translation>Den Entwurf in einem Ordner speichern (Strg+S)</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Write the files for real servers (Ctrl+Shift+S)</source>
+        <translation>Schreibt die Dateien für echte Server (Strg+Umschalt+S)</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::DesignDrafts</name>
     <message>
         <source>Restore draft</source>
@@ -15316,32 +15791,52 @@ ausgefallen für %2</translation>
 <context>
     <name>halab::app::DesignPalette</name>
     <message>
-        <source>Add</source>
-        <translation>Hinzufügen</translation>
-    </message>
-    <message>
         <source>Machine</source>
         <translation>Maschine</translation>
-    </message>
-    <message>
-        <source>Zone</source>
-        <translation>Zone</translation>
     </message>
     <message>
         <source>Add a machine</source>
         <translation>Maschine hinzufügen</translation>
     </message>
     <message>
-        <source>Add a zone</source>
-        <translation>Zone hinzufügen</translation>
+        <source>Targets</source>
+        <translation>Targets</translation>
     </message>
     <message>
-        <source>Arrange…</source>
-        <translation>Anordnen…</translation>
+        <source>Add a job with the addresses to scrape</source>
+        <translation>Einen Job mit den Adressen zum Scrapen hinzufügen</translation>
     </message>
     <message>
-        <source>Rename the cluster, or move, rename and remove its machines and zones.</source>
-        <translation>Benenne den Cluster um, oder verschiebe, benenne und entferne seine Maschinen und Zonen.</translation>
+        <source>Rule</source>
+        <translation>Regel</translation>
+    </message>
+    <message>
+        <source>Add an alerting rule</source>
+        <translation>Eine Alarmregel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Receiver</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Add Slack, PagerDuty, e-mail, a webhook or a heartbeat</source>
+        <translation>Slack, PagerDuty, E-Mail, einen Webhook oder einen Heartbeat hinzufügen</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Mehr…</translation>
+    </message>
+    <message>
+        <source>Add a store for samples</source>
+        <translation>Einen Speicher für Samples hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add a target that runs only in the lab</source>
+        <translation>Ein Target hinzufügen, das nur im Lab läuft</translation>
+    </message>
+    <message>
+        <source>Add a receiver that runs only in the lab</source>
+        <translation>Einen Empfänger hinzufügen, der nur im Lab läuft</translation>
     </message>
 </context>
 <context>
@@ -15670,15 +16165,21 @@ ausgefallen für %2</translation>
         <source>Select a node and copy it first.</source>
         <translation>Wähle zuerst einen Knoten und kopiere ihn.</translation>
     </message>
+    <message>
+        <source>Selected together: %1</source>
+        <translation>Gemeinsam ausgewählt: %1</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::EditorOverlay</name>
-    <message>
-        <source>Add a Prometheus, an Alertmanager and a receiver.
-Then drag from the dot on one card to another card.</source>
-        <translation>Füge einen Prometheus, einen Alertmanager und einen Empfänger hinzu.
-Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
-    </message>
     <message>
         <source>%1 leads nowhere</source>
         <translation>%1 führt ins Leere</translation>
@@ -15686,6 +16187,12 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
     <message>
         <source>%1 addresses lead nowhere</source>
         <translation>%1 Adressen führen ins Leere</translation>
+    </message>
+    <message>
+        <source>Add machines, servers, targets and receivers with the buttons above.
+Then drag from the dot on a Prometheus to an Alertmanager.</source>
+        <translation>Füge mit den Knöpfen oben Maschinen, Server, Targets und Empfänger hinzu.
+Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
@@ -16335,6 +16842,13 @@ Zieh dann vom Punkt an einer Karte zu einer anderen Karte.</translation>
     <message>
         <source>Open this link</source>
         <translation>Diesen Link öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::FilePatching</name>
+    <message>
+        <source>Your files are changed.</source>
+        <translation>Deine Dateien sind geändert.</translation>
     </message>
 </context>
 <context>
@@ -17606,77 +18120,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LayerBar</name>
-    <message>
-        <source>Fire an alert</source>
-        <translation>Alarm auslösen</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>Tabelle</translation>
-    </message>
-    <message>
-        <source>Show as a table</source>
-        <translation>Als Tabelle zeigen</translation>
-    </message>
-    <message>
-        <source>scrapes</source>
-        <translation>Scrapes</translation>
-    </message>
-    <message>
-        <source>gossip</source>
-        <translation>Gossip</translation>
-    </message>
-    <message>
-        <source>alerts</source>
-        <translation>Alarme</translation>
-    </message>
-    <message>
-        <source>notifications</source>
-        <translation>Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>Show or hide: %1</source>
-        <translation>Ein- oder ausblenden: %1</translation>
-    </message>
-    <message>
-        <source>Show %1</source>
-        <translation>%1 zeigen</translation>
-    </message>
-    <message>
-        <source>Show the picture as a table (Ctrl+L)</source>
-        <translation>Das Bild als Tabelle zeigen (Strg+L)</translation>
-    </message>
-    <message>
-        <source>Drill…</source>
-        <translation>Ausfalltest…</translation>
-    </message>
-    <message>
-        <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
-        <translation>Jeden Ausfall durchspielen und den finden, bei dem ein Alarm verloren geht (Strg+D)</translation>
-    </message>
-    <message>
-        <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
-        <translation>Die Prometheus-Server einen Alarm senden lassen (Strg+Umschalt+F)</translation>
-    </message>
-    <message>
-        <source>Weak spots</source>
-        <translation>Schwachstellen</translation>
-    </message>
-    <message>
-        <source>Mark each part whose failure loses or delays an alert</source>
-        <translation>Markiert jedes Teil, dessen Ausfall einen Alarm verliert oder verzögert</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Exportieren…</translation>
-    </message>
-    <message>
-        <source>Write the files for real servers (Ctrl+Shift+S)</source>
-        <translation>Schreibt die Dateien für echte Server (Strg+Umschalt+S)</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LineNote</name>
     <message>
         <source>Error: %1</source>
@@ -18940,6 +19383,57 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PatchDialog</name>
+    <message>
+        <source>Changed lines</source>
+        <translation>Geänderte Zeilen</translation>
+    </message>
+    <message>
+        <source>Apply to my files</source>
+        <translation>Auf meine Dateien anwenden</translation>
+    </message>
+    <message>
+        <source>There is nothing to change in your files.</source>
+        <translation>In deinen Dateien ist nichts zu ändern.</translation>
+    </message>
+    <message>
+        <source>These lines change in %1. Afterwards, reload your servers, or restart those with new flags.</source>
+        <translation>Diese Zeilen ändern sich in %1. Lade danach deine Server neu, oder starte die mit neuen Flags neu.</translation>
+    </message>
+    <message>
+        <source>Save this patch, and run git apply with it in the folder of your files.</source>
+        <translation>Speichere diesen Patch und führe damit git apply im Ordner deiner Dateien aus.</translation>
+    </message>
+    <message>
+        <source>Not in the patch:</source>
+        <translation>Nicht im Patch:</translation>
+    </message>
+    <message>
+        <source>Change my files</source>
+        <translation>Meine Dateien ändern</translation>
+    </message>
+    <message>
+        <source>Save the patch…</source>
+        <translation>Patch speichern…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Changed since you opened them: %1. Save the patch and let git merge it, or open your files again.</source>
+        <translation>Geändert, seit du sie geöffnet hast: %1. Speichere den Patch und lass git ihn zusammenführen, oder öffne deine Dateien noch einmal.</translation>
+    </message>
+    <message>
+        <source>Not saved: %1</source>
+        <translation>Nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Save the patch</source>
+        <translation>Patch speichern</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PauseBar</name>
     <message>
         <source>The step is done. The lab waits until you go on.</source>
@@ -20042,6 +20536,96 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::SettingsForm</name>
+    <message>
+        <source>Replicas to change</source>
+        <translation>Zu ändernde Replikate</translation>
+    </message>
+    <message>
+        <source>Message of the test alert</source>
+        <translation>Nachricht des Testalarms</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Send a test alert</source>
+        <translation>Testalarm senden</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>For all replicas</source>
+        <translation>Für alle Replikate</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
+    <message>
+        <source>This writes:</source>
+        <translation>Das wird geschrieben:</translation>
+    </message>
+    <message>
+        <source>Its lines:</source>
+        <translation>Die Zeilen dazu:</translation>
+    </message>
+    <message>
+        <source>Sending it in a simulation…</source>
+        <translation>Wird in einer Simulation gesendet…</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::SidePanel</name>
+    <message>
+        <source>Machines…</source>
+        <translation>Maschinen…</translation>
+    </message>
+    <message>
+        <source>Rules…</source>
+        <translation>Regeln…</translation>
+    </message>
+    <message>
+        <source>Back to the findings</source>
+        <translation>Zurück zu den Befunden</translation>
+    </message>
+    <message>
+        <source>Job or receiver</source>
+        <translation>Job oder Empfänger</translation>
+    </message>
+    <message>
+        <source>Also for the replicas with this file</source>
+        <translation>Auch für die Replikate mit dieser Datei</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>The whole cluster</source>
+        <translation>Der ganze Cluster</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::SilenceDialog</name>
     <message>
         <source>A silence needs at least one matcher.</source>
@@ -21026,16 +21610,20 @@ Zum Ansehen klicken</translation>
         <translation>Lass auf einer grün umrandeten Karte los</translation>
     </message>
     <message>
-        <source>The file is shared, so this applies to %1, too</source>
-        <translation>Die Datei ist gemeinsam, also gilt das auch für %1</translation>
-    </message>
-    <message>
         <source>%1 and %2 are linked already.</source>
         <translation>%1 und %2 sind schon verbunden.</translation>
     </message>
     <message>
         <source>No link can be drawn between %1 and %2.</source>
         <translation>Zwischen %1 und %2 lässt sich keine Verbindung ziehen.</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
+    <message>
+        <source>This applies to %1, too, unless you hold Shift</source>
+        <translation>Das gilt auch für %1, außer du hältst die Umschalttaste</translation>
     </message>
 </context>
 <context>
@@ -21270,6 +21858,45 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Back to the result</source>
         <translation>Zurück zum Ergebnis</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictBar</name>
+    <message>
+        <source>Weak spots</source>
+        <translation>Schwachstellen</translation>
+    </message>
+    <message>
+        <source>Mark each part whose failure loses or delays an alert</source>
+        <translation>Markiert jedes Teil, dessen Ausfall einen Alarm verliert oder verzögert</translation>
+    </message>
+    <message>
+        <source>Drill…</source>
+        <translation>Ausfalltest…</translation>
+    </message>
+    <message>
+        <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
+        <translation>Jeden Ausfall durchspielen und den finden, bei dem ein Alarm verloren geht (Strg+D)</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Befunde</translation>
+    </message>
+    <message>
+        <source>Show the findings beside the picture</source>
+        <translation>Die Befunde neben dem Bild zeigen</translation>
+    </message>
+    <message>
+        <source>Not checked yet.</source>
+        <translation>Noch nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Errors: %1. Warnings: %2.</source>
+        <translation>Fehler: %1. Warnungen: %2.</translation>
+    </message>
+    <message>
+        <source>No failure was tried.</source>
+        <translation>Kein Ausfall wurde probiert.</translation>
     </message>
 </context>
 <context>

@@ -1272,6 +1272,50 @@
         <source>%1 has no links yet. Drag from the dot on its card to another card.</source>
         <translation>%1 n&apos;a pas encore de liaison. Glissez du point de sa carte vers une autre carte.</translation>
     </message>
+    <message>
+        <source>Change the settings of %1</source>
+        <translation>Modifier les réglages de %1</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>Ajouter %1</translation>
+    </message>
+    <message>
+        <source>Change the flags of %1</source>
+        <translation>Modifier les options de %1</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation>Modifier %1 de %2</translation>
+    </message>
+    <message>
+        <source>New machine</source>
+        <translation>Nouvelle machine</translation>
+    </message>
+    <message>
+        <source>New targets</source>
+        <translation>Nouvelles cibles</translation>
+    </message>
+    <message>
+        <source>Job: %1</source>
+        <translation>Job&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>New receiver</source>
+        <translation>Nouveau destinataire</translation>
+    </message>
+    <message>
+        <source>Receiver: %1</source>
+        <translation>Destinataire&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>New rule</source>
+        <translation>Nouvelle règle</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>Règle&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>FaultMenu</name>
@@ -9663,10 +9707,6 @@
         <translation>Aucun type de serveur n&apos;a tous ses réplicas sur %1.</translation>
     </message>
     <message>
-        <source>The configuration of %1 was edited since. Take that edit back first.</source>
-        <translation>La configuration de %1 a été modifiée depuis. Annulez d&apos;abord cette modification.</translation>
-    </message>
-    <message>
         <source>This link comes from service discovery (%1), so it cannot be deleted here. Change the discovery or its list of targets.</source>
         <translation>Cette liaison vient de la découverte de services (%1) et ne peut pas être supprimée ici. Modifiez la découverte ou sa liste de cibles.</translation>
     </message>
@@ -11442,6 +11482,446 @@
         <source>The trial cannot divide the targets among shards.</source>
         <translation>L&apos;essai ne peut pas répartir les cibles entre les shards.</translation>
     </message>
+    <message>
+        <source>This cluster does not say what your files were when it was opened. Open them again.</source>
+        <translation>Ce cluster ne dit pas ce que contenaient vos fichiers à son ouverture. Ouvrez-les de nouveau.</translation>
+    </message>
+    <message>
+        <source>%1 has changed since this cluster was opened. Open your files again.</source>
+        <translation>%1 a changé depuis l’ouverture de ce cluster. Ouvrez de nouveau vos fichiers.</translation>
+    </message>
+    <message>
+        <source>A host name has lower-case letters, digits, dashes and dots, as in mon1.example.org.</source>
+        <translation>Un nom d’hôte contient des minuscules, des chiffres, des tirets et des points, comme mon1.example.org.</translation>
+    </message>
+    <message>
+        <source>The name “%1” is already in use.</source>
+        <translation>Le nom «&#xa0;%1&#xa0;» est déjà utilisé.</translation>
+    </message>
+    <message>
+        <source>%1 would refuse this: %2</source>
+        <translation>%1 refuserait cela&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>No server has “%1”.</source>
+        <translation>Aucun serveur n’a «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Enter a name of up to 100 characters.</source>
+        <translation>Saisissez un nom de 100 caractères au plus.</translation>
+    </message>
+    <message>
+        <source>Write a number and a unit, such as 30s, 5m, 4h or 15d.</source>
+        <translation>Écrivez un nombre et une unité, comme 30s, 5m, 4h ou 15d.</translation>
+    </message>
+    <message>
+        <source>Choose an entry of the list.</source>
+        <translation>Choisissez une entrée de la liste.</translation>
+    </message>
+    <message>
+        <source>This text is too long.</source>
+        <translation>Ce texte est trop long.</translation>
+    </message>
+    <message>
+        <source>The cluster has no “%1”.</source>
+        <translation>Le cluster n’a pas de «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Enter an IP address, such as 10.0.0.11.</source>
+        <translation>Saisissez une adresse IP, comme 10.0.0.11.</translation>
+    </message>
+    <message>
+        <source>%1 already has this address.</source>
+        <translation>%1 a déjà cette adresse.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Nom d’hôte</translation>
+    </message>
+    <message>
+        <source>IP address</source>
+        <translation>Adresse IP</translation>
+    </message>
+    <message>
+        <source>Alertmanagers need it to gossip. If you leave it empty, the export asks for it.</source>
+        <translation>Les Alertmanagers en ont besoin pour le gossip. Si vous la laissez vide, l’export la demande.</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zone</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>facultatif</translation>
+    </message>
+    <message>
+        <source>The machines of a zone fail together.</source>
+        <translation>Les machines d’une zone tombent en panne ensemble.</translation>
+    </message>
+    <message>
+        <source>Use an unused name of lower-case letters, digits and dashes, as in eu-west-1.</source>
+        <translation>Prenez un nom libre fait de minuscules, de chiffres et de tirets, comme eu-west-1.</translation>
+    </message>
+    <message>
+        <source>With the rule&apos;s own labels, its alerts reach no receiver.</source>
+        <translation>Avec les seuls labels de la règle, ses alertes n’atteignent aucun destinataire.</translation>
+    </message>
+    <message>
+        <source>No rule reaches it with its own labels.</source>
+        <translation>Aucune règle ne l’atteint avec ses seuls labels.</translation>
+    </message>
+    <message>
+        <source>Its alerts reach: %1</source>
+        <translation>Ses alertes atteignent&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>These rules reach it: %1</source>
+        <translation>Ces règles l’atteignent&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>HA Lab finds no labels that lead to this receiver.</source>
+        <translation>HA Lab ne trouve aucun label qui mène à ce destinataire.</translation>
+    </message>
+    <message>
+        <source>No message arrived within 4 minutes.</source>
+        <translation>Aucun message n’est arrivé en 4 minutes.</translation>
+    </message>
+    <message>
+        <source>After %1, it gets this message:</source>
+        <translation>Après %1, il reçoit ce message&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Write it on one line.</source>
+        <translation>Écrivez-le sur une seule ligne.</translation>
+    </message>
+    <message>
+        <source>Never enter the secret itself. Name the file that will hold it, starting with a slash, or leave this empty.</source>
+        <translation>Ne saisissez jamais le secret lui-même. Nommez le fichier qui le contiendra, en commençant par une barre oblique, ou laissez ce champ vide.</translation>
+    </message>
+    <message>
+        <source>Enter a URL that starts with http:// or https://.</source>
+        <translation>Saisissez une URL qui commence par http:// ou https://.</translation>
+    </message>
+    <message>
+        <source>This URL has a secret. Leave this field empty, so that it is read from a file.</source>
+        <translation>Cette URL contient un secret. Laissez ce champ vide, pour qu’elle soit lue dans un fichier.</translation>
+    </message>
+    <message>
+        <source>Enter a value, such as %1.</source>
+        <translation>Saisissez une valeur, comme %1.</translation>
+    </message>
+    <message>
+        <source>Enter a number, such as %1.</source>
+        <translation>Saisissez un nombre, comme %1.</translation>
+    </message>
+    <message>
+        <source>Which alerts it gets</source>
+        <translation>Quelles alertes il reçoit</translation>
+    </message>
+    <message>
+        <source>All that no other receiver takes</source>
+        <translation>Toutes celles qu’aucun autre ne prend</translation>
+    </message>
+    <message>
+        <source>Some, instead of the other receivers</source>
+        <translation>Certaines, à la place des autres destinataires</translation>
+    </message>
+    <message>
+        <source>Some or all, as well as the others</source>
+        <translation>Certaines ou toutes, en plus des autres</translation>
+    </message>
+    <message>
+        <source>As the routes in the file say</source>
+        <translation>Selon les routes du fichier</translation>
+    </message>
+    <message>
+        <source>Alerts with these labels</source>
+        <translation>Les alertes avec ces labels</translation>
+    </message>
+    <message>
+        <source>all alerts</source>
+        <translation>toutes les alertes</translation>
+    </message>
+    <message>
+        <source>Write labels like this: severity=&quot;critical&quot;, team=&quot;db&quot;</source>
+        <translation>Écrivez les labels ainsi&#xa0;: severity=&quot;critical&quot;, team=&quot;db&quot;</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>It gets an alert that always fires, about every 5 minutes. Let it call you when that stops.</source>
+        <translation>Il reçoit environ toutes les 5 minutes une alerte toujours active. Faites-vous appeler quand cela cesse.</translation>
+    </message>
+    <message>
+        <source>In the lab, a stand-in answers. Nothing leaves this machine.</source>
+        <translation>Dans le lab, une doublure répond. Rien ne quitte cette machine.</translation>
+    </message>
+    <message>
+        <source>Another service</source>
+        <translation>Un autre service</translation>
+    </message>
+    <message>
+        <source>It stands in alertmanager.yml now. Name a file to replace it.</source>
+        <translation>Il figure pour l’instant dans alertmanager.yml. Nommez un fichier pour le remplacer.</translation>
+    </message>
+    <message>
+        <source>You can leave this empty. The export tells you which file to create.</source>
+        <translation>Vous pouvez laisser ce champ vide. L’export vous dit quel fichier créer.</translation>
+    </message>
+    <message>
+        <source>A heartbeat comes from Prometheus. Add one first.</source>
+        <translation>Un signal de vie vient de Prometheus. Ajoutez-en un d’abord.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot rename this receiver. Rename it in the file.</source>
+        <translation>HA Lab ne peut pas renommer ce destinataire. Renommez-le dans le fichier.</translation>
+    </message>
+    <message>
+        <source>Webhook URL, read from this file</source>
+        <translation>URL du webhook, lue dans ce fichier</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Canal</translation>
+    </message>
+    <message>
+        <source>Routing key, read from this file</source>
+        <translation>Clé de routage, lue dans ce fichier</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>À</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>De</translation>
+    </message>
+    <message>
+        <source>Mail server</source>
+        <translation>Serveur de messagerie</translation>
+    </message>
+    <message>
+        <source>User name, if the server needs one</source>
+        <translation>Nom d’utilisateur, si le serveur en demande un</translation>
+    </message>
+    <message>
+        <source>Password, read from this file</source>
+        <translation>Mot de passe, lu dans ce fichier</translation>
+    </message>
+    <message>
+        <source>Workflow URL, read from this file</source>
+        <translation>URL du workflow, lue dans ce fichier</translation>
+    </message>
+    <message>
+        <source>Bot token, read from this file</source>
+        <translation>Jeton du bot, lu dans ce fichier</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <translation>Identifiant de la discussion</translation>
+    </message>
+    <message>
+        <source>URL, if it has no secret</source>
+        <translation>URL, si elle ne contient aucun secret</translation>
+    </message>
+    <message>
+        <source>URL, read from this file</source>
+        <translation>URL, lue dans ce fichier</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>E-mail</translation>
+    </message>
+    <message>
+        <source>Heartbeat service</source>
+        <translation>Service de signal de vie</translation>
+    </message>
+    <message>
+        <source>Use letters, digits and underscores, as in DiskAlmostFull.</source>
+        <translation>Utilisez des lettres, des chiffres et des tirets bas, comme dans DiskAlmostFull.</translation>
+    </message>
+    <message>
+        <source>Enter a PromQL expression.</source>
+        <translation>Saisissez une expression PromQL.</translation>
+    </message>
+    <message>
+        <source>Name of the alert</source>
+        <translation>Nom de l’alerte</translation>
+    </message>
+    <message>
+        <source>Expression</source>
+        <translation>Expression</translation>
+    </message>
+    <message>
+        <source>PromQL. Each series of its result becomes an alert.</source>
+        <translation>PromQL. Chaque série du résultat devient une alerte.</translation>
+    </message>
+    <message>
+        <source>Fires after (for)</source>
+        <translation>Se déclenche après (for)</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Gravité</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Résumé</translation>
+    </message>
+    <message>
+        <source>Scrapes every</source>
+        <translation>Collecte toutes les</translation>
+    </message>
+    <message>
+        <source>Evaluates rules every</source>
+        <translation>Évalue les règles toutes les</translation>
+    </message>
+    <message>
+        <source>First notification after</source>
+        <translation>Première notification après</translation>
+    </message>
+    <message>
+        <source>Reports changes every</source>
+        <translation>Signale les changements toutes les</translation>
+    </message>
+    <message>
+        <source>Reminds every</source>
+        <translation>Rappelle toutes les</translation>
+    </message>
+    <message>
+        <source>Write it in hours, such as 120h.</source>
+        <translation>Écrivez-la en heures, comme 120h.</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Machine</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>aucun</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Keeps its data for</source>
+        <translation>Conserve ses données pendant</translation>
+    </message>
+    <message>
+        <source>External URL</source>
+        <translation>URL externe</translation>
+    </message>
+    <message>
+        <source>For the links in notifications. Like the machine, it applies only to this server.</source>
+        <translation>Pour les liens des notifications. Comme la machine, elle ne vaut que pour ce serveur.</translation>
+    </message>
+    <message>
+        <source>Enter at least one address.</source>
+        <translation>Saisissez au moins une adresse.</translation>
+    </message>
+    <message>
+        <source>A job can have %1 addresses here.</source>
+        <translation>Un job peut avoir %1 adresses ici.</translation>
+    </message>
+    <message>
+        <source>Write each address as host:port. The scheme and the path have fields of their own.</source>
+        <translation>Écrivez chaque adresse sous la forme host:port. Le schéma et le chemin ont leurs propres champs.</translation>
+    </message>
+    <message>
+        <source>“%1” is no address. Write host:port.</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse. Écrivez host:port.</translation>
+    </message>
+    <message>
+        <source>“%1” has no port. The node exporter uses 9100.</source>
+        <translation>«&#xa0;%1&#xa0;» n’a pas de port. Le node exporter utilise 9100.</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>Job</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>Adresses</translation>
+    </message>
+    <message>
+        <source>Paste a list of host:port. In the lab, a stand-in answers for them.</source>
+        <translation>Collez une liste de host:port. Dans le lab, une doublure répond pour elles.</translation>
+    </message>
+    <message>
+        <source>Scheme</source>
+        <translation>Schéma</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Chemin</translation>
+    </message>
+    <message>
+        <source>A path starts with a slash, as in /metrics.</source>
+        <translation>Un chemin commence par une barre oblique, comme /metrics.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for real addresses. Change them in its settings.</source>
+        <translation>%1 remplace de vraies adresses. Modifiez-les dans ses réglages.</translation>
+    </message>
+    <message>
+        <source>everything else</source>
+        <translation>tout le reste</translation>
+    </message>
+    <message>
+        <source>%1 routes</source>
+        <translation>%1 routes</translation>
+    </message>
+    <message>
+        <source>%1 was removed. A patch does not remove servers.</source>
+        <translation>%1 a été retiré. Un patch ne retire pas de serveurs.</translation>
+    </message>
+    <message>
+        <source>%1 is new. A patch does not add nodes, but an export does.</source>
+        <translation>%1 est nouveau. Un patch n’ajoute pas de nœuds, mais un export le fait.</translation>
+    </message>
+    <message>
+        <source>%1 was moved. A patch does not move servers, but an export does.</source>
+        <translation>%1 a été déplacé. Un patch ne déplace pas de serveurs, mais un export le fait.</translation>
+    </message>
+    <message>
+        <source>%1 is not in your files.</source>
+        <translation>%1 n’est pas dans vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Your files do not say how %1 reaches %2. Check the address %3.</source>
+        <translation>Vos fichiers ne disent pas comment %1 joint %2. Vérifiez l’adresse %3.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 is new or generated, so its changes have no place in your files.</source>
+        <translation>%1 de %2 est nouveau ou généré, ses modifications n’ont donc pas de place dans vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Several servers share %1, but only some of them were changed.</source>
+        <translation>Plusieurs serveurs partagent %1, mais seuls certains ont été modifiés.</translation>
+    </message>
+    <message>
+        <source>The changed configuration is rendered from %1, which HA Lab cannot patch.</source>
+        <translation>La configuration modifiée est générée à partir de %1, que HA Lab ne peut pas patcher.</translation>
+    </message>
+    <message>
+        <source>%1 has another release now. Change its image or package yourself.</source>
+        <translation>%1 a maintenant une autre version. Changez vous-même son image ou son paquet.</translation>
+    </message>
+    <message>
+        <source>HA Lab finds no place for a flag of %1. Add it yourself: %2</source>
+        <translation>HA Lab ne trouve pas de place pour une option de %1. Ajoutez-la vous-même&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot remove a flag of %1. Remove it yourself: %2</source>
+        <translation>HA Lab ne peut pas retirer une option de %1. Retirez-la vous-même&#xa0;: %2</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -12080,6 +12560,29 @@
     </message>
 </context>
 <context>
+    <name>LayerText</name>
+    <message>
+        <source>scrapes</source>
+        <translation>collectes</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>gossip</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>alertes</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>notifications</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>Afficher : %1</translation>
+    </message>
+</context>
+<context>
     <name>LintList</name>
     <message>
         <source>%1, flags</source>
@@ -12566,41 +13069,6 @@
     <message>
         <source>HA Lab only reads from running servers</source>
         <translation>HA Lab ne fait que lire les serveurs en production</translation>
-    </message>
-</context>
-<context>
-    <name>ReceiverLinkDialog</name>
-    <message>
-        <source>All alerts</source>
-        <translation>Toutes les alertes</translation>
-    </message>
-    <message>
-        <source>Only alerts with these labels</source>
-        <translation>Seulement les alertes avec ces labels</translation>
-    </message>
-    <message>
-        <source>Link a receiver</source>
-        <translation>Relier un destinataire</translation>
-    </message>
-    <message>
-        <source>Which alerts does %1 get?</source>
-        <translation>Quelles alertes %1 reçoit-il&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Add the link</source>
-        <translation>Ajouter la liaison</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>Other receivers keep the alerts that they get now.</source>
-        <translation>Les autres destinataires gardent les alertes qu&apos;ils reçoivent déjà.</translation>
-    </message>
-    <message>
-        <source>Write labels like this: severity=&quot;page&quot;, team=&quot;db&quot;</source>
-        <translation>Écrivez les labels ainsi&#xa0;: severity=&quot;page&quot;, team=&quot;db&quot;</translation>
     </message>
 </context>
 <context>
@@ -13925,8 +14393,8 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Le cours compte %1 exercices et %2 défis. Vous en avez terminé %3.</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -14657,18 +15125,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>Undone: %1</source>
         <translation>Annulé&#xa0;: %1</translation>
     </message>
-    <message>
-        <source>“%1” cannot be undone. Undo again to take back what came before it.</source>
-        <translation>«&#xa0;%1&#xa0;» ne peut pas être annulé. Annulez encore pour défaire ce qui précède.</translation>
-    </message>
-    <message>
-        <source>Change the flags of %1</source>
-        <translation>Modifier les options de %1</translation>
-    </message>
-    <message>
-        <source>Change %1 of %2</source>
-        <translation>Modifier %1 de %2</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::ClusterPage</name>
@@ -14732,10 +15188,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Votre cluster</translation>
     </message>
     <message>
-        <source>Built here</source>
-        <translation>Construit ici</translation>
-    </message>
-    <message>
         <source>Open files…</source>
         <translation>Ouvrir des fichiers…</translation>
     </message>
@@ -14768,10 +15220,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>%1 conseils</translation>
     </message>
     <message>
-        <source>Your files are not changed</source>
-        <translation>Vos fichiers ne sont pas modifiés</translation>
-    </message>
-    <message>
         <source>Open other files…</source>
         <translation>Ouvrir d&apos;autres fichiers…</translation>
     </message>
@@ -14790,10 +15238,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>%1 has a different text there now. Correct it on its page Configuration.</source>
         <translation>%1 a désormais un autre texte à cet endroit. Corrigez-le sur sa page Configuration.</translation>
-    </message>
-    <message>
-        <source>A copy. The original is not changed</source>
-        <translation>Une copie. L’original n’est pas modifié</translation>
     </message>
     <message>
         <source>No problems found, but not everything could be checked.</source>
@@ -14831,13 +15275,13 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>The export adds a heartbeat alert and its route.</source>
         <translation>L&apos;export ajoute une alerte heartbeat et sa route.</translation>
     </message>
+    <message>
+        <source>Apply to my files…</source>
+        <translation>Appliquer à mes fichiers…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterTools</name>
-    <message>
-        <source>Build</source>
-        <translation>Construire</translation>
-    </message>
     <message>
         <source>Guide</source>
         <translation>Guide</translation>
@@ -14845,6 +15289,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Fire an alert</source>
         <translation>Déclencher une alerte</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Réglages</translation>
     </message>
 </context>
 <context>
@@ -15267,6 +15715,33 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::DesignCommandBar</name>
+    <message>
+        <source>Fire an alert</source>
+        <translation>Déclencher une alerte</translation>
+    </message>
+    <message>
+        <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
+        <translation>Faire envoyer une alerte par les serveurs Prometheus (Ctrl+Maj+F)</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Enregistrer</translation>
+    </message>
+    <message>
+        <source>Save the design to a folder (Ctrl+S)</source>
+        <translation>Enregistrer la conception dans un dossier (Ctrl+S)</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exporter…</translation>
+    </message>
+    <message>
+        <source>Write the files for real servers (Ctrl+Shift+S)</source>
+        <translation>Écrit les fichiers pour de vrais serveurs (Ctrl+Maj+S)</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::DesignDrafts</name>
     <message>
         <source>Restore draft</source>
@@ -15316,32 +15791,52 @@ arrêté pendant %2</translation>
 <context>
     <name>halab::app::DesignPalette</name>
     <message>
-        <source>Add</source>
-        <translation>Ajouter</translation>
-    </message>
-    <message>
         <source>Machine</source>
         <translation>Machine</translation>
-    </message>
-    <message>
-        <source>Zone</source>
-        <translation>Zone</translation>
     </message>
     <message>
         <source>Add a machine</source>
         <translation>Ajouter une machine</translation>
     </message>
     <message>
-        <source>Add a zone</source>
-        <translation>Ajouter une zone</translation>
+        <source>Targets</source>
+        <translation>Cibles</translation>
     </message>
     <message>
-        <source>Arrange…</source>
-        <translation>Organiser…</translation>
+        <source>Add a job with the addresses to scrape</source>
+        <translation>Ajouter un job avec les adresses à collecter</translation>
     </message>
     <message>
-        <source>Rename the cluster, or move, rename and remove its machines and zones.</source>
-        <translation>Renommer le cluster, ou déplacer, renommer et retirer ses machines et ses zones.</translation>
+        <source>Rule</source>
+        <translation>Règle</translation>
+    </message>
+    <message>
+        <source>Add an alerting rule</source>
+        <translation>Ajouter une règle d’alerte</translation>
+    </message>
+    <message>
+        <source>Receiver</source>
+        <translation>Destinataire</translation>
+    </message>
+    <message>
+        <source>Add Slack, PagerDuty, e-mail, a webhook or a heartbeat</source>
+        <translation>Ajouter Slack, PagerDuty, un e-mail, un webhook ou un signal de vie</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Plus…</translation>
+    </message>
+    <message>
+        <source>Add a store for samples</source>
+        <translation>Ajouter un stockage d’échantillons</translation>
+    </message>
+    <message>
+        <source>Add a target that runs only in the lab</source>
+        <translation>Ajouter une cible qui ne tourne que dans le lab</translation>
+    </message>
+    <message>
+        <source>Add a receiver that runs only in the lab</source>
+        <translation>Ajouter un destinataire qui ne tourne que dans le lab</translation>
     </message>
 </context>
 <context>
@@ -15670,15 +16165,21 @@ arrêté pendant %2</translation>
         <source>Select a node and copy it first.</source>
         <translation>Sélectionnez d&apos;abord un nœud et copiez-le.</translation>
     </message>
+    <message>
+        <source>Selected together: %1</source>
+        <translation>Sélectionnés ensemble&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Seulement %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Réglages</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::EditorOverlay</name>
-    <message>
-        <source>Add a Prometheus, an Alertmanager and a receiver.
-Then drag from the dot on one card to another card.</source>
-        <translation>Ajoutez un Prometheus, un Alertmanager et un destinataire.
-Puis glissez du point d&apos;une carte vers une autre carte.</translation>
-    </message>
     <message>
         <source>%1 leads nowhere</source>
         <translation>%1 ne mène nulle part</translation>
@@ -15686,6 +16187,12 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
     <message>
         <source>%1 addresses lead nowhere</source>
         <translation>%1 adresses ne mènent nulle part</translation>
+    </message>
+    <message>
+        <source>Add machines, servers, targets and receivers with the buttons above.
+Then drag from the dot on a Prometheus to an Alertmanager.</source>
+        <translation>Ajoutez des machines, des serveurs, des cibles et des destinataires avec les boutons ci-dessus.
+Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     </message>
 </context>
 <context>
@@ -16335,6 +16842,13 @@ Puis glissez du point d&apos;une carte vers une autre carte.</translation>
     <message>
         <source>Open this link</source>
         <translation>Ouvrir ce lien</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::FilePatching</name>
+    <message>
+        <source>Your files are changed.</source>
+        <translation>Vos fichiers sont modifiés.</translation>
     </message>
 </context>
 <context>
@@ -17606,77 +18120,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LayerBar</name>
-    <message>
-        <source>Fire an alert</source>
-        <translation>Déclencher une alerte</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>Tableau</translation>
-    </message>
-    <message>
-        <source>Show as a table</source>
-        <translation>Afficher en tableau</translation>
-    </message>
-    <message>
-        <source>scrapes</source>
-        <translation>collectes</translation>
-    </message>
-    <message>
-        <source>gossip</source>
-        <translation>gossip</translation>
-    </message>
-    <message>
-        <source>alerts</source>
-        <translation>alertes</translation>
-    </message>
-    <message>
-        <source>notifications</source>
-        <translation>notifications</translation>
-    </message>
-    <message>
-        <source>Show or hide: %1</source>
-        <translation>Afficher ou masquer : %1</translation>
-    </message>
-    <message>
-        <source>Show %1</source>
-        <translation>Afficher : %1</translation>
-    </message>
-    <message>
-        <source>Show the picture as a table (Ctrl+L)</source>
-        <translation>Afficher l&apos;image sous forme de tableau (Ctrl+L)</translation>
-    </message>
-    <message>
-        <source>Drill…</source>
-        <translation>Test de pannes…</translation>
-    </message>
-    <message>
-        <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
-        <translation>Essayer chaque panne et trouver celle qui fait perdre une alerte (Ctrl+D)</translation>
-    </message>
-    <message>
-        <source>Make the Prometheus servers send an alert (Ctrl+Shift+F)</source>
-        <translation>Faire envoyer une alerte par les serveurs Prometheus (Ctrl+Maj+F)</translation>
-    </message>
-    <message>
-        <source>Weak spots</source>
-        <translation>Points faibles</translation>
-    </message>
-    <message>
-        <source>Mark each part whose failure loses or delays an alert</source>
-        <translation>Marque chaque élément dont la panne perd ou retarde une alerte</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Exporter…</translation>
-    </message>
-    <message>
-        <source>Write the files for real servers (Ctrl+Shift+S)</source>
-        <translation>Écrit les fichiers pour de vrais serveurs (Ctrl+Maj+S)</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LineNote</name>
     <message>
         <source>Error: %1</source>
@@ -18940,6 +19383,57 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PatchDialog</name>
+    <message>
+        <source>Changed lines</source>
+        <translation>Lignes modifiées</translation>
+    </message>
+    <message>
+        <source>Apply to my files</source>
+        <translation>Appliquer à mes fichiers</translation>
+    </message>
+    <message>
+        <source>There is nothing to change in your files.</source>
+        <translation>Il n’y a rien à modifier dans vos fichiers.</translation>
+    </message>
+    <message>
+        <source>These lines change in %1. Afterwards, reload your servers, or restart those with new flags.</source>
+        <translation>Ces lignes changent dans %1. Rechargez ensuite vos serveurs, ou redémarrez ceux qui ont de nouvelles options.</translation>
+    </message>
+    <message>
+        <source>Save this patch, and run git apply with it in the folder of your files.</source>
+        <translation>Enregistrez ce patch, puis lancez git apply avec lui dans le dossier de vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Not in the patch:</source>
+        <translation>Absent du patch&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Change my files</source>
+        <translation>Modifier mes fichiers</translation>
+    </message>
+    <message>
+        <source>Save the patch…</source>
+        <translation>Enregistrer le patch…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>Changed since you opened them: %1. Save the patch and let git merge it, or open your files again.</source>
+        <translation>Modifiés depuis que vous les avez ouverts&#xa0;: %1. Enregistrez le patch et laissez git le fusionner, ou ouvrez de nouveau vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Not saved: %1</source>
+        <translation>Non enregistré : %1</translation>
+    </message>
+    <message>
+        <source>Save the patch</source>
+        <translation>Enregistrer le patch</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PauseBar</name>
     <message>
         <source>The step is done. The lab waits until you go on.</source>
@@ -20042,6 +20536,96 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::SettingsForm</name>
+    <message>
+        <source>Replicas to change</source>
+        <translation>Réplicas à modifier</translation>
+    </message>
+    <message>
+        <source>Message of the test alert</source>
+        <translation>Message de l’alerte de test</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Send a test alert</source>
+        <translation>Envoyer une alerte de test</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Retirer</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Ajouter</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Appliquer</translation>
+    </message>
+    <message>
+        <source>For all replicas</source>
+        <translation>Pour tous les réplicas</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Seulement %1</translation>
+    </message>
+    <message>
+        <source>This writes:</source>
+        <translation>Ceci est écrit&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Its lines:</source>
+        <translation>Ses lignes&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Sending it in a simulation…</source>
+        <translation>Envoi dans une simulation…</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::SidePanel</name>
+    <message>
+        <source>Machines…</source>
+        <translation>Machines…</translation>
+    </message>
+    <message>
+        <source>Rules…</source>
+        <translation>Règles…</translation>
+    </message>
+    <message>
+        <source>Back to the findings</source>
+        <translation>Retour aux constats</translation>
+    </message>
+    <message>
+        <source>Job or receiver</source>
+        <translation>Job ou destinataire</translation>
+    </message>
+    <message>
+        <source>Also for the replicas with this file</source>
+        <translation>Aussi pour les réplicas qui ont ce fichier</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Réglages</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+    <message>
+        <source>The whole cluster</source>
+        <translation>Tout le cluster</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::SilenceDialog</name>
     <message>
         <source>A silence needs at least one matcher.</source>
@@ -21026,16 +21610,20 @@ Cliquez pour revoir</translation>
         <translation>Relâchez sur une carte au contour vert</translation>
     </message>
     <message>
-        <source>The file is shared, so this applies to %1, too</source>
-        <translation>Le fichier est partagé&#xa0;: cela vaut aussi pour %1</translation>
-    </message>
-    <message>
         <source>%1 and %2 are linked already.</source>
         <translation>%1 et %2 sont déjà reliés.</translation>
     </message>
     <message>
         <source>No link can be drawn between %1 and %2.</source>
         <translation>Aucune liaison ne peut être tracée entre %1 et %2.</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Seulement %1</translation>
+    </message>
+    <message>
+        <source>This applies to %1, too, unless you hold Shift</source>
+        <translation>Cela vaut aussi pour %1, sauf si vous maintenez Maj</translation>
     </message>
 </context>
 <context>
@@ -21270,6 +21858,45 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Back to the result</source>
         <translation>Retour au résultat</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictBar</name>
+    <message>
+        <source>Weak spots</source>
+        <translation>Points faibles</translation>
+    </message>
+    <message>
+        <source>Mark each part whose failure loses or delays an alert</source>
+        <translation>Marque chaque élément dont la panne perd ou retarde une alerte</translation>
+    </message>
+    <message>
+        <source>Drill…</source>
+        <translation>Test de pannes…</translation>
+    </message>
+    <message>
+        <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
+        <translation>Essayer chaque panne et trouver celle qui fait perdre une alerte (Ctrl+D)</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Constats</translation>
+    </message>
+    <message>
+        <source>Show the findings beside the picture</source>
+        <translation>Afficher les constats à côté de l’image</translation>
+    </message>
+    <message>
+        <source>Not checked yet.</source>
+        <translation>Pas encore vérifié.</translation>
+    </message>
+    <message>
+        <source>Errors: %1. Warnings: %2.</source>
+        <translation>Erreurs&#xa0;: %1. Avertissements&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>No failure was tried.</source>
+        <translation>Aucune panne n&apos;a été essayée.</translation>
     </message>
 </context>
 <context>

@@ -17,6 +17,8 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/main_window.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/side_panel.h"
 
 #include <QApplication>
 #include <QMenu>
@@ -174,6 +176,8 @@ public:
     void clickInspectorTab(const QString& id)
     {
         auto* tabs = m_window.labPage()->inspector()->tabs();
+        if (m_window.labPage()->cluster()->isCluster() && !tabs->isVisible())
+            click(m_window.labPage()->cluster()->sidePanel()->tabs().button(QStringLiteral("state")));
         waitForStableLayout();
         QVERIFY2(tabs->isVisible() && tabs->button(id), qPrintable(id));
         if (tabs->button(id)->isVisible())

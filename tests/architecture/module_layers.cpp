@@ -34,7 +34,7 @@ const std::vector<ModuleLayers>& layeredModules()
         {"app/gui/operate/", "gui/operate/", {{"cluster", "drill", "export", "watching", "sharing"}, {"editor"}}},
         {"engine/cluster/", "cluster/", {{"nodes"}, {"design", "picture"}}},
         {"engine/lab/", "lab/",
-            {{"silence_file", "silence_request", "action_wording"}, {"evidence", "saved_run"},
+            {{"silence_file", "silence_request", "action_wording", "design_state"}, {"evidence", "saved_run"},
                 {"session", "prepared_run"}, {"loading"}, {"predicates"}, {"checks"}, {"words"}, {"runner"},
                 {"journal", "demo"}, {"recording", "pilot"}, {"live"}}},
         {"engine/deploy/", "deploy/",

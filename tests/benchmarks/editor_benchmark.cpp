@@ -1,7 +1,9 @@
 // Measures the cluster editor with the builder's default pair: the time until an edit is in the picture, and until the
 // first and the last weak spot are found. Also reports the longest stall of the window's thread during that search.
 //
-//     QT_QPA_PLATFORM=offscreen benchmark_editor
+//     QT_QPA_PLATFORM=offscreen benchmark_editor [TARGETS]
+//
+// With TARGETS, it measures the edits in a company's design with that many targets instead, and the memory.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/operate/cluster/cluster_start.h"
@@ -9,13 +11,14 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/weak_spot_finder.h"
 #include "gui/shell/lab_page.h"
-#include "gui/shell/layer_bar.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/opening/lab_opener.h"
 #include "gui/views/topology/topology_view.h"
+#include "support/company_design.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -26,6 +29,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <sys/resource.h>
 
 using namespace halab;
 
@@ -62,10 +66,19 @@ int main(int argc, char** argv)
     app::MainWindow window(qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"));
     window.resize(1440, 900);
     window.show();
-    window.labOpener().openCluster(app::clusterFromCounts({.machines = 2}));
+    const int targets = QApplication::arguments().value(1).toInt();
+    window.labOpener().openCluster(targets > 0 ? app::emptyCluster() : app::clusterFromCounts({.machines = 2}));
     auto& page = *window.labPage();
     const auto* view = page.topology();
     measureUntil("the cluster is ready", [&] { return view->snapshot() && view->snapshot()->guide.ready; });
+    if (targets > 0) {
+        for (const auto& edit : test::companyDesignEdits(targets))
+            page.cluster()->editing().request(edit);
+        measureUntil("the design runs", [&] {
+            const auto* server = view->plan().cardOf("prometheus-2");
+            return view->plan().cardOf("heartbeat") && server && server->targetsTotal >= targets;
+        });
+    }
     const auto edit = [&](const char* verb) {
         const auto links = view->snapshot()->links.size();
         page.cluster()->editing().request(
@@ -74,8 +87,12 @@ int main(int argc, char** argv)
     };
     for (const char* verb : {"unlink", "link", "unlink", "link"})
         edit(verb);
+    if (rusage usage{}; targets > 0 && getrusage(RUSAGE_SELF, &usage) == 0) {
+        std::printf("peak memory: %ld MB\n", usage.ru_maxrss / 1024);
+        return 0;
+    }
     const auto& weakSpots = window.drill().weakSpots();
-    page.layers()->weakSpotsButton()->setChecked(true);
+    page.cluster()->verdictBar()->weakSpotsButton()->setChecked(true);
     measureUntil("all failures of the pair", [&] { return weakSpots.isFinished(); });
     edit("unlink");
     measureUntil("first weak spot of the pair without that link", [&] { return !weakSpots.list().items().isEmpty(); });

@@ -1,9 +1,10 @@
 // Tests the export of a running lab. The export must include the user's changes. Intervals that the lab's timing
 // profile shortened must get their original values back.
 
-#include "convert/running_lab.h"
+#include "convert/design_deployment.h"
 #include "exercise/exercise.h"
 #include "export/export_support.h"
+#include "lab/design_state.h"
 #include "lab/session.h"
 #include "support/registry.h"
 
@@ -84,7 +85,7 @@ private Q_SLOTS:
         QFETCH(const QString, currentText);
         QFETCH(const QString, expected);
         const auto text =
-            halab::convert::revertTiming(currentText.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
+            lab::revertTiming(currentText.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
         QCOMPARE(QString::fromStdString(text), expected);
     }
 
@@ -101,13 +102,10 @@ private:
 
     static std::map<std::string, std::string> exportRunningLab(const lab::Session& session)
     {
-        const auto machine = makeMachineHost();
-        const auto& exercise = session.exercise();
-        const auto deployment = halab::convert::readRunningLab(
-            machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
-        const auto exported = deployment
-            ? halab::exports::exportDeployment(*deployment, *halab::exports::findExportTarget("compose"), {})
-            : tl::unexpected(deployment.error());
+        const auto deployment =
+            halab::convert::makeDesignDeployment(session.designState({}).design, session.exercise().folder);
+        const auto exported =
+            halab::exports::exportDeployment(deployment, *halab::exports::findExportTarget("compose"), {});
         if (!exported)
             qWarning("%s", exported.error().toString().c_str());
         return exported ? textsOf(*exported) : std::map<std::string, std::string>();

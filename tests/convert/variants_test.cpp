@@ -1,6 +1,7 @@
 // Tests that alternative definitions of one stack are not merged, and that a deploy script selects among them.
 
 #include "base/text.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "convert/selection.h"
 #include "convert/server_node.h"
 #include "lint/linter.h"
@@ -131,8 +132,8 @@ private Q_SLOTS:
     {
         std::set<std::string> usedNames;
         const std::string pod = "alertmanager-of-the-northern-harbour-and-its-cranes-alertmanager-";
-        QVERIFY(claimNodeName(pod + "0", usedNames).ends_with("alertmanager-0"));
-        QVERIFY(claimNodeName(pod + "1", usedNames).ends_with("alertmanager-1"));
+        QVERIFY(lab::claimNodeName(pod + "0", usedNames).ends_with("alertmanager-0"));
+        QVERIFY(lab::claimNodeName(pod + "1", usedNames).ends_with("alertmanager-1"));
     }
 };
 

@@ -2,8 +2,8 @@
 
 #include "cluster/design/lab_text.h"
 #include "convert/cluster.h"
+#include "convert/design_deployment.h"
 #include "convert/imported_cluster.h"
-#include "convert/running_lab.h"
 #include "deploy/production_pair.h"
 #include "export/documents/markdown.h"
 #include "export_trial/export_trial.h"
@@ -205,13 +205,15 @@ private Q_SLOTS:
             return lab::generateLabFiles(
                 {.title = exercise.title, .timingsYaml = {}, .site = exercise.site}, exercise.nodes);
         };
-        writeTexts(convert::labFilesToSave(disk, built, "classroom", run(built)), QString::fromStdString(saved));
+        const auto loaded = lab::loadExercise(disk, built, "classroom").value();
+        writeTexts(
+            lab::generateDesignFiles(lab::designOf(loaded), lab::TimingPreset(loaded)), QString::fromStdString(saved));
         QVERIFY(run(saved) == run(built));
         exports::ExportOptions options;
         for (const bool keepsTimings : {false, true}) {
             options.keepLabTimings = keepsTimings;
             QVERIFY(textsOf(exportTo("debian", convert::readLabFolder(disk, saved), options)) ==
-                textsOf(exportTo("debian", convert::readRunningLab(disk, built, "classroom", run(built)), options)));
+                textsOf(exportTo("debian", convert::makeDesignDeployment(lab::designOf(loaded), built), options)));
             // 1.1 saved the classroom's values into the files.
             QCOMPARE(contentOf(exportTo("debian", convert::readLabFiles(run(built)), options))
                          .contains("scrape_timeout: 1s"),

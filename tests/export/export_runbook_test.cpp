@@ -2,7 +2,7 @@
 // must not make before those values are there.
 
 #include "convert/cluster.h"
-#include "convert/running_lab.h"
+#include "convert/design_deployment.h"
 #include "deploy/production_pair.h"
 #include "export/documents/summary.h"
 #include "export_trial/export_trial.h"

@@ -176,7 +176,9 @@ private Q_SLOTS:
         QFETCH(const QString, pager);
         const Fixture run(placed::labFiles(placed::labYaml(), pager.toStdString()));
         QCOMPARE(run.runCommands("fire W; wait 9s; restart.address pager; wait 1s; fire X; wait 20s"), QString());
-        QTEST(placed::receivedNotifications(run.events), "received");
+        auto events = run.events; // A stand-in answers at an address that no node has.
+        std::erase_if(events, [](const Event& event) { return event.node != "pager"; });
+        QTEST(placed::receivedNotifications(events), "received");
     }
 
     void receiverFaultsApplyToEmail_data()

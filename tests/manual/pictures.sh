@@ -82,8 +82,8 @@ run_test sharing momentLinkRestoresRunAndResumes
 save_image link link-moment 624x240+0+0
 run_test embed showsTopologyAndGuideWithInspectorOnDemand:wide
 save_image embed embed-wide
-run_test own_cluster editsMachinesAndZones
-save_image cluster design-moved-light
+run_test side_panel designsCompanyPairWithoutYaml
+save_image cluster design-light
 HALAB_RUNTIME=loopback run_test drawing drawsPairFromEmptyCanvas
 save_image weak-spots drawing-weak-spots-light
 run_test fire_alert firesAndResolvesByMouse

@@ -1,6 +1,6 @@
 // Tests that a drill starts from what should arrive, and that its copy is as broken as the deployment.
 
-#include "convert/running_lab.h"
+#include "convert/design_deployment.h"
 #include "deploy/ferry_deployments.h"
 #include "drill/idle_rules.h"
 #include "support/registry.h"
@@ -181,8 +181,7 @@ private Q_SLOTS:
 
     void repairKeepsClassroomTiming()
     {
-        QCOMPARE(
-            halab::convert::reapplyTiming("wait: 30s\nto: [a, b]\n", "wait: 30s\nto: [a]\n", "wait: 2s\nto: [a]\n"),
+        QCOMPARE(halab::lab::applyTiming("wait: 30s\nto: [a, b]\n", "wait: 30s\nto: [a]\n", "wait: 2s\nto: [a]\n"),
             "wait: 2s\nto: [a, b]\n");
     }
 };

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "host/random.h"
+#include "host/vocabulary.h"
 #include "lab/journal/replay.h"
 #include "lab/runner/runner.h"
 #include "share/link_description.h"
@@ -236,14 +237,16 @@ private Q_SLOTS:
             {Place::endOf(20s), lab::journal::FireAlertInput{{.nodes = {"am"}, .labels = {{"alertname", "A"}}}}});
         const auto replayed = openLink(share::encodeLink(link));
         QVERIFY2(replayed, openError(share::encodeLink(link)).c_str());
-        std::string trace;
+        std::string notified;
         const lab::SessionOptions options{
             .labFolder = share::writeLinkLab(replayed->lab, folder.path().toStdString()).value(),
-            .listener = [&](const Event& event) { trace += event.fieldText("err") + event.fieldText("error"); }};
+            .listener = [&](const Event& event) {
+                notified += event.kind == kind::notificationReceived ? event.node : "";
+            }};
         QVERIFY(share::isFromLink(options) && !share::isFromLink({.labFolder = test::sampleLinkLabsDir() + "/ghost"}));
         QCOMPARE(replay(replayed->journal, replayed->position, options).value()->world().trace().digest(),
             replayed->traceDigest);
-        QVERIFY2(trace.find("no such file or directory") != std::string::npos, trace.c_str());
+        QCOMPARE(notified, std::string("r")); // the stand-in for the missing file, and not "hook"
     }
 
     /// Opening a link to a point in a run must reproduce the run's event trace exactly, even in another language.

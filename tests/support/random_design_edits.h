@@ -3,6 +3,7 @@
 // Chooses random gestures of the cluster editor, and the clusters to try them on.
 
 #include "cluster/design/design_links.h"
+#include "cluster/design/forms/design_form.h"
 #include "convert/cluster.h"
 #include "deploy/sources/source.h"
 #include "support/examples.h"
@@ -48,6 +49,40 @@ inline halab::lab::DesignEdit randomDesignEdit(const halab::lab::Exercise& clust
     for (int i = 0; i < 4 && !existing.empty(); ++i)
         edits.push_back(halab::lab::makeLinkEdit(DesignEdit::unlink, pick(existing)));
     return pick(edits);
+}
+
+/// Returns an edit of a random form with random values, or the removal of a part. It may be refused.
+inline halab::lab::DesignEdit randomFormEdit(const halab::lab::ClusterDesign& design, std::mt19937& random)
+{
+    using namespace halab::lab;
+    const auto pick = [&](const auto& items) { return items[random() % items.size()]; };
+    const std::string number = std::to_string(random() % 200);
+    const std::map<std::string, std::vector<std::string>> examples{{"name", {"part" + number}},
+        {"address", {"10.1.0." + number}}, {"zone", {"", "east"}},
+        {"addresses", {"a" + number + ".example.org:9100, 10.2.0.1:80", "b.example.org:" + number + "1"}},
+        {"path", {"", "/m"}}, {"expression", {R"({job="a: #b"} > 1)", "up == 0\nor vector(0) > 1"}},
+        {"for", {"", "2m"}}, {"severity", {"critical", "true", ""}}, {"summary", {"it's {{ $labels.job }}: down", ""}},
+        {"matchers", {R"(severity="critical")", R"(team=~"a|b", x!="y, z")"}}, {"channel", {"#a", ""}},
+        {"to", {"a@example.org"}}, {"from", {"b@example.org"}}, {"smarthost", {"mail.example.org:587"}},
+        {"auth_username", {"", "me"}}, {"chat_id", {"-100" + number}}, {"url", {"", "http://tickets.example.org/"}},
+        {"retention", {"240h"}}, {"scrape_interval", {"5s", "45s"}}, {"group_wait", {"20s"}}};
+    DesignPart part{.kind = PartKind(random() % 5)};
+    const auto names = listDesignParts(design, part.kind);
+    if (!names.empty() && (part.kind == PartKind::Server || random() % 2 == 0))
+        part.name = pick(names);
+    if (!part.name.empty() && serverKindOf(part.kind) && random() % 4 == 0)
+        return makePartEdit(DesignEdit::removePart, part);
+    FormValues values;
+    for (int pass = 0; pass < 2; ++pass) // The first pass chooses a service, which brings fields of its own.
+        for (const FormField& field : readForm(design, part, values).fields) {
+            if (values.contains(field.key) || field.key == "release" || (field.problem.empty() && random() % 2 == 0))
+                continue;
+            if (field.input == FormField::Input::Choice)
+                values[field.key] = pick(field.choices).value;
+            else if (examples.contains(field.key))
+                values[field.key] = pick(examples.at(field.key));
+        }
+    return makePartEdit(DesignEdit::configure, part, values);
 }
 
 } // namespace halab::test

@@ -3,13 +3,14 @@
 #include "cluster/nodes/kinds.h"
 #include "common/export_folder.h"
 #include "convert/cluster.h"
+#include "convert/design_deployment.h"
 #include "convert/export_with_diagram.h"
 #include "convert/imported_cluster.h"
-#include "convert/running_lab.h"
 #include "exercise/exercise.h"
 #include "export/documents/summary.h"
 #include "export_trial/export_trial.h"
 #include "host/world.h"
+#include "lab/design_state.h"
 
 #include <algorithm>
 #include <sstream>
@@ -22,7 +23,7 @@ CommandResponse applyTopologyChange(
     lab::Session& session, const lab::DesignEdit& change, const std::string& successPrefix)
 {
     const auto result = session.redesign(change, lab::Actor::Student);
-    return result ? CommandResponse(result->empty() ? "" : successPrefix + *result + ".")
+    return result ? CommandResponse(result->empty() || successPrefix.empty() ? "" : successPrefix + *result + ".")
                   : rejectCommand(result.error().message + ".");
 }
 
@@ -40,7 +41,7 @@ CommandResponse runRemoveCommand(lab::Session& session, const std::string& name)
     const bool isMachineOrZone = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
     return isMachineOrZone && !exercise.node(name)
         ? applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, "Removed ")
-        : toCommandResponse(session.removeNode(name, lab::Actor::Student));
+        : applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, {});
 }
 
 CommandResponse runAddCommand(lab::Session& session, const std::string& word)
@@ -51,8 +52,7 @@ CommandResponse runAddCommand(lab::Session& session, const std::string& word)
     if (!kind)
         return rejectCommand(
             "Name the kind of node: add " + joined(lab::kinds(), "|", &lab::NodeKindInfo::keyword) + ".");
-    const auto name = session.addNode(kind->kind, lab::Actor::Student);
-    return name ? CommandResponse("Added " + *name + ".") : rejectCommand(name.error().message + ".");
+    return applyTopologyChange(session, {.verb = lab::DesignEdit::addLinkedNode, .name = word}, "Added ");
 }
 
 /// Saves the lab as a folder that `halab run` and the GUI can open.
@@ -64,8 +64,7 @@ CommandResponse runSaveCommand(const lab::Session& session, const std::string& f
         return rejectCommand("Name a folder: save FOLDER.");
     if (disk.exists(folder + "/lab.yaml"))
         return rejectCommand(folder + " already contains a lab. Choose another folder.");
-    const auto files =
-        convert::labFilesToSave(disk, session.exercise().folder, session.exercise().timing, session.asLabFiles());
+    const auto files = convert::labFilesToSave(disk, session.exercise().folder, session.asLabFiles());
     for (const auto& [path, text] : files) {
         if (disk.exists(folder + "/" + path))
             return rejectCommand(
@@ -91,10 +90,8 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
             joined(exports::exportTargets(), "|", &exports::ExportTarget::name) + " FOLDER.");
     const auto machine = makeMachineHost();
     const auto& exercise = session.exercise();
-    auto deployment =
-        convert::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
-    if (deployment)
-        deployment = convert::restoreImportedSettings(machine->host().disk(), exercise.folder, *deployment);
+    const auto deployment = convert::restoreImportedSettings(machine->host().disk(), exercise.folder,
+        convert::makeDesignDeployment(session.designState({}).design, exercise.folder));
     auto exported =
         deployment ? convert::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
     if (exported)
@@ -117,7 +114,7 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
 
 CommandResponse runRestoreCommand(lab::Session& session, const std::string& node)
 {
-    return toCommandResponse(session.restoreNode(node, lab::Actor::Student));
+    return applyTopologyChange(session, {.verb = lab::DesignEdit::restore, .name = node}, {});
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 
 #include "base/flags.h"
 #include "cli/lab_play.h"
+#include "cluster/design/stand_ins.h"
 #include "cluster/picture/svg.h"
 #include "common/command_line.h"
 #include "common/data_folder.h"
@@ -12,7 +13,7 @@
 #include "common/open_cluster.h"
 #include "common/output_file.h"
 #include "common/terminal.h"
-#include "convert/running_lab.h"
+#include "convert/design_deployment.h"
 #include "export/targets/writers.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -46,6 +47,8 @@ Result<DrawnLab> loadLabOrDeployment(const std::vector<std::string>& paths, cons
         HALAB_TRY(folder);
         auto exercise = lab::loadExercise(makeMachineHost()->host().disk(), *folder);
         HALAB_TRY(exercise);
+        if (exercise->isCluster())
+            exercise->nodes = lab::withStandIns(std::move(exercise->nodes), exercise->site);
         return DrawnLab{.exercise = std::move(*exercise)};
     }
     const auto cluster = readAsCluster(paths, fileOptions);

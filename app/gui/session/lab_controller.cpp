@@ -3,6 +3,7 @@
 #include "cluster/nodes/faults.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/engine_worker.h"
+#include "lab/design_state.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/words/event_text.h"
@@ -271,23 +272,13 @@ void LabController::updateViews()
         m_frameTimer.stop();
 }
 
-void LabController::afterPendingCommands(QObject* context, std::function<void()> done)
-{
-    callLater(m_worker, [postToGui = makeGuiDispatcher(context), done = std::move(done)] { postToGui(done); });
-}
-
 void LabController::perform(const lab::LabCommand& command)
-{
-    perform(command, this, [this, command] { Q_EMIT performed(command); });
-}
-
-void LabController::perform(const lab::LabCommand& command, QObject* context, std::function<void()> done)
 {
     if (snapshot() && !lab::isAllowedMove(snapshot()->guide.moveRules(), command))
         return Q_EMIT refused(tr("This challenge does not allow that."));
-    callLater(m_worker, [this, command, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+    callLater(m_worker, [this, command, postToGui = makeGuiDispatcher(this)] {
         if (m_worker->perform(command))
-            postToGui(done);
+            postToGui([this, command] { Q_EMIT performed(command); });
     });
     stopWaitingBeforeStep();
     stopSkipping();
@@ -644,25 +635,31 @@ void LabController::redesign(
         auto* session = m_worker->session();
         if (!session)
             return;
-        RedesignResult result{.name = {}, .before = session->exercise().nodes, .after = {}};
+        const auto fetchState = [&] { return std::make_shared<const lab::DesignState>(session->designState({})); };
+        RedesignResult result{.name = {}, .before = fetchState(), .after = {}};
         const auto name = session->redesign(change, lab::Actor::Student);
         if (!name)
             return m_worker->report(tl::unexpected(name.error()));
         result.name = QString::fromStdString(*name);
-        result.after = session->exercise().nodes;
-        postToGui([this, done, result = std::move(result)] {
-            Q_EMIT labModified();
+        result.after = fetchState();
+        const auto& step = change.verb == lab::DesignEdit::redo ? result.after->nextUndo : result.after->nextRedo;
+        const auto* command = step ? std::get_if<lab::LabCommand>(&*step) : nullptr;
+        const bool isFault = command && !lab::changesConfiguration(*command);
+        postToGui([this, done, isFault, result = std::move(result)] {
+            if (!isFault)
+                Q_EMIT labModified();
             Q_EMIT redesigned();
             done(result);
         });
     });
 }
 
-void LabController::fetchNodes(QObject* context, std::function<void(const std::vector<lab::NodeSpec>&)> done)
+void LabController::fetchDesign(QObject* context, std::function<void(const lab::DesignState&)> done,
+    const std::vector<lab::LabCommand>& pendingEdits)
 {
-    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+    callLater(m_worker, [this, pendingEdits, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         if (const auto* session = m_worker->session())
-            postToGui([done, nodes = session->exercise().nodes] { done(nodes); });
+            postToGui([done, state = session->designState(pendingEdits)] { done(state); });
     });
 }
 

@@ -65,10 +65,6 @@ public:
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
     void perform(const lab::LabCommand& command) override;
-    /// Performs `command`, and calls `done` if the engine accepts it.
-    void perform(const lab::LabCommand& command, QObject* context, std::function<void()> done);
-    /// Calls `done` when the engine has answered all earlier commands.
-    void afterPendingCommands(QObject* context, std::function<void()> done);
     /// Sets the speed of lab time. Takes effect immediately, or when the current pause ends.
     void setSpeed(double factor);
     /// Returns true if the current step only waits for a clock, and that wait is long.
@@ -140,11 +136,13 @@ public:
     // Editing the cluster of a playground.
     struct RedesignResult {
         QString name; ///< What Session::redesign() returned.
-        std::vector<lab::NodeSpec> before, after;
+        std::shared_ptr<const lab::DesignState> before, after;
     };
     /// Applies an edit of the cluster. On failure, reports the error and does not call `done`.
     void redesign(const lab::DesignEdit& change, QObject* context, std::function<void(const RedesignResult&)> done);
-    void fetchNodes(QObject* context, std::function<void(const std::vector<lab::NodeSpec>&)> done);
+    /// Calls `done` with the design, to which `pendingEdits` are applied. See Session::designState().
+    void fetchDesign(QObject* context, std::function<void(const lab::DesignState&)> done,
+        const std::vector<lab::LabCommand>& pendingEdits = {});
     /// Exports the current cluster as a lab folder and calls `done` with the file contents by path.
     void fetchLabFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
 
@@ -155,7 +153,7 @@ public:
     void settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done) override;
 
 Q_SIGNALS:
-    /// Emitted when the engine has accepted a command that was given without a callback.
+    /// Emitted when the engine has accepted a command.
     void performed(const halab::lab::LabCommand& command);
     void redesigned(); ///< Emitted after redesign() has changed the cluster.
     /// Delivers each snapshot as the engine produced it, without waiting for animations. Meant for recording the

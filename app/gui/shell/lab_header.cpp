@@ -10,6 +10,7 @@
 #include "gui/learn/guide/step_bar.h"
 #include "gui/operate/cluster/design_menu.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/design_bars.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/time_buttons.h"
 #include "gui/workspace/runs/worlds.h"
@@ -142,6 +143,13 @@ void LabHeader::setSteps(StepBar* steps)
     updateVisibility();
 }
 
+void LabHeader::setCommandBar(DesignCommandBar* bar)
+{
+    m_commandBar = bar;
+    row()->insertWidget(row()->indexOf(m_worldBadge), bar);
+    bar->hide();
+}
+
 void LabHeader::setHasDetails(bool hasDetails, bool isExercise)
 {
     m_details->setChecked(hasDetails);
@@ -192,13 +200,8 @@ void LabHeader::fillMoreMenu()
         details->setChecked(m_details->isChecked());
     }
     menu->addSeparator();
-    for (auto* chip : m_details->isChecked() ? m_layerToggles : QList<QToolButton*>()) {
-        auto* action = menu->addAction(sanitizeLabel(chip->accessibleName()));
-        action->setIcon(chip->icon());
-        action->setCheckable(true);
-        action->setChecked(chip->isChecked());
-        connect(action, &QAction::toggled, chip, &QToolButton::setChecked);
-    }
+    if (m_details->isChecked())
+        menu->addActions(m_layerActions);
     menu->addSeparator();
     menu->addAction(sanitizeLabel(m_positionLabel->text()))->setEnabled(false);
     menu->addActions({m_worlds->menu()->menuAction()});
@@ -328,13 +331,16 @@ void LabHeader::updateLayout()
 void LabHeader::updateVisibility()
 {
     // Page widths in em from which the additional controls fit. The menus have the same commands.
-    constexpr int timeControlsWidthMin = 92, allControlsWidthMin = 104, stepsWidth = 18;
-    const int width = parentWidget()->width() / Theme::letter() + (m_isExercise ? 0 : stepsWidth);
-    for (auto* widget : std::initializer_list<QWidget*>{clock(), m_time})
-        widget->setVisible(m_details->isChecked() && width >= timeControlsWidthMin);
+    constexpr int timeControlsWidthMin = 92, allControlsWidthMin = 104, titleAndTimeWidth = 30;
+    const int width = parentWidget()->width() / Theme::letter();
+    clock()->setVisible(m_details->isChecked() && width >= timeControlsWidthMin);
+    m_time->setVisible(m_isExercise && !clock()->isHidden());
     for (auto* button : {m_export, m_reset})
-        button->setVisible(m_details->isChecked() && width >= allControlsWidthMin);
-    m_worldBadge->setVisible(!m_isSmall);
+        button->setVisible(m_isExercise && m_details->isChecked() && width >= allControlsWidthMin);
+    m_worldBadge->setVisible(!m_isSmall && m_isExercise);
+    if (m_commandBar)
+        m_commandBar->setRoom(
+            (width - (isNarrow(*parentWidget()) ? titleAndTimeWidth / 2 : titleAndTimeWidth)) * Theme::letter());
     m_details->setVisible(m_isExercise && !isNarrow(*parentWidget()));
     if (m_steps)
         m_steps->setVisible(m_isExercise);

@@ -11,6 +11,7 @@ class QMenu;
 
 namespace halab::app {
 
+class DesignCommandBar;
 class LabController;
 class RewindController;
 class StepBar;
@@ -47,10 +48,10 @@ public:
     /// Sets the state of the Details button. Only an exercise has the button; a cluster always shows the details.
     void setHasDetails(bool hasDetails, bool isExercise);
     void setSteps(StepBar* steps);
-    /// Sets the buttons that show or hide each kind of link in the topology view. The "More" menu has an entry for each
-    /// button while "Details" is switched on.
-    void setLayers(const QList<QToolButton*>& chips) { m_layerToggles = chips; }
-
+    /// Sets the actions that show or hide each kind of link. The "More" menu has them while "Details" is switched on.
+    void setLayers(const QList<QAction*>& actions) { m_layerActions = actions; }
+    /// Places the commands of a user's own cluster, which take the place of the rarer controls.
+    void setCommandBar(DesignCommandBar* bar);
     QMenu* timeMenu() const;
     /// Sets the window's main menu. The header's "More" menu lists its entries, as a replacement for the menu bar.
     void setWindowMenu(QMenu* menu) { m_windowMenu = menu; }
@@ -91,7 +92,8 @@ private:
     QString m_timing, m_summary;
     Time m_clockToolTipTime = zeroTime; ///< Lab time for which the clock's tooltip was last updated.
     bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isExercise = true;
-    QList<QToolButton*> m_layerToggles;
+    QList<QAction*> m_layerActions;
+    DesignCommandBar* m_commandBar = nullptr;
 
     QMenu* m_windowMenu = nullptr;
     QToolButton* m_back;

@@ -13,13 +13,16 @@
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/cluster/design_palette.h"
 #include "gui/operate/editor/edit_commands.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/design_bars.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/failure_page.h"
 #include "gui/shell/lab_status.h"
-#include "gui/shell/layer_bar.h"
+#include "gui/shell/layer_actions.h"
 #include "gui/shell/menus/node_commands.h"
 #include "gui/shell/message_bar.h"
 #include "gui/shell/pane_navigator.h"
@@ -70,7 +73,6 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_variations(new Variations(controller, *m_guide, *panes()))
     , m_header(new LabHeader(controller, *rewind(), this))
     , m_cluster(new ClusterTools(controller, *m_run, m_left))
-    , m_layers(new LayerBar(*topology(), m_run->canvas()->parentWidget()))
     , m_message(new MessageBar(m_run->canvas()->parentWidget()))
     , m_story(new StepStoryPanel(this))
     , m_failure(new FailurePage(m_run->canvas()))
@@ -79,14 +81,15 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_keys(std::make_unique<PaneNavigator>(*m_run, *m_header, *m_left))
 {
     m_left->addWidget(m_guide);
-    m_left->addWidget(m_cluster->panel());
+    m_left->addWidget(m_cluster->sidePanel());
     constexpr double runsHeightEm = 16;
     bottomPane()->addPage({.id = QStringLiteral("runs"),
         .title = tr("Runs"),
         .page = m_branching->page(),
         .tools = m_branching->page()->tools(),
         .heightEm = runsHeightEm});
-    m_header->setLayers(m_layers->layerToggles());
+    m_header->setLayers(makeLayerActions(*topology()));
+    m_header->setCommandBar(m_cluster->commandBar());
     m_header->setSteps(m_guide->stepBar());
     buildLayout();
     connectLab();
@@ -103,7 +106,10 @@ LabPage::~LabPage() = default;
 void LabPage::buildLayout()
 {
     auto* canvas = m_run->canvasColumn();
-    canvas->insertWidget(0, m_layers);
+    canvas->insertWidget(0, m_cluster->designPalette());
+    canvas->addWidget(m_cluster->verdictBar());
+    m_cluster->designPalette()->hide();
+    m_cluster->verdictBar()->hide();
     canvas->insertWidget(1, m_message);
     auto* caption = new CaptionStrip(m_controller, m_run->canvas()->parentWidget());
     canvas->insertWidget(2, caption);
@@ -209,8 +215,7 @@ void LabPage::connectParts()
     connect(m_header, &LabHeader::exportRequested, this, &LabPage::exportRequested);
     connect(m_header, &LabHeader::themeToggleRequested, this, &LabPage::themeToggleRequested);
     connect(m_cluster, &ClusterTools::kindChanged, this, [this](bool isCluster) {
-        m_left->setCurrentWidget(isCluster ? static_cast<QWidget*>(m_cluster->panel()) : m_guide);
-        m_layers->setCluster(isCluster);
+        m_left->setCurrentWidget(isCluster ? static_cast<QWidget*>(m_cluster->sidePanel()) : m_guide);
         updateLayout();
         m_run->showOverview();
         Q_EMIT modeChanged();
@@ -219,12 +224,8 @@ void LabPage::connectParts()
     connect(m_cluster, &ClusterTools::statusMessage, m_message, &MessageBar::showMessage);
     connect(
         m_cluster, &ClusterTools::renamed, this, [this](const QString& title) { m_header->title()->setText(title); });
-    connect(m_cluster, &ClusterTools::firePanelVisibilityChanged, m_layers->fireButton(), &QToolButton::setChecked);
-    connect(m_layers->fireButton(), &QToolButton::clicked, m_cluster, &ClusterTools::setFirePanelVisible);
-    connect(m_layers->drillButton(), &QToolButton::clicked, this, &LabPage::drillRequested);
-    connect(m_layers->exportButton(), &QToolButton::clicked, this, &LabPage::exportRequested);
-    connect(m_layers->tableButton(), &QToolButton::clicked, m_run, &RunPanes::toggleTable);
-    connect(m_run, &RunPanes::tableToggled, m_layers->tableButton(), &QToolButton::setChecked);
+    connect(m_cluster->verdictBar(), &VerdictBar::drillRequested, this, &LabPage::drillRequested);
+    connect(m_cluster->commandBar(), &DesignCommandBar::exportRequested, this, &LabPage::exportRequested);
     connect(m_message, &MessageBar::messageShown, m_announcer, &Announcer::announce);
     connect(m_failure, &FailurePage::retryRequested, this, &LabPage::restart);
     connect(m_failure, &FailurePage::homeRequested, this, &LabPage::backRequested);
@@ -437,6 +438,8 @@ void LabPage::showPage(const QString& id)
         m_variations->close(); // it covers the other panes
     if (id == u"picture")
         m_keys->focusPane(m_run->canvas()->parentWidget());
+    else if (id == u"node" && m_cluster->isCluster())
+        m_keys->focusPane(m_cluster->sidePanel());
     else if (id != u"node" || !m_keys->focusPane(inspector()->tabs()))
         m_keys->focusPane(bottomPane());
 }
@@ -520,7 +523,6 @@ void LabPage::updateLayout()
     const bool isCluster = m_cluster->isCluster();
     m_header->setHasDetails(hasDetails(), !isCluster);
     m_header->updateLayout();
-    m_layers->setVisible(isCluster && !m_header->isSmall());
     m_run->legend()->setVisibleIfFits(!isCluster);
     bottomPane()->setPageVisibility(QStringLiteral("story"), isCluster ? Hidden : Always);
     bottomPane()->setHasDetails(hasDetails());

@@ -22,7 +22,6 @@ class FailurePage;
 class GuidePanel;
 class LabController;
 class LabStatus;
-class LayerBar;
 class MessageBar;
 class PaneNavigator;
 class StepDirector;
@@ -82,7 +81,6 @@ public:
     BottomPane* bottomPane() const { return m_run->bottomPane(); }
     RewindController* rewind() const { return m_run->rewind(); }
     GuidePanel* guide() const { return m_guide; }
-    LayerBar* layers() const { return m_layers; }
     ClusterTools* cluster() const { return m_cluster; }
     NodeCommands* nodeCommands() const { return m_nodeCommands; }
     LabHeader* header() const { return m_header; }
@@ -141,7 +139,6 @@ private:
     Variations* m_variations;
     LabHeader* m_header;
     ClusterTools* m_cluster;
-    LayerBar* m_layers;
     MessageBar* m_message;
     StepStoryPanel* m_story;
     FailurePage* m_failure;

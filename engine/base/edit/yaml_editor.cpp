@@ -256,15 +256,20 @@ Status YamlEditor::addMembers(const YamlPath& map, std::string_view block, const
 
 Status YamlEditor::addItem(const YamlPath& list, std::string_view block, const EditReason& reason, InsertAt where)
 {
+    return insertItem(list, where == InsertAt::First ? 0 : std::string::npos, block, reason);
+}
+
+Status YamlEditor::insertItem(const YamlPath& list, std::size_t index, std::string_view block, const EditReason& reason)
+{
     const PathMatch found = find(list);
     if (found.value == nullptr || found.value->kind != yaml::Node::Kind::Sequence || found.value->anchorLine != 0)
         return fail(ErrorKind::Unsupported, m_file + ": there is no list to which something can be added");
     if (isFlowStyle(*found.value))
-        return addToFlowCollection(*found.value, block, reason, where);
+        return addToFlowCollection(*found.value, block, reason, index == 0 ? InsertAt::First : InsertAt::Last);
     const std::size_t first = firstLineOf({.value = &found.value->items.front()});
     std::size_t line = endLineOf(*found.value);
-    if (where == InsertAt::First) {
-        line = first;
+    if (index < found.value->items.size()) {
+        line = firstLineOf({.value = &found.value->items[index]});
         while (line > 0 && isComment(m_lines[line - 1].text))
             --line;
     }

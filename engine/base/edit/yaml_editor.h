@@ -59,6 +59,9 @@ public:
     /// Adds a "- item" block to an existing list.
     Status addItem(
         const YamlPath& list, std::string_view block, const EditReason& reason, InsertAt where = InsertAt::Last);
+    /// Adds a "- item" block before the item `index` of a block list, and above that item's comments. If there is no
+    /// such item, appends it. In a flow list, it becomes the first item if `index` is 0, and otherwise the last.
+    Status insertItem(const YamlPath& list, std::size_t index, std::string_view block, const EditReason& reason);
     /// Removes a list item and the comments above it. In a flow list, the item must be a scalar. An emptied list
     /// becomes [].
     Status removeItem(const YamlPath& item, const EditReason& reason);

@@ -3,8 +3,11 @@
 #include "base/i18n.h"
 #include "cluster/design/cluster_scaling.h"
 #include "cluster/design/design.h"
+#include "cluster/design/forms/design_form.h"
 #include "cluster/design/link_edits.h"
 #include "cluster/design/node_rename.h"
+#include "cluster/design/stand_in_edits.h"
+#include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 
 #include <algorithm>
@@ -33,6 +36,55 @@ public:
         const auto nodes = std::views::reverse(m_design.nodes);
         const auto last = std::ranges::find(nodes, kind->kind, &NodeSpec::kind);
         return add(kind->kind, last == nodes.end() || kind->kind == NodeKind::Receiver ? nullptr : &*last);
+    }
+
+    Result<std::string> addLinkedNode()
+    {
+        const auto* kind = kindNamed(m_change.name);
+        if (!kind)
+            return fail(ErrorKind::InvalidInput, "“" + m_change.name + "” is no kind of node");
+        const bool isFirst = std::ranges::count(m_design.nodes, kind->kind, &NodeSpec::kind) == 0;
+        auto node = makeNewNode(m_design, m_constraints, [&](const auto& knownNodes, const auto& reservedNames) {
+            return makeAdditionalNode(knownNodes, kind->kind, reservedNames);
+        });
+        HALAB_TRY(node);
+        if (isFirst && m_design.origin == DesignOrigin::Drawing)
+            useRealIntervals(*node);
+        HALAB_TRY(setNodes(withNodeAdded(m_design.nodes, *node)));
+        return node->name;
+    }
+
+    Result<std::string> restore()
+    {
+        const auto found = m_constraints.nodesAtRemoval.find(m_change.name);
+        if (found == m_constraints.nodesAtRemoval.end() || nodeNamed(m_change.name))
+            return fail(ErrorKind::NotFound, "“" + m_change.name + "” was not removed from this cluster");
+        ClusterDesign removed{.title = {}, .site = m_design.site, .nodes = found->second};
+        const bool isUntouched = DesignEditor(removed, m_change, m_constraints).remove() &&
+            std::ranges::equal(removed.nodes, m_design.nodes, [](const NodeSpec& first, const NodeSpec& second) {
+                return std::tie(first.name, first.files, first.arguments, first.machine) ==
+                    std::tie(second.name, second.files, second.arguments, second.machine);
+            });
+        HALAB_TRY(
+            setNodes(isUntouched ? found->second : withNodeRestored(m_design.nodes, found->second, m_change.name)));
+        m_design.site = m_design.site.completedBy(m_design.nodes); // its machine may have been removed
+        return m_change.name;
+    }
+
+    Result<std::string> configure()
+    {
+        const auto part = partOfEdit(m_change);
+        HALAB_TRY(part);
+        HALAB_TRY(addMissingServer(part->kind));
+        return writeForm(m_design, *part, m_change.values, m_change.onlyNode);
+    }
+
+    Result<std::string> removePart()
+    {
+        const auto part = partOfEdit(m_change);
+        HALAB_TRY(part);
+        HALAB_TRY(removeDesignPart(m_design, *part, m_change.onlyNode));
+        return m_change.name;
     }
 
     Result<std::string> replicate()
@@ -122,8 +174,14 @@ public:
         const auto link = linkOfEdit(m_change);
         if (!link)
             return fail(ErrorKind::InvalidInput, "“" + m_change.layer + "” is no kind of link");
-        return setNodes(m_change.verb == DesignEdit::link ? withLinkAdded(m_design.nodes, *link, m_change.matchers)
-                                                          : withLinkRemoved(m_design.nodes, *link));
+        // A file without a source is shared with no other node.
+        NodeSpec* only = m_change.onlyNode.empty() ? nullptr : nodeNamed(link->from);
+        const auto sources = only ? std::exchange(only->sources, {}) : std::map<std::string, std::string>();
+        HALAB_TRY(setNodes(m_change.verb == DesignEdit::link ? withLinkAdded(m_design.nodes, *link, m_change.matchers)
+                                                             : withLinkRemoved(m_design.nodes, *link)));
+        if (only)
+            nodeNamed(link->from)->sources = sources;
+        return m_change.name;
     }
 
     Result<std::string> editSite() { return applySiteEdit(m_design.site, m_design.nodes, m_change); }
@@ -159,6 +217,8 @@ private:
             node->machine = m_change.to;
         }
         if (!model) {
+            if (m_design.origin == DesignOrigin::Drawing)
+                useRealIntervals(*node);
             m_design.nodes.push_back(*node);
             return node->name;
         }
@@ -170,6 +230,15 @@ private:
                     withLinkAdded(m_design.nodes, {.from = link.from, .to = node->name, .layer = link.layer})
                         .value_or(m_design.nodes);
         return node->name;
+    }
+
+    /// Adds the first server of the kind whose files have parts of `kind`, if there is none.
+    Status addMissingServer(PartKind kind)
+    {
+        const auto serverKind = serverKindOf(kind);
+        if (serverKind && std::ranges::count(m_design.nodes, *serverKind, &NodeSpec::kind) == 0)
+            HALAB_TRY(add(*serverKind, nullptr));
+        return {};
     }
 
     /// Returns true if `node` can run on the host of the removed node that had its new name.
@@ -206,7 +275,11 @@ struct DesignVerb {
     Result<std::string> (DesignEditor::*apply)();
 };
 /// The verbs that are not listed here concern only machines and zones.
-constexpr std::array<DesignVerb, 8> designVerbs{{
+constexpr std::array<DesignVerb, 12> designVerbs{{
+    {DesignEdit::addLinkedNode, &DesignEditor::addLinkedNode},
+    {DesignEdit::restore, &DesignEditor::restore},
+    {DesignEdit::configure, &DesignEditor::configure},
+    {DesignEdit::removePart, &DesignEditor::removePart},
     {DesignEdit::addNode, &DesignEditor::addNode},
     {DesignEdit::replicate, &DesignEditor::replicate},
     {DesignEdit::remove, &DesignEditor::remove},
@@ -217,16 +290,33 @@ constexpr std::array<DesignVerb, 8> designVerbs{{
     {DesignEdit::unlink, &DesignEditor::editLink},
 }};
 
-} // namespace
-
-Result<std::string> applyDesignEdit(
+Result<std::string> applySingleEdit(
     ClusterDesign& design, const DesignEdit& change, const DesignConstraints& constraints)
 {
+    if (auto result = applyStandInEdit(design, change))
+        return std::move(*result);
     DesignEditor editor(design, change, constraints);
     for (const auto& [verb, apply] : designVerbs)
         if (verb == change.verb)
             return (editor.*apply)();
     return editor.editSite();
+}
+
+} // namespace
+
+Result<std::string> applyDesignEdit(
+    ClusterDesign& design, const DesignEdit& change, const DesignConstraints& constraints)
+{
+    auto out = applySingleEdit(design, change, constraints);
+    HALAB_TRY(out);
+    DesignEdit next = change;
+    for (const std::string& name : change.others) {
+        next.name = name;
+        HALAB_TRY(applySingleEdit(design, next, constraints));
+    }
+    for (NodeSpec& node : design.nodes)
+        node.originalFiles = node.files;
+    return out;
 }
 
 Result<NodeSpec> makeNewNode(

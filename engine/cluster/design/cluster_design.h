@@ -1,9 +1,10 @@
 #pragma once
 
-// The editable content of a user's own cluster, and the edits of exercise/design_edit.h. It changes only specs;
+// Applies the edits of exercise/design_edit.h to a design. It changes only specs;
 // ClusterEditor applies them to the running nodes.
 
 #include "base/result.h"
+#include "cluster/design/document.h"
 #include "exercise/design_edit.h"
 #include "exercise/exercise.h"
 
@@ -17,18 +18,14 @@ namespace halab::lab {
 /// Maximum number of nodes in a cluster, because all of them run on one computer.
 inline constexpr std::size_t designedNodesMax = 60;
 
-struct ClusterDesign {
-    std::string title;
-    Site site;
-    std::vector<NodeSpec> nodes;
-};
-
 /// What the running cluster adds to the rules for new nodes.
 struct DesignConstraints {
     /// The removed nodes. Their hosts still exist, so their names and ports stay reserved.
     std::vector<NodeSpec> formerNodes = {};
     std::set<std::string> hostNames = {};
     std::set<std::string> unavailableMachines = {}; ///< Switched off.
+    /// For each removed node, the nodes of the design just before its removal.
+    std::map<std::string, std::vector<NodeSpec>> nodesAtRemoval = {};
 };
 
 /// Applies any edit except undo and redo. Returns the name of what was added, removed or renamed, or the destination of
@@ -49,8 +46,8 @@ public:
     DesignChange(ClusterDesign before, ClusterDesign after);
 
     DesignChange reversed() const { return {m_after, m_before}; }
-    /// Returns `current` with this change. Fails if a file or flag that it changes has been edited in another way.
-    Result<ClusterDesign> applyTo(ClusterDesign current) const;
+    /// Returns `current` with this change.
+    ClusterDesign applyTo(ClusterDesign current) const;
 
 private:
     ClusterDesign m_before, m_after;

@@ -410,4 +410,22 @@ Result<std::vector<NodeSpec>> withNodeRemoved(std::vector<NodeSpec> nodes, const
     return nodes;
 }
 
+Result<std::vector<NodeSpec>> withNodeRestored(
+    std::vector<NodeSpec> nodes, const std::vector<NodeSpec>& nodesAtRemoval, const std::string& name)
+{
+    Result<std::vector<NodeSpec>> updated = nodesAtRemoval;
+    for (const NodeSpec& other : nodes)
+        if (updated && std::ranges::count(nodesAtRemoval, other.name, &NodeSpec::name) == 0)
+            updated = withNodeAdded(*updated, other);
+    for (const NodeSpec& other : nodesAtRemoval)
+        if (updated && other.name != name && std::ranges::count(nodes, other.name, &NodeSpec::name) == 0)
+            updated = withNodeRemoved(*updated, other.name);
+    HALAB_TRY(updated);
+    const auto formerIndex = std::ranges::find(nodesAtRemoval, name, &NodeSpec::name) - nodesAtRemoval.begin();
+    auto out = withNodeAdded(std::move(nodes), *std::ranges::find(*updated, name, &NodeSpec::name));
+    if (out)
+        std::rotate(out->begin() + std::min(formerIndex, std::ssize(*out) - 1), out->end() - 1, out->end());
+    return out;
+}
+
 } // namespace halab::lab

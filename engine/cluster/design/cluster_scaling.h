@@ -35,4 +35,9 @@ Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpe
 /// Returns `nodes` without the named node, which is also removed from all scrape, Alertmanager and peer lists.
 Result<std::vector<NodeSpec>> withNodeRemoved(std::vector<NodeSpec> nodes, const std::string& name);
 
+/// Returns `nodes` with the node `name` of `nodesAtRemoval`, whose configuration is adapted to the nodes that were
+/// added or removed since.
+Result<std::vector<NodeSpec>> withNodeRestored(
+    std::vector<NodeSpec> nodes, const std::vector<NodeSpec>& nodesAtRemoval, const std::string& name);
+
 } // namespace halab::lab

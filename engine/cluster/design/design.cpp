@@ -1,5 +1,7 @@
 #include "cluster/design/design.h"
 
+#include "base/i18n.h"
+#include "base/text.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/wiring.h"
 
@@ -150,7 +152,8 @@ Result<std::string> renameMachineOrZone(Site& site, Nodes& nodes, const std::str
 {
     if (site.machine(name) == nullptr && !isZone(site, name))
         return notFoundError("machine or zone", name);
-    HALAB_TRY(validateNewName(site, nodes, to));
+    HALAB_TRY(
+        site.machine(name) != nullptr ? validateNewMachineName(site, nodes, to) : validateNewName(site, nodes, to));
     std::ranges::replace(site.zones, name, to);
     for (MachineSpec& machine : site.machines)
         for (std::string* field : {&machine.name, &machine.zone})
@@ -175,6 +178,22 @@ Status validateNewName(const Site& site, const std::vector<NodeSpec>& nodes, con
             ErrorKind::InvalidInput, "a name has at most 63 lower-case letters, digits and dashes, as in eu-west-1");
     if (isNameTaken(site, nodes, name) || name == "localhost")
         return fail(ErrorKind::InvalidInput, "the name “" + name + "” is already in use");
+    return {};
+}
+
+Status validateNewMachineName(const Site& site, const std::vector<NodeSpec>& nodes, const std::string& name)
+{
+    const auto isLabel = [](const std::string& label) {
+        constexpr std::size_t lengthMax = 63;
+        return !label.empty() && label.size() <= lengthMax && label.front() != '-' && label.back() != '-' &&
+            label.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
+    };
+    if (!isPlainIpAddress(name) &&
+        (name.size() > Site::nameBytesMax || !std::ranges::all_of(splitAt(name, '.'), isLabel) || name.empty()))
+        return fail(ErrorKind::InvalidInput,
+            I18n::tr("A host name has lower-case letters, digits, dashes and dots, as in mon1.example.org."));
+    if (isNameTaken(site, nodes, name) || name == "localhost")
+        return fail(ErrorKind::InvalidInput, formatText(I18n::tr("The name “%1” is already in use."), {name}));
     return {};
 }
 

@@ -18,8 +18,11 @@ inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///
 /// that zone. After an error, `site` and `nodes` may be partly modified and must be discarded.
 Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const DesignEdit& change);
 
-/// Returns an error unless `name` is a valid and unused name for a node, machine or zone.
+/// Returns an error unless `name` is a valid and unused name for a node or a zone.
 Status validateNewName(const Site& site, const std::vector<NodeSpec>& nodes, const std::string& name);
+
+/// Returns an error unless `name` is an unused host name or IP address.
+Status validateNewMachineName(const Site& site, const std::vector<NodeSpec>& nodes, const std::string& name);
 
 /// Returns the best machine for a new node of this kind, or an empty string if there are no machines. The best machine
 /// has the fewest nodes of that kind. Ties go to the machine whose zone has the fewest such nodes, and then to the

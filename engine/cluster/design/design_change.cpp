@@ -1,6 +1,5 @@
 // DesignChange, and the restarts that a change needs.
 
-#include "base/i18n.h"
 #include "cluster/design/cluster_design.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/wiring.h"
@@ -18,14 +17,6 @@ template <class Nodes> auto* findSpec(Nodes& nodes, const std::string& name)
     return found == nodes.end() ? nullptr : &*found;
 }
 
-/// Sets `value` to `after` if the change affects it. Returns false if `value` is then not what the change expects.
-template <class Value> bool applyValueChange(Value& value, const Value& before, const Value& after)
-{
-    if (before == after)
-        return true;
-    return std::exchange(value, after) == before;
-}
-
 } // namespace
 
 DesignChange::DesignChange(ClusterDesign before, ClusterDesign after)
@@ -36,13 +27,15 @@ DesignChange::DesignChange(ClusterDesign before, ClusterDesign after)
         auto* other = findSpec(m_after.nodes, node.name);
         if (!other)
             continue;
-        std::erase_if(node.files, [&](const auto& file) { return other->files.at(file.first) == file.second; });
-        std::erase_if(other->files, [&](const auto& file) { return !node.files.contains(file.first); });
+        std::erase_if(node.files, [&](const auto& file) {
+            const auto same = other->files.find(file.first);
+            return same != other->files.end() && same->second == file.second && other->files.erase(file.first) > 0;
+        });
         node.originalFiles = other->originalFiles = {};
     }
 }
 
-Result<ClusterDesign> DesignChange::applyTo(ClusterDesign current) const
+ClusterDesign DesignChange::applyTo(ClusterDesign current) const
 {
     std::erase_if(current.nodes, [&](const NodeSpec& node) {
         return findSpec(m_before.nodes, node.name) && !findSpec(m_after.nodes, node.name);
@@ -57,13 +50,14 @@ Result<ClusterDesign> DesignChange::applyTo(ClusterDesign current) const
         node->machine = after.machine;
         node->mayShareMachine = after.mayShareMachine;
         node->blocked = after.blocked;
-        bool applies = applyValueChange(node->arguments, before->arguments, after.arguments);
+        node->sources = after.sources;
+        if (before->arguments != after.arguments)
+            node->arguments = after.arguments;
+        for (const auto& [path, text] : before->files)
+            node->files.erase(path);
         for (const auto& [path, text] : after.files)
-            applies = applies && applyValueChange(node->files.at(path), before->files.at(path), text);
-        if (!applies)
-            return fail(ErrorKind::InvalidInput,
-                formatText(
-                    I18n::tr("The configuration of %1 was edited since. Take that edit back first."), {after.name}));
+            node->files[path] = text;
+        node->originalFiles = node->files;
     }
     if (!std::ranges::equal(m_before.nodes, m_after.nodes, {}, &NodeSpec::name, &NodeSpec::name))
         std::ranges::stable_sort(current.nodes, {},
@@ -96,7 +90,7 @@ std::set<std::string> findNodesToRestart(const std::vector<NodeSpec>& before, co
                 (oldGroups.at(other.name) == oldGroups.at(node.name)) !=
                 (newGroups.at(other.name) == newGroups.at(node.name));
         });
-        if (hasOtherPeers || flagsWithoutPeers(*old) != flagsWithoutPeers(node))
+        if (hasOtherPeers || old->kind != node.kind || flagsWithoutPeers(*old) != flagsWithoutPeers(node))
             out.insert(node.name);
     }
     return out;

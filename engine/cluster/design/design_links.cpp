@@ -40,9 +40,12 @@ constexpr std::array<LinkRule, 9> drawableLinks{{
     {NodeKind::Prometheus, NodeKind::Alertmanager, LinkLayer::Scrape},
 }};
 
-/// Returns true for the stand-in of a service such as Slack. A webhook to it would not reach the real service after an
-/// export, so none can be drawn.
-bool isServiceStandIn(const NodeSpec& node) { return node.kind == NodeKind::Receiver && !node.plays.empty(); }
+/// Returns true for an imported stand-in of a service such as Slack. A webhook to it would not reach the real service
+/// after an export, so none can be drawn.
+bool isServiceStandIn(const NodeSpec& node)
+{
+    return node.kind == NodeKind::Receiver && !node.plays.empty() && !node.isDerived;
+}
 
 std::vector<DesignLink> collectDesignLinks(const std::vector<NodeSpec>& nodes, bool includesWrongPorts)
 {
@@ -86,7 +89,7 @@ std::vector<std::string> listConfiguredAddresses(const NodeSpec& node)
     if (node.kind != NodeKind::Alertmanager)
         return flagValuesOf(node, kindOf(node.kind).targetFlag);
     auto out = flagValuesOf(node, clusterPeerFlag);
-    for (const auto& service : notificationEndpointsOf(path.empty() ? std::string() : node.files.at(path)))
+    for (const auto& service : notificationEndpointsOf(node, path))
         out.push_back(service.endpoint.toString());
     return out;
 }

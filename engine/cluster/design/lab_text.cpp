@@ -110,7 +110,8 @@ void removeCommonEntries(YamlEntries& values, const YamlEntries& common)
 }
 
 /// Adds a file with the content `text` to `files` and returns its path, such as "conf/rules.yml". If a file with
-/// different content has that path, uses a subfolder named after `node`, such as "conf/prometheus-2/rules.yml".
+/// different content has that path, uses a subfolder named after the first node with this text, such as
+/// "conf/prometheus-2/rules.yml".
 std::string storeFile(
     const std::string& wanted, const NodeSpec& node, const std::string& text, std::map<std::string, std::string>& files)
 {
@@ -118,6 +119,10 @@ std::string storeFile(
         wanted.find("/../") == std::string::npos && wanted != "lab.yaml";
     const std::string fileName = wanted.substr(wanted.rfind('/') + 1);
     std::string path = isInsideFolder ? wanted : "conf/" + fileName;
+    if (const auto taken = files.find(path); taken != files.end() && taken->second != text)
+        for (const auto& [other, otherText] : files)
+            if (otherText == text && other.ends_with("/" + fileName))
+                return other;
     for (int n = 1; !files.emplace(path, text).second && files.at(path) != text; ++n)
         path = "conf/" + node.name + (n == 1 ? "" : "-" + std::to_string(n)) + "/" + fileName;
     return path;
@@ -150,6 +155,8 @@ std::string formatNodeYaml(const NodeSpec& node, const NodeYamlSections& setting
         out += "      plays: " + yamlScalar(node.plays) + "\n";
     if (!node.names.empty())
         out += "      names: " + yamlFlowList(node.names) + "\n";
+    if (!node.unreachable.empty())
+        out += "      unreachable: " + yamlFlowList(node.unreachable) + "\n";
     if (!node.machine.empty())
         out += "      machine: " + yamlScalar(node.machine) + "\n";
     if (node.hasOwnLocalhost)
@@ -175,10 +182,23 @@ std::string formatSiteYaml(const Site& given, const std::vector<NodeSpec>& nodes
         return {};
     std::string out = site.zones.empty() ? "" : "  zones: " + yamlFlowList(site.zones) + "\n";
     out += site.machines.empty() ? "" : "  machines:\n";
-    for (const MachineSpec& machine : site.machines)
-        out += "    " + yamlScalar(machine.name) + ": {" +
-            (machine.zone.empty() ? "" : "zone: " + yamlScalar(machine.zone)) + "}\n";
+    for (const MachineSpec& machine : site.machines) {
+        std::vector<std::string> entries;
+        if (!machine.zone.empty())
+            entries.push_back("zone: " + yamlScalar(machine.zone));
+        if (!machine.address.empty())
+            entries.push_back("address: " + yamlScalar(machine.address));
+        out += "    " + yamlScalar(machine.name) + ": {" + joined(entries) + "}\n";
+    }
     return out;
+}
+
+/// Returns true if lab.yaml gets a key that version 2 of the format lacks.
+bool needsVersion3(const ClusterMetadata& metadata, const std::vector<NodeSpec>& nodes)
+{
+    return metadata.hasRealIntervals ||
+        std::ranges::any_of(metadata.site.machines, [](const auto& machine) { return !machine.address.empty(); }) ||
+        std::ranges::any_of(nodes, [](const NodeSpec& node) { return !node.unreachable.empty(); });
 }
 
 } // namespace
@@ -245,9 +265,10 @@ std::map<std::string, std::string> generateLabFiles(const ClusterMetadata& metad
     std::string text = "# A cluster of your own. `halab FOLDER` opens it in the window, and `halab run FOLDER` runs it "
                        "in a terminal.\n"
                        "# `halab check` and `halab export` accept the folder, too.\n" +
-        notes + "halab: 2\nid: " + labIdFromTitle(metadata.title) + "\ntitle: " + yamlScalar(title) + "\n" +
-        (metadata.timingsYaml.empty() ? "" : "\n" + metadata.timingsYaml) +
+        notes + "halab: " + (needsVersion3(metadata, nodes) ? "3" : "2") + "\nid: " + labIdFromTitle(metadata.title) +
+        "\ntitle: " + yamlScalar(title) + "\n" + (metadata.timingsYaml.empty() ? "" : "\n" + metadata.timingsYaml) +
         (metadata.setupYaml.empty() ? "" : "\n" + metadata.setupYaml) + "\ntopology:\n" +
+        (metadata.hasRealIntervals ? "  intervals: real # an export keeps them\n" : "") +
         formatSiteYaml(metadata.site, nodes);
     if (!defaults.empty())
         text += "  defaults: # settings for all nodes of a kind\n" + defaults;

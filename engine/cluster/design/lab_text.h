@@ -20,6 +20,7 @@ struct ClusterMetadata {
     /// The zones and machines to declare in lab.yaml. A machine must be listed only if it is in a zone or runs no
     /// nodes. Other machines are inferred from the nodes that run on them.
     Site site = {};
+    bool hasRealIntervals = false; ///< See Exercise::hasRealIntervals.
 };
 
 /// Generates lab.yaml and the nodes' configuration files. Returns the contents, keyed by path within the lab folder.

@@ -45,7 +45,7 @@ public:
             if (m_layer == LinkLayer::Write)
                 return appendListItem(
                     file, {"remote_write"}, "- url: http://" + webAddressOf(m_to) + "/api/v1/write\n");
-            return addTarget(file);
+            return addTargets(file);
         });
     }
 
@@ -142,9 +142,28 @@ private:
             });
     }
 
-    Status addTarget(YamlEditor& file)
+    /// Returns the real addresses of an imported stand-in, and otherwise the node's own address.
+    std::vector<std::string> listAddressesOfEnd() const
     {
-        const std::string item = "- " + webAddressOf(m_to) + "\n";
+        std::vector<std::string> out;
+        for (const HostAlias& alias : m_to.plays.empty() ? std::vector<HostAlias>() : aliasesOf(m_to)) {
+            const auto address = Endpoint{.host = alias.name.substr(0, alias.name.find('@')), .port = alias.port};
+            if (alias.port != 0 && leadsToEnd(address.toString()) && !containsValue(out, address.toString()))
+                out.push_back(address.toString());
+        }
+        return out.empty() ? std::vector{webAddressOf(m_to)} : out;
+    }
+
+    Status addTargets(YamlEditor& file)
+    {
+        for (const std::string& address : listAddressesOfEnd())
+            HALAB_TRY(addTarget(file, address));
+        return {};
+    }
+
+    Status addTarget(YamlEditor& file, const std::string& address)
+    {
+        const std::string item = "- " + (address.starts_with('[') ? yaml::quoteScalar(address) : address) + "\n";
         YamlPath chosen;
         forEachTargetList(file, [&](const YamlPath& owner, const YamlPath& list) {
             const auto& job = *file.at(owner);

@@ -1,5 +1,6 @@
 #include "cluster/design/link_settings.h"
 
+#include "base/i18n.h"
 #include "cluster/nodes/kinds.h"
 
 namespace halab::lab {
@@ -37,6 +38,30 @@ std::string scalarAtKey(const yaml::Node& map, std::string_view key)
 {
     const auto* value = map.find(key);
     return value == nullptr ? std::string() : value->scalar;
+}
+
+const std::vector<yaml::Node>& itemsAtKey(const yaml::Node& map, std::string_view key)
+{
+    static const std::vector<yaml::Node> none;
+    const auto* value = map.find(key);
+    return value == nullptr ? none : value->items;
+}
+
+Result<yaml::Node> loadMainConfig(const NodeSpec& node)
+{
+    const auto path = mainConfigPathOf(node);
+    if (path.empty())
+        return fail(ErrorKind::NotFound, formatText(I18n::tr("%1 has no configuration file."), {node.name}));
+    return yaml::load(node.files.at(path), path, yaml::Dialect::GoV2);
+}
+
+std::vector<std::string> listStaticTargetsOfJob(const yaml::Node& job)
+{
+    std::vector<std::string> out;
+    for (const yaml::Node& group : itemsAtKey(job, "static_configs"))
+        for (const yaml::Node& target : itemsAtKey(group, "targets"))
+            out.push_back(target.scalar);
+    return out;
 }
 
 void forEachTargetList(const edit::YamlEditor& file, const TargetListVisitor& visit)

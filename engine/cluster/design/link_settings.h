@@ -26,6 +26,14 @@ std::string mainConfigPathOf(const NodeSpec& node);
 /// Returns the scalar at `key`, or an empty string.
 std::string scalarAtKey(const yaml::Node& map, std::string_view key);
 
+/// Returns the items of the list at `key`, or an empty list.
+const std::vector<yaml::Node>& itemsAtKey(const yaml::Node& map, std::string_view key);
+
+/// Parses the file that --config.file names. Returns an error if there is none, or if it is no YAML.
+Result<yaml::Node> loadMainConfig(const NodeSpec& node);
+
+std::vector<std::string> listStaticTargetsOfJob(const yaml::Node& job);
+
 /// Called with a static target list of a prometheus.yml, and with the job or Alertmanager entry that owns it.
 using TargetListVisitor = std::function<void(const edit::YamlPath& owner, const edit::YamlPath& list)>;
 void forEachTargetList(const edit::YamlEditor& file, const TargetListVisitor& visit);

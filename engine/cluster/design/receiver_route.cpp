@@ -18,15 +18,8 @@ using namespace edit;
 
 /// The YAML text of a final catch-all route, up to the receiver name. This route sends the remaining alerts to the root
 /// route's receiver. It is needed because Alertmanager no longer uses that receiver once a child route matches.
-constexpr char fallbackRoutePrefix[] = "# All that the routes above do not take.\n- receiver: ";
-
-bool usesReceiver(const yaml::Node& route, const std::string& receiver)
-{
-    const auto* children = route.find("routes");
-    return scalarAtKey(route, "receiver") == receiver ||
-        (children != nullptr &&
-            std::ranges::any_of(children->items, [&](const auto& item) { return usesReceiver(item, receiver); }));
-}
+constexpr char fallbackRoutePrefix[] =
+    "# All alerts that come this far, also after a route with continue: true.\n- receiver: ";
 
 /// Applies `change` to each Alertmanager configuration of the node. `change` returns whether it modified the file.
 Status editAlertmanagerConfig(NodeSpec& node, const std::function<Result<bool>(YamlEditor&)>& change)
@@ -41,16 +34,6 @@ Status editAlertmanagerConfig(NodeSpec& node, const std::function<Result<bool>(Y
             text = edit::textOf(file->lines());
     }
     return {};
-}
-
-bool hasFallbackRoute(const YamlEditor& file)
-{
-    const auto* routes = file.at({"route", "routes"});
-    if (routes == nullptr || routes->items.empty())
-        return false;
-    const yaml::Node& last = routes->items.back();
-    return last.members.size() == (last.find("routes") != nullptr ? 2U : 1U) &&
-        scalarAtKey(last, "receiver") == file.at({"route", "receiver"})->scalar;
 }
 
 /// Returns true for a route without matchers that has `continue: true`.
@@ -98,12 +81,6 @@ std::optional<std::size_t> findReceiverIndex(const YamlEditor& file, const std::
     return std::nullopt;
 }
 
-bool hasIntegrations(const yaml::Node& receiver)
-{
-    return std::ranges::any_of(
-        receiver.members, [](const yaml::Member& member) { return !member.value.items.empty(); });
-}
-
 std::string formatWebhookItem(const NodeSpec& receiver) { return "- url: http://" + webAddressOf(receiver) + "/\n"; }
 
 /// Returns a route that sends copies of alerts to the receiver `name`. `matcherLines` is its `matchers` member, if any.
@@ -112,22 +89,9 @@ std::string formatCopyRoute(const std::string& name, const std::string& matcherL
     return "- receiver: " + yaml::quoteScalar(name) + "\n" + matcherLines + "  continue: true\n";
 }
 
-/// Adds that route, and keeps the alerts that it matches going to the root route's receiver, too.
 Status addCopyRoute(YamlEditor& file, const std::string& name, const std::string& matcherLines)
 {
-    const std::string first = formatCopyRoute(name, matcherLines);
-    const std::string last = fallbackRoutePrefix + yaml::quoteScalar(file.at({"route", "receiver"})->scalar) + "\n";
-    if (file.at({"route", "routes"}) == nullptr)
-        return file.addMembers({"route"}, "routes:\n" + first + last, {});
-    const auto continues = [](const yaml::Node& item) {
-        return item.find("continue") != nullptr && scalarAtKey(item, "continue") != "false";
-    };
-    if (!hasFallbackRoute(file) && std::ranges::any_of(file.at({"route", "routes"})->items, continues))
-        HALAB_TRY(nestRoutes(file, "alertmanager.yml"));
-    HALAB_TRY(file.addItem({"route", "routes"}, first, {}, YamlEditor::InsertAt::First));
-    if (!hasFallbackRoute(file))
-        HALAB_TRY(file.addItem({"route", "routes"}, last, {}));
-    return {};
+    return insertCopyRoute(file, 0, formatCopyRoute(name, matcherLines));
 }
 
 Status addWebhookReceiver(YamlEditor& file, const std::string& name, const NodeSpec& receiver)
@@ -230,6 +194,58 @@ Result<bool> removeReceiverFrom(YamlEditor& file, const std::string& receiver)
 }
 
 } // namespace
+
+bool usesReceiver(const yaml::Node& route, const std::string& receiver)
+{
+    const auto* children = route.find("routes");
+    return scalarAtKey(route, "receiver") == receiver ||
+        (children != nullptr &&
+            std::ranges::any_of(children->items, [&](const auto& item) { return usesReceiver(item, receiver); }));
+}
+
+bool hasFallbackRoute(const YamlEditor& file)
+{
+    const auto* routes = file.at({"route", "routes"});
+    if (routes == nullptr || routes->items.empty())
+        return false;
+    const yaml::Node& last = routes->items.back();
+    return last.members.size() == (last.find("routes") != nullptr ? 2U : 1U) &&
+        scalarAtKey(last, "receiver") == file.at({"route", "receiver"})->scalar;
+}
+
+bool hasIntegrations(const yaml::Node& receiver)
+{
+    return std::ranges::any_of(
+        receiver.members, [](const yaml::Member& member) { return !member.value.items.empty(); });
+}
+
+Status addFallbackRoute(YamlEditor& file)
+{
+    if (hasFallbackRoute(file))
+        return {};
+    return file.addItem({"route", "routes"},
+        fallbackRoutePrefix + yaml::quoteScalar(file.at({"route", "receiver"})->scalar) + "\n", {});
+}
+
+Status insertCopyRoute(YamlEditor& file, std::size_t index, const std::string& route)
+{
+    const YamlPath routes{"route", "routes"};
+    if (itemsAtKey(*file.at({"route"}), "routes").empty()) {
+        HALAB_TRY(appendListItem(file, routes, route));
+        return addFallbackRoute(file);
+    }
+    if (!hasFallbackRoute(file) && std::ranges::any_of(file.at(routes)->items, continuesAfterMatch)) {
+        HALAB_TRY(nestRoutes(file, "alertmanager.yml"));
+        index = 0;
+    }
+    HALAB_TRY(file.insertItem(routes, index, route, {}));
+    return addFallbackRoute(file);
+}
+
+bool continuesAfterMatch(const yaml::Node& route)
+{
+    return route.find("continue") != nullptr && scalarAtKey(route, "continue") != "false";
+}
 
 Status addReceiverRoute(NodeSpec& alertmanager, const NodeSpec& receiver)
 {

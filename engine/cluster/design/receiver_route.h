@@ -25,6 +25,20 @@ Status linkReceiver(edit::YamlEditor& file, const NodeSpec& receiver, const std:
 /// Removes the integrations that send to an endpoint that `isTarget` accepts. A receiver that is left without any is
 /// removed with its routes, if that changes the routing of no other alert.
 Status unlinkReceiver(edit::YamlEditor& file, const std::function<bool(const Endpoint&)>& isTarget);
+/// Inserts `route`, which has `continue: true`, as the top-level route `index`. The alerts that it matches keep going
+/// to their other receivers, including that of the root route.
+Status insertCopyRoute(edit::YamlEditor& file, std::size_t index, const std::string& route);
+
+/// Returns true if the last top-level route has no matchers and leads to the receiver of the root route.
+bool hasFallbackRoute(const edit::YamlEditor& file);
+/// Appends such a route to the existing ones, unless it is there.
+Status addFallbackRoute(edit::YamlEditor& file);
+
+bool continuesAfterMatch(const yaml::Node& route);
+/// Returns true if `route` or a route below it names `receiver`.
+bool usesReceiver(const yaml::Node& route, const std::string& receiver);
+bool hasIntegrations(const yaml::Node& receiver);
+
 /// Renames a receiver, also in its routes. Does nothing if another receiver has the new name.
 void renameReceiver(edit::YamlEditor& file, const std::string& name, const std::string& newName);
 

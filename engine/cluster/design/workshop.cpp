@@ -131,4 +131,17 @@ NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name)
     return node;
 }
 
+void useRealIntervals(NodeSpec& node)
+{
+    if (node.kind != NodeKind::Alertmanager)
+        return;
+    auto file = YamlEditor::open(node.files.at(alertmanagerConfigPath), "alertmanager.yml");
+    if (!file)
+        return;
+    for (const auto& [key, value] :
+        {std::pair{"group_wait", "30s"}, {"group_interval", "5m"}, {"repeat_interval", "4h"}})
+        (void)file->replace({"route", key}, value, {});
+    addNodeFile(node, alertmanagerConfigPath, edit::textOf(file->lines()));
+}
+
 } // namespace halab::lab

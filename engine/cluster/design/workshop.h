@@ -10,8 +10,8 @@
 
 namespace halab::lab {
 
-/// The title of a cluster that is built from HA Lab's default (workshop) configuration files. The title also serves as
-/// a marker: the cluster's timing settings come from those files, not from the user.
+/// The title of a cluster that is built from HA Lab's default (workshop) configuration files. In an older
+/// cluster, it also marks the intervals as the workshop's.
 inline constexpr char workshopTitle[] = "Your own cluster";
 
 /// Creates the default spec for a cluster's first node of the given kind. The node is named "prometheus-1",
@@ -21,5 +21,8 @@ NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others);
 /// Creates the default spec for a node that refers to no other node. Its Alertmanager has one receiver, which drops all
 /// alerts.
 NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name);
+
+/// Replaces the workshop's short notification intervals in a default node with those that suit real servers.
+void useRealIntervals(NodeSpec& node);
 
 } // namespace halab::lab

@@ -203,6 +203,9 @@ Status Fleet::launch(NodeSlot& slot, Actor by)
     slot.hasData = true;
     slot.isReplayingWal = false;
     slot.startArguments = slot.spec->arguments;
+    for (const auto& [path, text] : slot.spec->files) // A wipe erases the files that an edit has added.
+        if (m_isCluster && !slot.host->disk().exists(path))
+            (void)slot.host->disk().replace(path, text);
     auto made = createNode(slot);
     auto status = made ? Status{} : Status{tl::unexpected(made.error())};
     if (made) {
@@ -317,6 +320,7 @@ Status Fleet::skew(const std::string& node, Duration offset, Actor by)
     if (m_world.programs() != nullptr && hasRealBinary((*found)->spec->kind))
         return fail(ErrorKind::Unsupported, node + " is a real program and has the clock of this machine");
     m_world.setSkew(node, offset);
+    (*found)->skew = offset;
     record(**found, kind::nodeSkewed, by, {{"by_seconds", seconds(offset)}});
     return {};
 }

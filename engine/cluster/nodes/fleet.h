@@ -89,9 +89,11 @@ public:
     /// Applies the files, flags, machine and placement settings of `newSpec` to the node of that name, without a
     /// restart. A running node reloads changed files. A move fails while either machine is off.
     Status applySpec(const NodeSpec& newSpec, Actor by);
-    /// Makes the aliases of the current nodes resolve, and those of the removed nodes not. Also blocks the links to
+    /// Makes the aliases of `changedNodes` resolve, and those of the removed nodes not. Also blocks the links to
     /// `addedNodes` that NodeSpec::blocked lists.
-    void syncAddresses(const std::set<std::string>& addedNodes);
+    void syncAddresses(const std::set<std::string>& changedNodes, const std::set<std::string>& addedNodes);
+    /// Gives the node the files of `newSpec` that it lacks, and takes away those that `newSpec` lacks.
+    Status syncFileSet(const NodeSpec& newSpec);
     /// Starts the node. If its machine is off, the start is deferred until the machine is switched on.
     Status startWhenPowered(const std::string& node, Actor by);
     void recordNodeEvent(const std::string& node, std::string_view kind, Actor by);
@@ -139,6 +141,7 @@ public:
         std::optional<int> responseStatus;
         /// True if the lab's setup caused the receiver's fault, so that the student must not see it.
         bool isResponseFaultHidden = false;
+        Duration skew{}; ///< The offset of the node's clock.
         bool hasData = false; ///< True if the node has run since its disk was last wiped.
         /// True while a starting Prometheus simulates the replay of its write-ahead log, which takes NodeSpec::replay.
         bool isReplayingWal = false;

@@ -47,6 +47,7 @@ Status Fleet::applySpec(const NodeSpec& newSpec, Actor by)
     slot.spec->blocked = newSpec.blocked;
     if (moves)
         syncSite();
+    HALAB_TRY(syncFileSet(newSpec));
     bool haveFilesChanged = false;
     for (const auto& [path, text] : newSpec.files) {
         const auto current = slot.spec->files.find(path);
@@ -62,13 +63,31 @@ Status Fleet::applySpec(const NodeSpec& newSpec, Actor by)
     return {};
 }
 
-void Fleet::syncAddresses(const std::set<std::string>& addedNodes)
+Status Fleet::syncFileSet(const NodeSpec& newSpec)
+{
+    auto found = slot(newSpec.name);
+    HALAB_TRY(found);
+    NodeSpec& spec = *(*found)->spec;
+    // The file stays on the disk, because the node may not have loaded the configuration that drops it.
+    std::erase_if(spec.files, [&](const auto& file) { return !newSpec.files.contains(file.first); });
+    for (const auto& [path, text] : newSpec.files) {
+        const bool isStandIn = !newSpec.originalFiles.contains(path);
+        const auto [file, isNew] = spec.files.try_emplace(path, text);
+        if (isNew || (isStandIn && file->second != text))
+            HALAB_TRY((*found)->host->disk().replace(path, file->second = text));
+    }
+    spec.originalFiles = newSpec.originalFiles;
+    spec.sources = newSpec.sources;
+    return {};
+}
+
+void Fleet::syncAddresses(const std::set<std::string>& changedNodes, const std::set<std::string>& addedNodes)
 {
     for (const NodeSlot& slot : m_removedSlots)
         m_world.setAliases({.name = slot.spec->name});
     for (const NodeSlot& slot : m_slots) {
         const NodeSpec& spec = *slot.spec;
-        if (addedNodes.contains(spec.name))
+        if (changedNodes.contains(spec.name))
             m_world.setAliases({.name = spec.name, .aliases = aliasesOf(spec), .machine = localhostOf(spec)});
         for (const auto& [other, what] : spec.blocked)
             if (addedNodes.contains(other))

@@ -64,6 +64,11 @@ Result<HostAlias> parseHostAlias(const std::string& name)
     return out;
 }
 
+bool isPlainIpAddress(const std::string& text)
+{
+    return IpAddress::parse(text) && text.find_first_not_of("0123456789abcdefABCDEF.:") == std::string::npos;
+}
+
 NodeNameResolver::NodeNameResolver(const std::vector<NodeSpec>& nodes)
 {
     for (const NodeSpec& node : nodes) {

@@ -18,6 +18,9 @@ namespace halab::lab {
 /// the node's own port, as in `docker run --publish`. Errors are user-facing.
 Result<HostAlias> parseHostAlias(const std::string& name);
 
+/// Returns true for an IPv4 or IPv6 address without a zone, which is safe in a shell and in a configuration file.
+bool isPlainIpAddress(const std::string& text);
+
 /// Finds the nodes that an address in a node's configuration refers to.
 class NodeNameResolver {
 public:

@@ -2,8 +2,10 @@
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/notify/integrations/integrations.h"
+#include "base/file_path.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "exercise/exercise.h"
 
 #include <algorithm>
 #include <charconv>
@@ -44,9 +46,22 @@ std::string proxyHostOf(const alertmanager::IntegrationConfig& integration, cons
     return url ? url->host : std::string();
 }
 
-} // namespace
+Endpoint findEndpointInFile(
+    const alertmanager::IntegrationConfig& integration, const NodeSpec& node, const std::string& configPath)
+{
+    for (const auto* key : {"url_file", "api_url_file", "webhook_url_file"}) {
+        const std::string path(integration.settings.text(key));
+        const auto file = path.empty() ? node.files.end() : node.files.find(resolveNodePath(configPath, path));
+        if (file == node.files.end())
+            continue;
+        if (const auto url = parseUrl(trimSpace(file->second)); url && !url->host.empty())
+            return {.host = url->host, .port = url->portOrDefault()};
+    }
+    return {};
+}
 
-std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& alertmanagerYml)
+std::vector<NotificationEndpoint> collectEndpoints(
+    const std::string& alertmanagerYml, const NodeSpec& node, const std::string& configPath)
 {
     std::vector<NotificationEndpoint> out;
     const auto config = alertmanager::loadConfig(
@@ -55,17 +70,39 @@ std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& ale
         return out;
     for (const auto& receiver : config->receivers) {
         for (const auto& integration : receiver.integrations) {
-            const auto endpoint = integrationEndpoint(integration);
+            const auto inFile = findEndpointInFile(integration, node, configPath);
+            const auto endpoint = inFile.host.empty() ? integrationEndpoint(integration) : inFile;
             if (endpoint.host.empty())
                 continue;
             auto entry = std::ranges::find(out, endpoint, &NotificationEndpoint::endpoint);
             if (entry == out.end())
                 entry = out.insert(entry, {.integration = integration.type, .endpoint = endpoint});
+            entry->isFromFile = !inFile.host.empty();
             entry->receivers.push_back(receiver.name);
             entry->proxyHosts.push_back(proxyHostOf(integration, endpoint));
         }
     }
     return out;
+}
+
+} // namespace
+
+std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& alertmanagerYml)
+{
+    return collectEndpoints(alertmanagerYml, {}, {});
+}
+
+std::vector<NotificationEndpoint> notificationEndpointsOf(const NodeSpec& alertmanager, const std::string& configPath)
+{
+    const auto file = alertmanager.files.find(configPath);
+    return file == alertmanager.files.end() ? std::vector<NotificationEndpoint>()
+                                            : collectEndpoints(file->second, alertmanager, configPath);
+}
+
+std::string resolveNodePath(const std::string& configPath, const std::string& path)
+{
+    const std::string folder = folderOf(configPath);
+    return cleanFilePath(path.starts_with('/') || folder.empty() ? path : folder + "/" + path);
 }
 
 } // namespace halab::lab

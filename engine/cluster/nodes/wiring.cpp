@@ -7,6 +7,7 @@
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/services.h"
+#include "cluster/nodes/route_text.h"
 
 #include <algorithm>
 #include <fnmatch.h>
@@ -119,12 +120,14 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
                     out[i].externalLabels[name.scalar] = value.scalar;
 }
 
-void alertmanagerLinks(const NodeSpec& node, const std::string& config, const NodeNameResolver& names, std::vector<LinkView>& out)
+/// `routes` is the configuration at `path` if the links are to be labelled, and otherwise nullptr.
+void alertmanagerLinks(const NodeSpec& node, const std::string& path, const yaml::Node* routes,
+    const NodeNameResolver& names, std::vector<LinkView>& out)
 {
     Names receivers;
     std::map<std::string, std::vector<std::string>> configuredNames; // by node
     std::map<std::string, std::uint16_t> wrongPorts; // by node; 0 once any address of the node is right
-    for (const auto& service : notificationEndpointsOf(config)) {
+    for (const auto& service : notificationEndpointsOf(node, path)) {
         add(names.resolve(node, service.endpoint), receivers);
         const auto port = service.integration == "email" ? std::uint16_t{0} : names.findWrongWebPort(node, service.endpoint.toString());
         for (const auto& target : names.resolve(node, service.endpoint))
@@ -135,15 +138,12 @@ void alertmanagerLinks(const NodeSpec& node, const std::string& config, const No
                 if (std::ranges::count(configuredNames[target], name) == 0)
                     configuredNames[target].push_back(name);
     }
-    for (const auto& [path, text] : node.files) // url_file and its like
-        if (text.starts_with("http") && config.find(path.substr(path.rfind('/') + 1)) != std::string::npos)
-            if (const auto url = parseUrl(text.substr(0, text.find('\n'))))
-                add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), receivers);
     const auto firstLink = out.size();
     addLinks(node.name, receivers, LinkLayer::Notification, out);
     for (auto i = firstLink; i < out.size(); ++i) {
         out[i].receivers = joined(configuredNames[out[i].to]);
         out[i].wrongPort = wrongPorts[out[i].to];
+        out[i].routeText = routes ? describeRoutesTo(*routes, configuredNames[out[i].to]) : std::string();
     }
 }
 
@@ -174,7 +174,7 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
             if (node.kind == NodeKind::Prometheus)
                 wiring_detail::prometheusLinks(node, *config, path.substr(0, path.rfind('/') + 1), names, scraped, out);
             else if (node.kind == NodeKind::Alertmanager && config->find("receivers"))
-                wiring_detail::alertmanagerLinks(node, text, names, out);
+                wiring_detail::alertmanagerLinks(node, path, exercise.isCluster() ? &*config : nullptr, names, out);
         }
         if (const auto flag = kindOf(node.kind).targetFlag; !flag.empty())
             wiring_detail::targetLinks(node, flag, names, out);

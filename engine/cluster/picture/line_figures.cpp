@@ -110,7 +110,7 @@ Figure lineFigure(LinkLayer layer, Polyline points, bool isBusy)
     Figure line{.kind = Figure::Kind::Line, .box = box, .color = DiagramColor::Scrape, .points = std::move(points)};
     switch (layer) {
     case LinkLayer::Alert:
-        line.color = DiagramColor::Alert;
+        line.color = isBusy ? DiagramColor::Alert : DiagramColor::Muted;
         line.width = isBusy ? 2.0 : 1.5;
         break;
     case LinkLayer::Gossip:

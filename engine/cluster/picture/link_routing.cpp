@@ -284,11 +284,13 @@ Polyline routeLink(const DiagramLayout& layout, const LinkView& link)
         return {};
     if (link.layer == LinkLayer::Gossip && from->second.column != to->second.column)
         return routeTriangleSide(from->second, to->second);
-    double offset = link.layer == LinkLayer::Scrape ? layerOffset : -layerOffset;
-    if (link.layer == LinkLayer::Gossip) // both directions share one line
-        offset = 0;
-    else if (from->second.column == to->second.column && from->second.card.y > to->second.card.y)
-        offset = -offset; // two servers that scrape each other get two lines
+    // Links end in the middle of a card's side, at its handle. Only a scrape beside an alert link makes way.
+    double offset = link.layer == LinkLayer::Scrape && to->second.column > from->second.column ? 2 * layerOffset : 0;
+    if (link.layer != LinkLayer::Gossip && from->second.column == to->second.column) {
+        const bool isDown =
+            from->second.card.y <= to->second.card.y; // two servers that scrape each other get two lines
+        offset = isDown == (link.layer == LinkLayer::Scrape) ? layerOffset : -layerOffset;
+    }
     return from->second.column == to->second.column ? routeWithinColumn(layout, from->second, to->second, offset)
                                                     : routeAcrossColumns(layout, from->second, to->second, offset);
 }

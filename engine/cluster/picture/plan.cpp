@@ -1,6 +1,7 @@
 #include "cluster/picture/plan.h"
 
 #include "alertmanager/notify/truncate.h"
+#include "base/display_escape.h"
 #include "base/i18n.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
@@ -23,6 +24,15 @@ bool actsAsScrapeTarget(const Snapshot& snapshot, const NodeView& node)
     };
     return node.kind == NodeKind::Receiver && hasIncomingLink(LinkLayer::Scrape) &&
         !hasIncomingLink(LinkLayer::Notification);
+}
+
+std::string receiverRouteOf(const Snapshot& snapshot, const NodeView& node)
+{
+    constexpr std::size_t lengthMax = 26;
+    for (const auto& link : snapshot.links)
+        if (link.to == node.name && !link.routeText.empty())
+            return escapeLineForDisplay(alertmanager::truncateInRunes(link.routeText, lengthMax).text);
+    return {};
 }
 
 std::string receiverTitleOf(const Snapshot& snapshot, const NodeView& node)
@@ -330,8 +340,10 @@ DiagramPlan planDiagram(const Snapshot& snapshot)
 {
     DiagramPlan plan;
     planCards(snapshot, plan);
-    for (auto& node : plan.nodes)
+    for (auto& node : plan.nodes) {
         node.cardTitle = receiverTitleOf(snapshot, node);
+        node.routeText = receiverRouteOf(snapshot, node);
+    }
     planLinks(snapshot, plan);
     bundleLinks(plan);
     std::vector<std::string> peers;

@@ -109,7 +109,10 @@ DeployedServer makeLabServer(const lab::NodeSpec& node, const std::string& folde
     server.placement = {.machine = node.machine,
         .zone = machine != nullptr ? machine->zone : "",
         .source = ServerPlacement::Source::Design,
-        .mayShareMachine = node.mayShareMachine};
+        .mayShareMachine = node.mayShareMachine,
+        .address = lab::isPlainIpAddress(node.machine) ? node.machine
+            : machine != nullptr                       ? machine->address
+                                                       : ""};
     server.site = folder;
     server.names = {node.name};
     for (const std::string& name : node.names)

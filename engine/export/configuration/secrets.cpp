@@ -170,6 +170,14 @@ std::string dummyFor(const std::string& key, const std::string& name)
     return key.ends_with("url") ? "https://" + name + ".invalid/" : "<" + name + ">";
 }
 
+/// Returns the name of the secret file for which `url` stands, or an empty string if it is no result of dummyFor().
+std::string nameInDummy(const std::string& url)
+{
+    const auto parsed = parseUrl(url);
+    std::string name = parsed ? parsed->host.substr(0, parsed->host.rfind('.')) : std::string();
+    return url == dummyFor("url", name) ? name : std::string();
+}
+
 /// Returns the folder in the export for the secret files of a program, or of one server.
 std::string exportedSecretsFolder(deploy::ServerKind kind, const std::string& ownFolder)
 {
@@ -286,6 +294,16 @@ Status moveSecretsToFiles(
             continue;
         }
         const bool canUseFile = canReadSecretFromFile(secret, key, plan.groupOf(kind).release);
+        const std::string insertedName =
+            secret.isFile ? std::string(fileNameOf(secret.value)) : nameInDummy(secret.value);
+        if (!canUseFile && plan.platform.isForDebian && key.ends_with("url") && !insertedName.empty()) {
+            // apply.sh puts the content of the file in place of the dummy.
+            const std::string path = requestSecretFile(plan, kind, ownFolder, insertedName, description);
+            const std::string dummy = plan.missingValues.back().text = dummyFor(key, std::string(fileNameOf(path)));
+            HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, dummy, reasons::secret)
+                                    : file.replace(secret.path, dummy, reasons::secret));
+            continue;
+        }
         if (!canUseFile) {
             const std::string text = placeholderFor(key);
             HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, text, reasons::secret)

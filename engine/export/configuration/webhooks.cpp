@@ -91,7 +91,8 @@ WebhookAddress useGivenUrl(ExportPlan& plan, const std::string& ownFolder, bool 
 bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
 {
     const auto parsed = parseUrl(url);
-    return isLabReceiverUrl(plan, url) || (plan.isLab && parsed && containsValue(plan.otherServiceNames, parsed->host));
+    return isLabReceiverUrl(plan, url) ||
+        (plan.hasLabNodes && parsed && containsValue(plan.otherServiceNames, parsed->host));
 }
 
 Status replaceLabWebhooks(

@@ -30,7 +30,7 @@ std::vector<std::string> allPrerequisites(
             items.push_back("A certificate for " + joined(group->members, ", ", [](const PlannedServer& member) {
                 return markdownCode(member.host);
             }) + ", or for the `server_name` that your configuration sets.");
-    if (!plan.isLab)
+    if (!plan.hasLabNodes)
         items.emplace_back(
             "A copy of your samples and silences, if you want to keep them. The export contains no data.");
     return items;

@@ -93,6 +93,10 @@ template <class Io> void fields(Io& io, RedesignInput& input)
     io("to", input.change.to);
     io("layer", input.change.layer);
     io("matchers", input.change.matchers);
+    io("part", input.change.part);
+    io("values", input.change.values);
+    io("only", input.change.onlyNode);
+    io("others", input.change.others);
     io("by", input.by);
 }
 
@@ -136,6 +140,7 @@ template <class Io> void fields(Io& io, Journal& journal)
     io("headless", journal.headless);
     io("solve_counts", journal.solvedStepsKeepPoints);
     io("resume", journal.resume);
+    io("edits_design", journal.editsDesign);
     io("entries", journal.entries);
 }
 

@@ -76,6 +76,7 @@ struct SkipStepInput { };
 struct TryForkInput {
     std::uint64_t index = 0;
 };
+// Only older journals have the next three. They are replayed as edits.
 struct AddNodeInput {
     NodeKind kind = NodeKind::Alertmanager;
     Actor by = Actor::Student;
@@ -113,6 +114,8 @@ struct Journal {
     /// The saved progress from which the run started, if any.
     SavedRun resume{};
     std::vector<JournalEntry> entries{}; ///< The recorded inputs of the run, in chronological order.
+    /// True for a cluster, unless the journal is from before release 1.4. See SessionOptions::usesLegacyEditing.
+    bool editsDesign = false;
 };
 
 /// Maximum number of entries in a journal. Further inputs are not recorded, and JournaledSession::isComplete() then

@@ -30,7 +30,8 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
           .headless = options.headless,
           .solvedStepsKeepPoints = options.solveCounts,
           .resume = options.resume,
-          .entries = {}}
+          .entries = {},
+          .editsDesign = m_session->exercise().isCluster() && !options.usesLegacyEditing}
 {
     m_subscription =
         m_session->world().trace().subscribe([this](const Event& event) { onStepStarted(event); }, kind::stepStarted);
@@ -140,24 +141,6 @@ Status JournaledSession::skipStep()
 {
     const auto scope = recordInput(SkipStepInput{});
     return m_session->skipStep();
-}
-
-Result<std::string> JournaledSession::addNode(NodeKind kind, Actor by)
-{
-    const auto scope = recordInput(AddNodeInput{.kind = kind, .by = by});
-    return m_session->addNode(kind, by);
-}
-
-Status JournaledSession::removeNode(const std::string& node, Actor by)
-{
-    const auto scope = recordInput(RemoveNodeInput{.node = node, .by = by});
-    return m_session->removeNode(node, by);
-}
-
-Status JournaledSession::restoreNode(const std::string& node, Actor by)
-{
-    const auto scope = recordInput(RestoreNodeInput{.node = node, .by = by});
-    return m_session->restoreNode(node, by);
 }
 
 Result<std::string> JournaledSession::redesign(const DesignEdit& change, Actor by)

@@ -6,6 +6,7 @@
 // Call it only between events, not from a response callback, which runs inside an event.
 
 #include "exercise/snapshot.h"
+#include "lab/design_state.h"
 #include "lab/journal/journal.h"
 
 #include <memory>
@@ -60,10 +61,11 @@ public:
     bool isResuming() const override { return m_session->isResuming(); }
     std::string solveError() const override { return m_session->solveError(); }
     Status skipStep() override;
-    Result<std::string> addNode(NodeKind kind, Actor by) override;
-    Status removeNode(const std::string& node, Actor by) override;
-    Status restoreNode(const std::string& node, Actor by) override;
     Result<std::string> redesign(const DesignEdit& change, Actor by) override;
+    DesignState designState(const std::vector<LabCommand>& pendingEdits) const override
+    {
+        return m_session->designState(pendingEdits);
+    }
     std::map<std::string, std::string> asLabFiles() const override { return m_session->asLabFiles(); }
     /// Returns a recording of the run, with this session's journal (its log of inputs) embedded. The journal passed as
     /// `other` is ignored. Passwords in edited files are removed.

@@ -46,6 +46,8 @@ void redactInput(FireAlertInput& input, redact::Redactor& redactor)
 void redactInput(RedesignInput& input, redact::Redactor& redactor)
 {
     input.change.matchers = redactor.redactValue(input.change.to, {}, input.change.matchers);
+    for (auto& [key, value] : input.change.values)
+        value = redactor.redactValue(input.change.name, {}, value);
 }
 
 void redactInput(AnswerInput& input, redact::Redactor& redactor)

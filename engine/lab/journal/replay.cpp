@@ -1,6 +1,7 @@
 #include "lab/journal/replay.h"
 
 #include "base/human_duration.h"
+#include "cluster/nodes/kinds.h"
 #include "host/steps.h"
 #include "lab/checks/judge.h"
 
@@ -86,10 +87,20 @@ public:
     void operator()(const PlayInput& /*input*/) const { (void)m_session.play(); }
     void operator()(const SkipStepInput& /*input*/) const { (void)m_session.skipStep(); }
     void operator()(const TryForkInput& input) const { (void)m_session.tryFork(input.index); }
-    void operator()(const AddNodeInput& input) const { (void)m_session.addNode(input.kind, input.by); }
-    void operator()(const RemoveNodeInput& input) const { (void)m_session.removeNode(input.node, input.by); }
+    void operator()(const AddNodeInput& input) const
+    {
+        (void)m_session.redesign(
+            {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(input.kind).keyword)}, input.by);
+    }
+    void operator()(const RemoveNodeInput& input) const
+    {
+        (void)m_session.redesign({.verb = DesignEdit::remove, .name = input.node}, input.by);
+    }
     void operator()(const RedesignInput& input) const { (void)m_session.redesign(input.change, input.by); }
-    void operator()(const RestoreNodeInput& input) const { (void)m_session.restoreNode(input.node, input.by); }
+    void operator()(const RestoreNodeInput& input) const
+    {
+        (void)m_session.redesign({.verb = DesignEdit::restore, .name = input.node}, input.by);
+    }
 
 private:
     Session& m_session;
@@ -111,6 +122,7 @@ SessionOptions replayOptions(const Journal& journal, const SessionOptions& optio
     merged.headless = journal.headless;
     merged.solveCounts = journal.solvedStepsKeepPoints;
     merged.resume = journal.resume;
+    merged.usesLegacyEditing = !journal.editsDesign;
     return merged;
 }
 

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "cluster/design/cluster_design.h"
-#include "exercise/exercise.h"
+#include "lab/design_state.h"
+#include "lab/live/design_applier.h"
+#include "lab/live/design_history.h"
 #include "lab/session.h"
 
+#include <functional>
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -14,67 +16,66 @@ namespace halab::lab {
 class Fleet;
 class SessionView;
 
-/// Edits the nodes, links, machines and zones of a running cluster, with undo. Used by LabSession. Also keeps each
-/// node's baseline configuration, to detect the student's edits.
+/// Owns the design of a running lab, and derives the running nodes from it after each edit. Used by LabSession. Also
+/// keeps each node's baseline configuration, to detect the student's edits.
+///
+/// Only a cluster's design can be edited. In an exercise, students edit the running files, because lessons are about
+/// their intervals; its design is computed on request.
 class ClusterEditor {
 public:
-    /// Creates an editor for the running cluster of `exercise`. All arguments must outlive the editor.
-    ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view);
+    /// Carries out a command on the running nodes.
+    using CommandRunner = std::function<Status(const LabCommand& command, Actor by)>;
 
-    /// Adds and starts a node, and returns its name.
-    Result<std::string> addNode(NodeKind kind, Actor by);
-    Status removeNode(const std::string& node, Actor by);
-    /// Undoes removeNode().
-    Status restoreNode(const std::string& node, Actor by);
+    /// All references must outlive the editor. `exercise` already has its stand-ins, if `options` asks for them.
+    ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view, const SessionOptions& options,
+        CommandRunner runCommand);
+
+    /// Returns true if a lab that is opened with these options gets stand-ins for its real addresses.
+    static bool usesStandIns(const Exercise& exercise, const SessionOptions& options);
+
     /// Applies, undoes or redoes an edit. Reloads or restarts the nodes that need it.
     Result<std::string> redesign(const DesignEdit& change, Actor by);
-    bool isRemoved(const std::string& node) const { return m_removedSpecs.contains(node); }
+    /// Carries out `command`. In a cluster, a change of a file or flag goes to the design first.
+    Status perform(const LabCommand& command, Actor by);
 
+    bool isRemoved(const std::string& node) const;
+    DesignState state(const std::vector<LabCommand>& pendingEdits) const;
+    std::map<std::string, std::string> asLabFiles() const { return generateDesignFiles(design(), m_timing); }
     /// Returns a node's current and baseline files and flags.
     NodeSettings settings(const std::string& node) const;
-    /// Copies the file or flags that `command` changed into the node's baseline (its unedited settings). The change is
-    /// then not displayed as an edit.
-    void addToBaseline(const LabCommand& command);
 
 private:
-    /// Undo data for adding or removing a node: all node specs before and after the change.
-    struct MembershipChange {
-        /// The removed node's former index in Exercise::nodes.
-        std::size_t nodeIndex = 0;
-        std::vector<NodeSpec> before, after;
-    };
-
-    /// Returns an error unless this is the user's own cluster. The nodes of an exercise are fixed.
-    Status requireEditableCluster() const;
-    ClusterDesign currentDesign() const;
+    ClusterDesign design(const std::vector<LabCommand>& pendingEdits = {}) const;
+    /// Returns the nodes whose files the user sees and edits.
+    const std::vector<NodeSpec>& editedNodes() const;
     DesignConstraints constraints() const;
-    /// Applies the newest change of `from`, and moves its inverse to `to`.
-    Status replayChange(std::vector<DesignChange>& from, std::vector<DesignChange>& to, Actor by);
-    /// Makes the running cluster match `design`.
-    Status applyDesign(const ClusterDesign& design, Actor by);
-    /// Removes the nodes that `specs` lacks, and adds the new ones in its order. Returns the new ones' names.
-    std::set<std::string> applyMembership(const std::vector<NodeSpec>& specs, Actor by);
-    /// Stops a node and keeps its spec. The caller removes it from the exercise.
-    Status retireNode(const NodeSpec& node, Actor by);
-    /// Reconfigures the existing nodes to match `specs`. Files and flags that the user has not edited still count as
-    /// unmodified afterwards.
-    Status applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor by);
-    /// Returns a removed node's spec, updated for the nodes that were added or removed since.
-    Result<NodeSpec> specForRestoredNode(const std::string& node, std::vector<NodeSpec> nodesAtRemoval) const;
+    /// Returns the nodes of `design` and their stand-ins.
+    std::vector<NodeSpec> deriveNodes(const ClusterDesign& design) const;
+    std::vector<NodeSpec> withTiming(std::vector<NodeSpec> nodes) const;
+    Status performTypedChange(const LabCommand& command, Actor by);
+    /// Makes `design` the current one, and the running cluster match it.
+    Status commit(ClusterDesign design, Actor by);
+    /// Takes one step through the history. Goes on to the next one if a step can no longer be applied.
+    Status travel(bool isBack, Actor by);
+    Status restoreFaults(const DesignHistory::FaultChange& change, Actor by);
+    /// Updates the files and flags of the baseline that the user has not typed in, so that they do not show as edited.
+    void updateBaseline(const std::vector<NodeSpec>& nodes);
+    /// Copies the file or flags that `command` changed into the baseline, so that the change does not show as an edit.
+    void addToBaseline(const LabCommand& command);
 
     World& m_world;
     Exercise& m_exercise;
     Fleet& m_fleet;
     SessionView& m_view;
-    std::vector<NodeSpec> m_baseline; ///< The node specs without the student's edits.
-    std::map<std::string, MembershipChange> m_removals;
-    /// The node specs before and after each receiver was added, by receiver name. Used to restore the other nodes'
-    /// files exactly if the receiver is removed before anything else changes.
-    std::map<std::string, MembershipChange> m_receiverAdditions;
-    std::vector<DesignChange> m_undoStack, m_redoStack; ///< The change to apply next is last.
-    std::set<std::string> m_removedWhileDown; ///< The removed nodes that stay down when they are restored.
-    /// The specs of removed nodes, by node name. Kept alive because the Fleet still refers to them.
-    std::map<std::string, NodeSpec> m_removedSpecs;
+    CommandRunner m_runCommand;
+    SessionOptions m_options;
+    TimingPreset m_timing;
+    ClusterDesign m_design;
+    std::vector<NodeSpec> m_derivedNodes; ///< The result of deriveNodes() for `m_design`.
+    DesignApplier m_applier;
+    DesignHistory m_history;
+    std::vector<NodeSpec> m_baseline; ///< editedNodes() without what the student has typed.
+    std::map<std::string, std::vector<NodeSpec>> m_nodesAtRemoval; ///< See DesignConstraints.
 };
 
 } // namespace halab::lab

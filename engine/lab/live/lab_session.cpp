@@ -1,17 +1,16 @@
 #include "lab/live/lab_session.h"
 
 #include "base/i18n.h"
-
-#include "host/vocabulary.h"
-#include "cluster/design/lab_text.h"
-#include "lab/live/silence_preview.h"
-#include "lab/loading/loader.h"
-#include "lab/predicates/api_responses.h"
+#include "cluster/design/stand_ins.h"
 #include "cluster/nodes/binaries.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
 #include "exercise/vocabulary.h"
+#include "host/vocabulary.h"
+#include "lab/live/silence_preview.h"
+#include "lab/loading/loader.h"
+#include "lab/predicates/api_responses.h"
 #include "lab/silence_file.h"
 #include "lab/words/event_text.h"
 
@@ -52,15 +51,18 @@ bool setsClockOfProgram(const Exercise& exercise)
         const auto* fault = faultNamed(action.command.fault);
         return fault && fault->target == FaultDefinition::Target::Clock && node != nullptr && hasRealBinary(node->kind);
     };
-    return std::ranges::any_of(exercise.steps, [&](const Step& step) { return std::ranges::any_of(step.solve, doesIt); });
+    return std::ranges::any_of(
+        exercise.steps, [&](const Step& step) { return std::ranges::any_of(step.solve, doesIt); });
 }
 
 Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
 {
     if (options.runtime == "loopback") {
-        if (auto world = makeLoopbackWorld({.speed = options.speed, .reach = options.reach, .openToPages = options.openToPages}))
+        if (auto world =
+                makeLoopbackWorld({.speed = options.speed, .reach = options.reach, .openToPages = options.openToPages}))
             return world;
-        return fail(ErrorKind::Unsupported, "a browser cannot open sockets, so labs run only in the simulated runtime here");
+        return fail(
+            ErrorKind::Unsupported, "a browser cannot open sockets, so labs run only in the simulated runtime here");
     }
     if (options.runtime == "simulated")
         return makeSimulatedWorld({.seed = options.seed});
@@ -68,7 +70,8 @@ Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
         return fail(ErrorKind::Unsupported, "real programs reach only the nodes of their lab; use --runtime=loopback");
     if (options.runtime == "binaries")
         return makeProgramWorld({.folders = options.binaries, .openToPages = options.openToPages});
-    return fail(ErrorKind::InvalidInput, "unknown runtime “" + options.runtime + "”; use loopback, simulated or binaries");
+    return fail(
+        ErrorKind::InvalidInput, "unknown runtime “" + options.runtime + "”; use loopback, simulated or binaries");
 }
 
 } // namespace session_detail
@@ -98,6 +101,8 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
         options.seed = 1 + machine->host().random().below(session_detail::seedsByChance);
     if (options.seed == 0)
         options.seed = exercise.seed;
+    if (ClusterEditor::usesStandIns(exercise, options))
+        exercise.nodes = withStandIns(std::move(exercise.nodes), exercise.site);
     auto world = session_detail::makeWorld(options);
     HALAB_TRY(world);
     auto session = std::make_unique<LabSession>(std::move(options), std::move(exercise), std::move(*world));
@@ -106,7 +111,9 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
 }
 
 LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_ptr<World> world)
-    : m_options(std::move(options)), m_exercise(std::move(exercise)), m_world(std::move(world))
+    : m_options(std::move(options))
+    , m_exercise(std::move(exercise))
+    , m_world(std::move(world))
 {
     m_startedAt = m_world->now();
     m_student = &m_world->addHost({.name = session_detail::studentName, .publishedPorts = {}, .mountedFiles = {}});
@@ -129,13 +136,16 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
         return node ? Poller::Web{node->webPort, webPathOf(*node)} : Poller::Web{};
     };
     m_poller = std::make_unique<Poller>(*m_student, web, pace);
-    m_fleet = std::make_unique<Fleet>(*m_world, *m_student, m_exercise, [this](const std::string& node) { m_poller->drop(node); });
+    m_fleet = std::make_unique<Fleet>(
+        *m_world, *m_student, m_exercise, [this](const std::string& node) { m_poller->drop(node); });
     m_wires = std::make_unique<LinkFaultController>(*m_world, *m_student);
-    m_controller = std::make_unique<kubernetes::ClusterController>(*m_world, *m_student, m_exercise, *m_fleet, *m_wires);
+    m_controller =
+        std::make_unique<kubernetes::ClusterController>(*m_world, *m_student, m_exercise, *m_fleet, *m_wires);
     m_fleet->setController(m_controller.get());
     m_view = std::make_unique<SessionView>(
         *m_world, m_startedAt, static_cast<Evidence&>(*this), *m_fleet, *m_wires, *m_poller);
-    m_editor = std::make_unique<ClusterEditor>(*m_world, m_exercise, *m_fleet, *m_view);
+    m_editor = std::make_unique<ClusterEditor>(*m_world, m_exercise, *m_fleet, *m_view, m_options,
+        [this](const LabCommand& command, Actor by) { return runCommand(command, by); });
     if (m_world->programs() != nullptr)
         m_prometheusWatch = std::make_unique<PrometheusWatch>(*m_fleet, *m_poller, m_student->clock());
     const RunnerOptions runner{.runtime = m_options.runtime,
@@ -235,7 +245,8 @@ bool LabSession::isSecret(const Event& event) const
         return false; // nobody has to find out what is in a cluster of their own
     const auto by = event.fieldText("by");
     // A silence does not say whose it is.
-    return by == actorName(Actor::Setup) || (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
+    return by == actorName(Actor::Setup) ||
+        (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
             (formatEventAsCommand(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
 }
 
@@ -400,7 +411,8 @@ void LabSession::watchStarting()
         if (!answer || answer->status != 200)
             continue;
         const auto& name = slot.spec->name;
-        const bool itSaidSo = m_events.first(kind::nodeReady, slot.startedEvent, [&](const Event& e) { return e.node == name; });
+        const bool itSaidSo =
+            m_events.first(kind::nodeReady, slot.startedEvent, [&](const Event& e) { return e.node == name; });
         if (!itSaidSo)
             slot.host->trace().record(kind::nodeReady, {{"node_kind", std::string(kindOf(slot.spec->kind).keyword)}});
         m_fleet->markReady(name);
@@ -417,9 +429,9 @@ bool LabSession::isGuest(const std::string& address) const
 {
     const auto names = m_world->hostNames();
     const auto ip = IpAddress::parse(std::string_view(address).substr(0, address.rfind(':')));
-    return !address.empty() && !m_fleet->isFormerAddress(address) && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
-        return ip && *ip == m_world->host(name)->network().ownAddress();
-    });
+    return !address.empty() && !m_fleet->isFormerAddress(address) &&
+        std::none_of(names.begin(), names.end(),
+            [&](const std::string& name) { return ip && *ip == m_world->host(name)->network().ownAddress(); });
 }
 
 /// Which Alertmanager has this place in the cluster, by its own word.
@@ -443,7 +455,9 @@ std::optional<std::string> LabSession::role(const std::string& name) const
     return m_runner ? m_runner->role(name) : std::nullopt;
 }
 
-Status LabSession::perform(const LabCommand& command, Actor by)
+Status LabSession::perform(const LabCommand& command, Actor by) { return m_editor->perform(command, by); }
+
+Status LabSession::runCommand(const LabCommand& command, Actor by)
 {
     const auto* fault = faultNamed(command.fault);
     if (!fault)
@@ -457,7 +471,8 @@ Status LabSession::perform(const LabCommand& command, Actor by)
     HALAB_TRY(validateFaultParameter(*fault, command));
     if (const auto* node = m_exercise.node(command.node))
         HALAB_TRY(validateNodeKind(*fault, *node));
-    const bool isInSight = (fault->target == FaultDefinition::Target::Node && !fault->requiredNodeKind) || fault->targetsMachineOrZone();
+    const bool isInSight =
+        (fault->target == FaultDefinition::Target::Node && !fault->requiredNodeKind) || fault->targetsMachineOrZone();
     if (by == Actor::Setup && m_runner->isReady() && isInSight)
         by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
     const auto stateBefore = state(command.node);
@@ -470,8 +485,6 @@ Status LabSession::perform(const LabCommand& command, Actor by)
     const bool isMove = m_exercise.isChallenge() && (by == Actor::Student || by == Actor::Solve);
     if (isMove && (done || state(command.node) != stateBefore))
         m_student->trace().record(kind::move, faultEventFields(command, by));
-    if (done && by == Actor::Setup)
-        m_editor->addToBaseline(command);
     if (done && by == Actor::Student && isVirtual())
         judge(); // time may stand still: see lookWhileItStands
     return done;
@@ -482,8 +495,9 @@ std::uint64_t LabSession::request(const std::string& node, http::Request request
     static constexpr std::size_t callsMax = 256;
     const auto* spec = m_exercise.node(node);
     if (!spec || m_calls.size() >= callsMax) {
-        const auto why = !spec ? fail(ErrorKind::NotFound, "there is no node “" + node + "” in this lab")
-                               : fail(ErrorKind::Limit, "too many requests at once (limit: " + std::to_string(callsMax) + ")");
+        const auto why = !spec
+            ? fail(ErrorKind::NotFound, "there is no node “" + node + "” in this lab")
+            : fail(ErrorKind::Limit, "too many requests at once (limit: " + std::to_string(callsMax) + ")");
         answer(why);
         return 0;
     }
@@ -498,14 +512,15 @@ std::uint64_t LabSession::request(const std::string& node, http::Request request
     out.headers = request.headers;
     out.body = std::move(request.body);
     const auto id = m_nextCall++;
-    m_calls[id] = m_client->send(std::move(out), [this, id, node, answer = std::move(answer)](Result<http::Response> response) {
-        const auto call = std::move(m_calls[id]); // lives until the answer has been used
-        m_calls.erase(id);
-        m_poller->touch(node);
-        if (response && response->bodyError)
-            response = tl::unexpected(*response->bodyError);
-        answer(std::move(response));
-    });
+    m_calls[id] =
+        m_client->send(std::move(out), [this, id, node, answer = std::move(answer)](Result<http::Response> response) {
+            const auto call = std::move(m_calls[id]); // lives until the answer has been used
+            m_calls.erase(id);
+            m_poller->touch(node);
+            if (response && response->bodyError)
+                response = tl::unexpected(*response->bodyError);
+            answer(std::move(response));
+        });
     return id;
 }
 
@@ -516,16 +531,14 @@ Result<std::uint64_t> LabSession::fire(const PostedAlert& alert, std::function<v
     if (alert.nodes.empty())
         return fail(ErrorKind::InvalidInput, "choose at least one Alertmanager for the alert");
     if (m_fired->repeating().size() >= firedMax)
-        return fail(ErrorKind::Limit, "too many alerts are firing (limit: " + std::to_string(firedMax) + "); resolve some first");
+        return fail(ErrorKind::Limit,
+            "too many alerts are firing (limit: " + std::to_string(firedMax) + "); resolve some first");
     auto repeated = alert;
     repeated.resendInterval = resendEvery;
     return m_fired->post(std::move(repeated), std::move(done));
 }
 
-Status LabSession::resolve(std::uint64_t alert)
-{
-    return m_fired->resolve(alert);
-}
+Status LabSession::resolve(std::uint64_t alert) { return m_fired->resolve(alert); }
 
 void LabSession::opened(const std::string& what)
 {
@@ -551,10 +564,7 @@ void LabSession::beginRound(const std::string& name, const std::string& title)
     judge();
 }
 
-Status LabSession::skipStep()
-{
-    return m_runner->skipStep();
-}
+Status LabSession::skipStep() { return m_runner->skipStep(); }
 
 Result<std::string> LabSession::redesign(const DesignEdit& change, Actor by)
 {
@@ -562,11 +572,6 @@ Result<std::string> LabSession::redesign(const DesignEdit& change, Actor by)
     m_isIdle = m_isIdle && !name;
     m_recordedPictureEnd = zeroTime;
     return name;
-}
-
-std::map<std::string, std::string> LabSession::asLabFiles() const
-{
-    return generateLabFiles({.title = m_exercise.title, .timingsYaml = {}, .site = m_exercise.site}, m_exercise.nodes);
 }
 
 std::vector<std::pair<std::string, std::string>> LabSession::configuration(const std::string& node) const

@@ -58,11 +58,9 @@ public:
     Status skipStep() override;
     NodeSettings settings(const std::string& node) const override { return m_editor->settings(node); }
     std::vector<std::pair<std::string, std::string>> configuration(const std::string& node) const override;
-    Result<std::string> addNode(NodeKind kind, Actor by) override { return m_editor->addNode(kind, by); }
-    Status removeNode(const std::string& node, Actor by) override { return m_editor->removeNode(node, by); }
-    Status restoreNode(const std::string& node, Actor by) override { return m_editor->restoreNode(node, by); }
     Result<std::string> redesign(const DesignEdit& change, Actor by) override;
-    std::map<std::string, std::string> asLabFiles() const override;
+    DesignState designState(const std::vector<LabCommand>& pendingEdits) const override { return m_editor->state(pendingEdits); }
+    std::map<std::string, std::string> asLabFiles() const override { return m_editor->asLabFiles(); }
     Result<std::string> recording(const std::string& journal) override;
     const Exercise& exercise() const override { return m_exercise; }
     const Runner& runner() const override { return *m_runner; }
@@ -84,6 +82,8 @@ private:
 
     std::optional<std::string> memberAt(std::size_t position) const;
 
+    /// Carries out a command on the running nodes, past the design and its history.
+    Status runCommand(const LabCommand& command, Actor by);
     void noteEvent(const Event& event);
     void lookSoon();
     bool isAtRest() const;

@@ -237,6 +237,8 @@ void site(MapReader& fields, Site& out, Reading& reading)
             if (const auto known = out.has(true, zone); hasZones && !known)
                 reading.complain(*own.optional("zone"), known.error().message);
         }
+        if (auto& address = out.machines.back().address; own.string("address", address) && !isPlainIpAddress(address))
+            reading.complain(*own.optional("address"), "“address” must be an IP address, such as 192.0.2.11");
         own.finish();
     }
 }
@@ -253,6 +255,15 @@ void placement(MapReader& fields, NodeSpec& out, const Site& site, Reading& read
     fields.boolean("may_share_machine", out.mayShareMachine);
 }
 
+std::vector<std::string> formatArguments(const Arguments& arguments)
+{
+    std::vector<std::string> out;
+    for (const auto& [flag, values] : arguments)
+        for (const auto& value : values)
+            out.push_back(formatFlagArgument(flag, value));
+    return out;
+}
+
 void mount(const Section& section, const yaml::Node& where, LabFiles& files, NodeSpec& out, Reading& reading)
 {
     for (const auto& [path, source] : section.files) {
@@ -263,11 +274,7 @@ void mount(const Section& section, const yaml::Node& where, LabFiles& files, Nod
         out.files[path] = text.value_or("");
         out.originalFiles[path] = out.files[path];
     }
-    for (const auto& [flag, values] : section.arguments) {
-        for (const auto& value : values) {
-            out.arguments.push_back(formatFlagArgument(flag, value));
-        }
-    }
+    out.arguments = formatArguments(section.arguments);
     if (auto status = kindOf(out.kind).validateArguments(out.arguments); !status)
         reading.complain(where, out.name + ": " + status.error().message);
 }
@@ -290,6 +297,7 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
     if (const auto* release = fields.optional("like"))
         like(*release, spec.kind, all.arguments, reading);
     section(fields, all, reading);
+    spec.originalArguments = formatArguments(all.arguments);
     for (const auto& who : {kind, name}) {
         const auto* args = timing ? timing->find("args") : nullptr;
         if (const auto* own = args ? args->find(who) : nullptr)
@@ -300,6 +308,7 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
     placement(fields, spec, out.site, reading);
     fields.string("plays", spec.plays);
     names(fields, spec, reading);
+    fields.strings("unreachable", spec.unreachable);
     std::string data = "own";
     fields.choice("data", data, {"own", "shared"});
     spec.sharesDisk = data == "shared";
@@ -373,6 +382,9 @@ void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& r
     }
     const auto* timing = topology_detail::timingNode(root, out.timing);
     topology_detail::site(fields, out.site, reading);
+    std::string intervals = "lab";
+    fields.choice("intervals", intervals, {"lab", "real"});
+    out.hasRealIntervals = intervals == "real";
     const auto* nodes = fields.required("nodes");
     fields.notYet({"links"});
     fields.finish();

@@ -28,9 +28,9 @@ bool isExercise(const yaml::Node& root) { return root.find("steps") != nullptr; 
 int formatVersion(MapReader& fields, Reading& reading)
 {
     int version = 0;
-    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && version != 1 && version != 2)
+    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && (version < 1 || version > 3))
         reading.complain(fields.node(),
-            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 and 2");
+            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 to 3");
     return version;
 }
 
@@ -40,8 +40,10 @@ void keepDefault(const std::string& flag, const std::string& value, Exercise& ou
 {
     for (auto& node : out.nodes) {
         const bool isGiven = withFlags(node.arguments, {{flag, {}}}) != node.arguments;
-        if (node.kind == NodeKind::Alertmanager && !isGiven)
-            node.arguments.push_back(formatFlagArgument(flag, value));
+        if (node.kind != NodeKind::Alertmanager || isGiven)
+            continue;
+        node.arguments.push_back(formatFlagArgument(flag, value));
+        node.originalArguments.push_back(node.arguments.back());
     }
     const auto replaceRemovals = [&](std::vector<Action>& actions) {
         for (auto& action : actions) {

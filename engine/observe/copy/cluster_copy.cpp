@@ -3,6 +3,7 @@
 #include "base/file_path.h"
 #include "base/gotext.h"
 #include "base/i18n.h"
+#include "cluster/design/stand_in_nodes.h"
 #include "convert/server_node.h"
 #include "lint/server_facts.h"
 #include "observe/as_deployment.h"
@@ -228,7 +229,7 @@ void ClusterCopyBuilder::configurePeers()
             server->names.push_back(queried.host());
         std::set<std::string> taken;
         for (const CopiedAlertmanager& other : m_alertmanagers)
-            if (const auto node = convert::claimNodeName(other.name, taken); m_alertmanagers.size() > 1)
+            if (const auto node = lab::claimNodeName(other.name, taken); m_alertmanagers.size() > 1)
                 appendFlag(*server, "cluster.peer", node + ":9094");
         if (member.facts.peers.size() > m_alertmanagers.size())
             m_notes.emplace_back(formatText(I18n::tr("The cluster has %1 Alertmanagers, but only %2 were copied."),

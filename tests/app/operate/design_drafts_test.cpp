@@ -50,7 +50,7 @@ class DesignDraftsTest : public QObject {
         bool waitForEngine()
         {
             const auto isDone = std::make_shared<bool>(false);
-            lab.window().controller().afterPendingCommands(&tools, [isDone] { *isDone = true; });
+            lab.window().controller().fetchDesign(&tools, [isDone](const auto&) { *isDone = true; });
             return test::waitFor([&] { return *isDone; });
         }
         bool edit(int number, bool isTyped)

@@ -46,7 +46,7 @@ class DesignerTest : public QObject {
     bool reaches(const QString& expected, int historyIndex)
     {
         return m_student->waitFor(
-            [&] { return design() == expected && tools().editing().history().stack().index() == historyIndex; });
+            [&] { return design() == expected && int(tools().editing().state().undoCount) == historyIndex; });
     }
     void redesign(const char* verb, const char* name = "", const char* to = "")
     {

@@ -55,7 +55,7 @@ class DrawingWindowTest : public QObject {
     }
     bool offersUndo(const QString& name)
     {
-        return m_student->waitFor([&] { return editing().history().stack().undoText() == name; });
+        return m_student->waitFor([&] { return editing().undoText() == name; });
     }
     void sendMouse(QEvent::Type type, const QPointF& at)
     {
@@ -113,8 +113,11 @@ private Q_SLOTS:
         m_student->click(m_student->find("startEmpty"));
         QVERIFY(m_student->waitFor([&] { return view().snapshot() != nullptr; }));
         m_lab->pictures("drawing-empty");
-        for (const char* tile : {"machine", "prometheus", "alertmanager", "receiver", "target"})
+        editing().request({.verb = lab::DesignEdit::addMachine});
+        for (const char* tile : {"prometheus", "alertmanager"})
             m_student->click(m_student->find(QStringLiteral("add:") + tile));
+        for (const char* kind : {"receiver", "target"})
+            editing().request({.verb = lab::DesignEdit::addNode, .name = kind});
         QVERIFY(showsNode("app"));
         drawLink("prometheus-1", "webhook");
         QCOMPARE(m_student->find<WrapLabel>("message")->text(),
@@ -127,7 +130,6 @@ private Q_SLOTS:
         QVERIFY2(editing().changes().text().contains("+     - targets: [\"alertmanager-1:9093\"]"),
             qPrintable(editing().changes().text()));
         drawLink("alertmanager-1", "webhook");
-        answerDialog("severity=\"page\"", "drawing-receiver");
         QVERIFY(showsLink("alertmanager-1", "webhook", LinkLayer::Notification));
 
         m_student->click(m_student->find("weakSpots"));
@@ -140,10 +142,10 @@ private Q_SLOTS:
             QVERIFY2(marked.contains(place), qPrintable(marked.join(", ")));
         for (int fixes = 0; !weakSpots().list().items().isEmpty(); ++fixes) {
             QVERIFY(fixes < 4);
-            const int edits = editing().history().stack().count();
+            const auto edits = editing().state().undoCount;
             QVERIFY2(m_student->find("fixWeakSpot"), qPrintable(weakSpots().list().items().front().text));
             m_student->click(m_student->find("fixWeakSpot"));
-            QVERIFY(m_student->waitFor([&] { return editing().history().stack().count() > edits; }));
+            QVERIFY(m_student->waitFor([&] { return editing().state().undoCount > edits; }));
             QVERIFY(finishesWeakSpots());
         }
         QCOMPARE(m_student->find<WrapLabel>("weakSpotsHeading")->text(), QStringLiteral("No weak spot found"));
@@ -187,7 +189,6 @@ private Q_SLOTS:
         auto* commands = m_lab->page().nodeCommands();
         commands->perform({.fault = "partition", .node = "prometheus-1", .otherNode = "alertmanager-1"});
         commands->perform({.fault = "restart", .node = "app", .otherNode = {}});
-        QVERIFY(offersUndo("Restart (app)"));
         m_lab->window().controller().perform({.fault = "config.set",
             .node = "prometheus-1",
             .otherNode = {},
@@ -196,12 +197,9 @@ private Q_SLOTS:
         commands->perform({.fault = "reload", .node = "prometheus-1", .otherNode = {}});
         QVERIFY(showsLink("prometheus-1", "app", LinkLayer::Scrape, false));
         m_lab->pictures("drawing-broken-links");
-        for (const char* name : {"Change prometheus.yml of prometheus-1", "Restart (app)"}) {
-            QVERIFY2(offersUndo(name), name);
-            m_student->click(m_student->find("undo"));
-        }
-        QVERIFY(offersUndo("Cut (prometheus-1 – alertmanager-1)"));
-        QVERIFY(m_student->find<WrapLabel>("message")->text().contains("cannot be undone"));
+        QVERIFY(offersUndo("Change prometheus.yml of prometheus-1"));
+        m_student->click(m_student->find("undo"));
+        QVERIFY(offersUndo("Cut (prometheus-1 – alertmanager-1)")); // a restart leaves nothing to undo
         QVERIFY(showsLink("prometheus-1", "app", LinkLayer::Scrape));
         m_student->key(Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(showsLink("prometheus-1", "alertmanager-1", LinkLayer::Alert));

@@ -2,6 +2,7 @@
 
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"
+#include "base/edit/line_diff.h"
 #include "gui/operate/cluster/alert_texts.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/fire_panel.h"
@@ -189,7 +190,7 @@ private Q_SLOTS:
             QCOMPARE(forecast.notifications.front().when, expectedTiming);
     }
 
-    void appliesChangeOnlyIfContextMatchesOnce_data()
+    void appliesChangeUnlessItsLinesHaveChanged_data()
     {
         QTest::addColumn<QString>("current");
         QTest::addColumn<QString>("result");
@@ -200,14 +201,14 @@ private Q_SLOTS:
         QTest::newRow("changed there") << "a\nother\nc\n"
                                        << "";
         QTest::newRow("there twice") << "a\nb\nc\na\nb\nc\n"
-                                     << "";
+                                     << "a\nB\nx\nc\na\nb\nc\n";
     }
 
-    void appliesChangeOnlyIfContextMatchesOnce()
+    void appliesChangeUnlessItsLinesHaveChanged()
     {
         QFETCH(QString, current);
         QFETCH(QString, result);
-        const auto changed = applyTextChange(current.toStdString(), "a\nb\nc\n", "a\nB\nx\nc\n");
+        const auto changed = halab::edit::mergeLineChanges(current.toStdString(), "a\nb\nc\n", "a\nB\nx\nc\n");
         QCOMPARE(QString::fromStdString(changed.value_or("")), result);
     }
 
@@ -237,11 +238,10 @@ private Q_SLOTS:
         QVERIFY2(student.hurryUntil([&] { return statusText().contains(QStringLiteral("1 notification")); }),
             qPrintable(statusText()));
         lab.pictures(QStringLiteral("cluster-fire"));
-        // Selecting a node shows the inspector again. The form retains its input.
+        // A selected node opens beside the picture, so the form stays.
         panel->labelsEdit()->setPlainText(QStringLiteral("alertname=\"Mine\""));
         student.clickNode(QStringLiteral("alertmanager-1"));
-        QVERIFY(!panel->isVisible());
-        student.click(student.find(QStringLiteral("fireAlert")));
+        QVERIFY(panel->isVisible());
         QCOMPARE(panel->labelsEdit()->toPlainText(), QStringLiteral("alertname=\"Mine\""));
         student.click(student.find(QStringLiteral("resolve")));
         QVERIFY2(

@@ -110,12 +110,16 @@ private Q_SLOTS:
         const auto memberCount = [&](const std::string& node) { return nodeViewNamed(*session, node).members; };
         QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 2; }));
 
-        const auto member = session->addNode(NodeKind::Alertmanager, Actor::Student);
+        const auto member = session->redesign(
+            {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Alertmanager).keyword)},
+            Actor::Student);
         QVERIFY2(member, member ? "" : member.error().message.c_str());
         QCOMPARE(*member, std::string("alertmanager-3"));
         QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 3 && memberCount("alertmanager-3") == 3; }));
 
-        const auto server = session->addNode(NodeKind::Prometheus, Actor::Student);
+        const auto server = session->redesign(
+            {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Prometheus).keyword)},
+            Actor::Student);
         QVERIFY(server.has_value());
         QVERIFY(runUntil(
             [&] { return nodeViewNamed(*session, *server).targetsUp == 7; })); // three of each program, and app
@@ -129,13 +133,13 @@ private Q_SLOTS:
         QCOMPARE(nodeViewNamed(*session, "webhook").notificationsFiring, 1);
 
         const auto before = session->asLabFiles();
-        QVERIFY(session->removeNode("alertmanager-3", Actor::Student));
+        QVERIFY(session->redesign({.verb = DesignEdit::remove, .name = "alertmanager-3"}, Actor::Student));
         QVERIFY(nodeViewNamed(*session, "alertmanager-3").name.empty());
         QVERIFY(!test::lab::act(*session, "start", "alertmanager-3"));
         QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 2; }));
         for (const auto& [path, text] : session->asLabFiles())
             QVERIFY2(text.find("alertmanager-3") == std::string::npos, path.c_str());
-        QVERIFY(session->restoreNode("alertmanager-3", Actor::Student));
+        QVERIFY(session->redesign({.verb = DesignEdit::restore, .name = "alertmanager-3"}, Actor::Student));
         QCOMPARE(session->asLabFiles(), before);
         QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 3; }));
     }
@@ -152,7 +156,8 @@ private Q_SLOTS:
         const TempClusterFolder folder(smallClusterFiles());
         const auto session = openClusterSession(folder, QStringLiteral("simulated"));
         QVERIFY(session);
-        const auto added = session->addNode(NodeKind(kind), Actor::Student);
+        const auto added = session->redesign(
+            {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind(kind)).keyword)}, Actor::Student);
         QVERIFY2(added, added ? "" : added.error().message.c_str());
         const auto isRunning = [&] { return nodeViewNamed(*session, *added).state == NodeState::Running; };
         QVERIFY(session->world().runUntil(isRunning, 1min));
@@ -165,7 +170,10 @@ private Q_SLOTS:
     {
         const TempClusterFolder folder(smallClusterFiles());
         const auto session = openClusterSession(folder, QStringLiteral("simulated"));
-        QVERIFY(session && session->addNode(NodeKind::Target, Actor::Student));
+        QVERIFY(session &&
+            session->redesign(
+                {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Target).keyword)},
+                Actor::Student));
         const auto files = session->asLabFiles();
         const TempClusterFolder copy(files);
         const auto reopened = openClusterSession(copy, QStringLiteral("simulated"));
@@ -179,9 +187,11 @@ private Q_SLOTS:
         const test::lab::LabFolder lab(test::lab::smallLab());
         const auto session = Session::open({.labFolder = lab.path(), .runtime = "simulated", .headless = true});
         QVERIFY(session.has_value());
-        const auto added = (*session)->addNode(NodeKind::Receiver, Actor::Student);
+        const auto added = (*session)->redesign(
+            {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Receiver).keyword)},
+            Actor::Student);
         QVERIFY(!added && added.error().message.find("exercise") != std::string::npos);
-        QVERIFY(!(*session)->removeNode("hook", Actor::Student));
+        QVERIFY(!(*session)->redesign({.verb = DesignEdit::remove, .name = "hook"}, Actor::Student));
     }
 
     void validatesLabFileWithoutSteps_data()

@@ -4,6 +4,7 @@
 #include "cluster/design/design.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/design/workshop.h"
+#include "cluster/nodes/kinds.h"
 #include "lab/journal/replay.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
@@ -67,7 +68,6 @@ private Q_SLOTS:
         for (const auto& [change, expectedError] : std::vector<std::pair<DesignEdit, std::string>>{
                  {{.verb = "move", .name = "app", .to = "machine-1"}, "machine-2 is switched off"},
                  {{.verb = "move", .name = "webhook", .to = "machine-2"}, "machine-2 is switched off"},
-                 {{.verb = "undo"}, "machine-2 is switched off"},
                  {{.verb = "move", .name = "nobody", .to = "machine-1"}, "no node or machine “nobody”"},
                  {{.verb = "move", .name = "webhook", .to = "moon"}, "no machine or zone “moon”"},
                  {{.verb = "move", .name = "prometheus-1", .to = "machine-1"}, "there already"},
@@ -78,7 +78,9 @@ private Q_SLOTS:
                 !result && valueOrError(result).find(expectedError) != std::string::npos, valueOrError(result).c_str());
         }
         QCOMPARE(session.asLabFiles(), files);
-        const auto added = session.addNode(NodeKind::Prometheus, Actor::Student);
+        const auto added = session.redesign(
+            {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Prometheus).keyword)},
+            Actor::Student);
         QVERIFY(added);
         QCOMPARE(session.exercise().node(*added)->machine, std::string("machine-3"));
     }
@@ -123,14 +125,17 @@ private Q_SLOTS:
         Session& session = cluster.session();
         const auto before = session.asLabFiles();
         cluster.runFor(1s);
-        QCOMPARE(valueOrError(session.addNode(NodeKind::Receiver, Actor::Student)), std::string("webhook-2"));
+        QCOMPARE(valueOrError(session.redesign(
+                     {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Receiver).keyword)},
+                     Actor::Student)),
+            std::string("webhook-2"));
         cluster.stop("app");
         cluster.runFor(200s);
         QCOMPARE(cluster.count(kind::notificationSent), 2);
         QCOMPARE(cluster.count(kind::notificationSent, {{"receiver", "webhook-2"}}), 1);
         const auto snapshot = session.snapshot();
         QCOMPARE(std::ranges::find(snapshot.nodes, "webhook-2", &NodeView::name)->notificationsFiring, 1);
-        QVERIFY(session.removeNode("webhook-2", Actor::Student));
+        QVERIFY(session.redesign({.verb = DesignEdit::remove, .name = "webhook-2"}, Actor::Student));
         QCOMPARE(session.asLabFiles(), before);
     }
 
@@ -181,7 +186,7 @@ private Q_SLOTS:
             bool canRemoveRoute = true;
         };
         for (const RouteCase& testCase : std::vector<RouteCase>{{"route:\n  receiver: a\n" + receivers, "extra a"},
-                 {"route:\n  receiver: a\n  routes: []\n" + receivers, "extra a", false},
+                 {"route:\n  receiver: a\n  routes: []\n" + receivers, "extra a"},
                  {"route:\n  routes:\n    # first\n    - receiver: b\n      matchers: [x=y]\n  receiver: a\n" +
                          receivers,
                      "extra b a"},

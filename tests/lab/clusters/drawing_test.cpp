@@ -8,10 +8,11 @@
 #include "cluster/design/node_rename.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/wiring.h"
-#include "convert/running_lab.h"
+#include "convert/design_deployment.h"
 #include "drill/weak_spots.h"
 #include "exercise/snapshot.h"
 #include "export/target.h"
+#include "lab/design_state.h"
 #include "rootcause/drill_input.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
@@ -115,7 +116,8 @@ private Q_SLOTS:
         const QString boss =
             "route:\n  receiver: boss\n%1receivers:\n- name: boss\n  webhook_configs: [{url: 'http://x:1/'}]\n%2";
         const QString shared = boss.arg("  routes:\n  - receiver: r\n    continue: true\n"
-                                        "  # All that the routes above do not take.\n  - receiver: boss\n",
+                                        "  # All alerts that come this far, also after a route with continue: true.\n"
+                                        "  - receiver: boss\n",
             "- name: r\n  webhook_configs:\n  - url: http://r:8080/\n");
         add("second receiver", "link a r notification", boss.arg("", ""), shared);
         add("second receiver deleted", "unlink a r notification", shared, boss.arg("", ""));
@@ -200,10 +202,9 @@ private Q_SLOTS:
         test::OpenedCluster cluster(convert::buildCluster({}));
         Session& session = cluster.session();
         QVERIFY(session.redesign({.verb = DesignEdit::rename, .to = "Shop monitoring"}, Actor::Student));
-        const auto deployment = convert::readRunningLab(
-            makeMachineHost()->host().disk(), session.exercise().folder, {}, session.asLabFiles());
-        QVERIFY(deployment);
-        const auto exported = exports::exportDeployment(*deployment, *exports::findExportTarget("compose"), {});
+        const auto deployment =
+            convert::makeDesignDeployment(session.designState({}).design, session.exercise().folder);
+        const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("compose"), {});
         QVERIFY(exported && std::ranges::any_of(exported->files, [](const exports::ExportedFile& file) {
             return edit::textOf(file.lines).find("cluster: shop-monitoring\n") != std::string::npos;
         }));

@@ -87,6 +87,8 @@ public:
     QString statusText() const; ///< Returns the status message in the footer.
 
 Q_SIGNALS:
+    /// Emitted before the text that the user has typed in the visible editor is sent to its node.
+    void sendingFile(const halab::lab::LabCommand& command);
     /// Emitted when the lint findings for unsent edits change. `findings` is std::nullopt if there are no unsent edits,
     /// linting is off, or a file is too large to lint.
     void draftFindingsChanged(const std::optional<std::vector<lab::LintFinding>>& findings);

@@ -16,8 +16,11 @@ namespace halab::app {
 void ConfigurationPage::perform(const std::vector<lab::LabCommand>& commands)
 {
     ++m_generation;
-    for (const auto& command : commands)
+    for (const auto& command : commands) {
+        if (isVisible() && command.node == m_node.name && !command.file.empty())
+            Q_EMIT sendingFile(command);
         m_controller.perform(command);
+    }
 }
 
 std::vector<lab::LabCommand> ConfigurationPage::unsentCommands() const

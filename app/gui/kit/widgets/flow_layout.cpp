@@ -1,6 +1,7 @@
 #include "gui/kit/widgets/flow_layout.h"
 
 #include <QWidget>
+#include <QVBoxLayout>
 
 namespace halab::app {
 
@@ -10,6 +11,15 @@ FlowLayout::FlowLayout(QWidget* parent, int horizontalSpacing, int verticalSpaci
     , m_vertical(verticalSpacing)
 {
     setContentsMargins(0, 0, 0, 0);
+}
+
+FlowLayout* FlowLayout::createWithMargins(QWidget* parent, int spacing, const QMargins& margins)
+{
+    auto* inner = new QWidget(parent);
+    auto* column = new QVBoxLayout(parent);
+    column->setContentsMargins(margins);
+    column->addWidget(inner);
+    return new FlowLayout(inner, spacing, spacing);
 }
 
 FlowLayout::~FlowLayout() { qDeleteAll(m_items); }

@@ -10,6 +10,9 @@ public:
     FlowLayout(QWidget* parent, int horizontalSpacing, int verticalSpacing);
     ~FlowLayout() override;
 
+    /// Gives `parent` a layout with these margins, and returns a flow layout inside them. Its own margins have no effect.
+    static FlowLayout* createWithMargins(QWidget* parent, int spacing, const QMargins& margins);
+
     /// The last one stands at the end of its line.
     void setLastAtEnd(bool atEnd) { m_isLastAtEnd = atEnd; }
 

@@ -40,6 +40,7 @@ public:
     void setWanted(const QString& id);
     /// Segments are parted only where they need more than this.
     void setRoom(int width);
+    const QList<Tab>& tabs() const { return m_tabs; }
     QString current() const { return m_current; }
     QToolButton* button(const QString& id) const;
 

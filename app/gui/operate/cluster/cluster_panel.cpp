@@ -1,7 +1,11 @@
 #include "gui/operate/cluster/cluster_panel.h"
 
+#include "base/edit/line_diff.h"
 #include "base/i18n.h"
+#include "convert/deployment_patch.h"
+#include "convert/imported_cluster.h"
 #include "explain/teaching_exercise.h"
+#include "gui/kit/platform/async.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/finding_card.h"
@@ -9,15 +13,16 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "gui/operate/cluster/design_palette.h"
 #include "gui/operate/cluster/finding_highlights.h"
 #include "gui/operate/cluster/missing_files.h"
 #include "gui/operate/cluster/node_changes.h"
 #include "gui/operate/cluster/source_file_dialog.h"
 #include "gui/session/lab_controller.h"
 #include "host/vocabulary.h"
+#include "lab/design_state.h"
 #include "lint/rule_table.h"
 
+#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -37,11 +42,19 @@ using lint::Severity;
 
 namespace {
 
-bool isPlacementFinding(const lint::CheckFinding& finding) { return lint::ruleOf(finding).isAboutPlacement; }
-
 bool isSinglePointOfFailure(const lint::CheckFinding& finding)
 {
-    return finding.rule == lint::singleReplica.id || isPlacementFinding(finding);
+    return finding.rule == lint::singleReplica.id || lint::ruleOf(finding).isAboutPlacement;
+}
+
+/// Returns the user's `files` with the edits of `design`, or else the design's own `labFiles`. Either is checked.
+Result<OwnFiles> checkDesign(const std::shared_ptr<OwnFiles>& files, const lab::ClusterDesign& design,
+    const std::map<std::string, std::string>& labFiles)
+{
+    if (files)
+        if (const auto patch = convert::makeDeploymentPatch(files->input(), design); patch && patch->omissions.empty())
+            return files->withTexts(patch->files);
+    return OwnFiles::fromLabFiles(labFiles);
 }
 
 } // namespace
@@ -55,9 +68,6 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(makeMissingFilesNote());
-    m_palette = new DesignPalette(this);
-    column->addWidget(m_palette);
-    column->addWidget(makeHairline(this));
     auto* headRow = new QHBoxLayout;
     headRow->setContentsMargins(0, 10, 8, 2);
     auto* headBox = new QWidget(this);
@@ -129,17 +139,8 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     constexpr int lintDelayMs = 400; // coalesces changes to several nodes
     m_lintTimer.setSingleShot(true);
     m_lintTimer.setInterval(lintDelayMs);
-    connect(&m_lintTimer, &QTimer::timeout, this, &ClusterPanel::lintRunningCluster);
-    connect(&controller, &LabController::eventsArrived, this, [this](const lab::EventBatch& events) {
-        if (std::ranges::any_of(*events, [](const Event& event) {
-                return event.kind == kind::configReloaded || event.kind == kind::nodeStarted;
-            }))
-            scheduleLint();
-    });
-    connect(&controller, &LabController::redesigned, this, [this] {
-        m_isRedesigned = true;
-        scheduleLint();
-    });
+    connect(&m_lintTimer, &QTimer::timeout, this, &ClusterPanel::lintDesign);
+    connect(&controller, &LabController::labModified, this, &ClusterPanel::scheduleLint);
     connect(&Theme::instance(), &Theme::changed, this, &ClusterPanel::applyTheme);
     applyTheme();
 }
@@ -175,14 +176,14 @@ void ClusterPanel::showMissingFiles()
 QWidget* ClusterPanel::makeFooter()
 {
     auto* box = new QWidget(this);
-    auto* row = new QHBoxLayout(box);
-    row->setContentsMargins(16, 8, 12, 8);
-    m_footerLabel = new WrapLabel(box);
-    m_footerLabel->setProperty("role", "muted");
+    auto* row = FlowLayout::createWithMargins(box, 6, {14, 8, 12, 8});
+    m_patchButton = new QPushButton(tr("Apply to my files…"), this);
+    m_patchButton->setObjectName(QStringLiteral("applyToFiles"));
+    connect(m_patchButton, &QPushButton::clicked, this, &ClusterPanel::patchRequested);
     m_openButton = new QPushButton(this);
     m_openButton->setObjectName(QStringLiteral("openOthers"));
     m_openButton->setToolTip(tr("Ctrl+O"));
-    row->addWidget(m_footerLabel, 1);
+    row->addWidget(m_patchButton);
     row->addWidget(m_openButton);
     connect(m_openButton, &QPushButton::clicked, this, &ClusterPanel::openFilesRequested);
     return box;
@@ -193,12 +194,11 @@ void ClusterPanel::setCluster(const ClusterStart& start)
     m_original = m_current = start;
     m_isFromFiles = start.files != nullptr;
     m_snapshot.reset();
-    m_isRedesigned = false;
-    m_placementFindings.reset();
+    m_checked = start.files;
+    ++m_generation;
+    m_lintTimer.stop();
     m_heading->setText(start.files ? tr("Your files") : tr("Your cluster"));
-    m_footerLabel->setText(start.files ? tr("Your files are not changed")
-            : start.isCopy             ? tr("A copy. The original is not changed")
-                                       : tr("Built here"));
+    m_patchButton->setVisible(m_isFromFiles);
     m_openButton->setText(start.files ? tr("Open other files…") : tr("Open files…"));
     showMissingFiles();
     showFindings();
@@ -207,48 +207,51 @@ void ClusterPanel::setCluster(const ClusterStart& start)
 
 void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
-    const auto hasSameName = [](const lab::NodeView& a, const lab::NodeView& b) { return a.name == b.name; };
-    const bool nodesChanged = !m_snapshot || !std::ranges::equal(m_snapshot->nodes, snapshot->nodes, hasSameName);
-    m_snapshot = snapshot;
-    m_palette->setSnapshot(snapshot);
-    m_timingNote->setText(snapshot->timing == "classroom"
-            ? tr("It runs with short intervals. Findings, weak spots, the drill and the export do not use them.")
-            : tr("It runs with the intervals of its files, so an alert can take minutes."));
-    if (nodesChanged)
+    if (std::exchange(m_snapshot, snapshot))
+        return;
+    const auto folder = QString::fromStdString(m_controller.options().labFolder);
+    m_patchButton->setVisible(
+        m_isFromFiles || QFileInfo::exists(folder + u'/' + QLatin1String(convert::importedFromFileName)));
+    if (!m_isFromFiles || !m_current.restoredFiles.empty())
         scheduleLint();
 }
 
-/// Lints the running cluster again after a short delay. A cluster opened from the user's files is linted again only if
-/// its machines or zones have changed, to update the findings about node placement.
-void ClusterPanel::scheduleLint()
+void ClusterPanel::setRunsFaster(bool runsFaster)
 {
-    if (!m_isFromFiles || m_isRedesigned)
-        m_lintTimer.start();
+    m_timingNote->setText(runsFaster
+            ? tr("It runs with short intervals. Findings, weak spots, the drill and the export do not use them.")
+            : tr("It runs with the intervals of its files, so an alert can take minutes."));
 }
 
-void ClusterPanel::lintRunningCluster()
+void ClusterPanel::scheduleLint()
 {
-    m_controller.fetchLabFiles(this, [this](const std::map<std::string, std::string>& timedFiles) {
-        const auto files = untimedLabFiles(m_controller.options(), timedFiles);
-        auto parsed = OwnFiles::fromLabFiles(files);
-        if (parsed && m_isFromFiles && m_isRedesigned) {
-            auto placementFindings = parsed->findings();
-            std::erase_if(placementFindings, std::not_fn(isPlacementFinding));
-            const auto message = &lint::CheckFinding::message;
-            if (m_placementFindings &&
-                std::ranges::equal(*m_placementFindings, placementFindings, {}, message, message))
-                return;
-            m_placementFindings = std::move(placementFindings);
-            showFindings();
-        }
-        if (!parsed || m_isFromFiles)
-            return;
-        const bool filesChanged = !m_current.files || m_current.files->texts() != parsed->texts();
-        m_current.lab.files = files;
-        m_current.files = std::make_shared<OwnFiles>(std::move(*parsed));
-        if (filesChanged)
-            showFindings();
-    });
+    ++m_generation;
+    m_lintTimer.start();
+}
+
+void ClusterPanel::lintDesign()
+{
+    m_controller.fetchLabFiles(
+        this, [this, generation = m_generation](const std::map<std::string, std::string>& labFiles) {
+            m_controller.fetchDesign(this, [this, generation, labFiles](const lab::DesignState& state) {
+                const auto files = m_isFromFiles ? m_current.files : nullptr;
+                runAsync(
+                    this, [files, labFiles, design = state.design] { return checkDesign(files, design, labFiles); },
+                    [this, generation](const Result<OwnFiles>& checked) {
+                        if (checked && generation == m_generation)
+                            showCheckedFiles(std::make_shared<OwnFiles>(*checked));
+                    });
+            });
+        });
+}
+
+void ClusterPanel::showCheckedFiles(const std::shared_ptr<OwnFiles>& files)
+{
+    const auto previous = std::exchange(m_checked, files);
+    if (!m_isFromFiles)
+        m_current.files = files;
+    if (!previous || previous->texts() != files->texts())
+        showFindings();
 }
 
 void ClusterPanel::addSection(QWidget* section) { m_column->insertWidget(0, section); }
@@ -261,11 +264,7 @@ void ClusterPanel::showFindings()
     }
     m_cards.clear();
     highlightFinding(nullptr); // a deleted card reports no end of its hover
-    auto findings = m_current.files ? m_current.files->findings() : std::vector<lint::CheckFinding>{};
-    if (m_placementFindings) {
-        std::erase_if(findings, isPlacementFinding);
-        findings.insert(findings.end(), m_placementFindings->begin(), m_placementFindings->end());
-    }
+    auto findings = m_checked ? m_checked->findings() : std::vector<lint::CheckFinding>{};
     for (auto& finding : findings)
         if (!m_isFromFiles &&
             finding.rule == lint::noDeadMansSwitch.id) { // an always-firing alert would fill the picture
@@ -288,8 +287,7 @@ void ClusterPanel::showFindings()
     for (const auto& finding : findings) {
         auto* card = new FindingCard(finding, FindingCard::Style::Collapsible, m_list);
         card->setListPosition(++number, count);
-        card->setExcerpt(sourceExcerpt(*m_current.files, finding.location));
-        card->showFileButton()->setVisible(!m_placementFindings || !isPlacementFinding(finding));
+        card->setExcerpt(sourceExcerpt(*m_checked, finding.location));
         card->header()->installEventFilter(this);
         card->header()->setFocusPolicy(number == 1 ? Qt::StrongFocus : Qt::ClickFocus); // the list is a single tab stop
         // Hide multiple hints behind a button if there are more severe findings.
@@ -317,10 +315,10 @@ void ClusterPanel::showFindings()
 void ClusterPanel::showCoverage()
 {
     constexpr std::size_t gapsMax = 30;
-    const auto coverage = m_current.files ? m_current.files->coverage() : lint::CheckCoverage{};
-    const bool isFullyChecked = m_current.files && coverage.gaps.empty();
-    m_noFindingsLabel->setText(!m_current.files ? tr("Not checked yet.")
-            : !isFullyChecked                   ? tr("No problems found, but not everything could be checked.")
+    const auto coverage = m_checked ? m_checked->coverage() : lint::CheckCoverage{};
+    const bool isFullyChecked = m_checked && coverage.gaps.empty();
+    m_noFindingsLabel->setText(!m_checked ? tr("Not checked yet.")
+            : !isFullyChecked             ? tr("No problems found, but not everything could be checked.")
             : m_isFromFiles ? tr("✓ No problems found in these files. “Weak spots” also tries what a failure would do.")
                             : tr("✓ No problems found in this cluster."));
     setLook(m_noFindingsLabel, "role", isFullyChecked ? QStringLiteral("ok") : QStringLiteral("muted"));
@@ -334,7 +332,7 @@ void ClusterPanel::showCoverage()
         affectedRules.insert(gap.rules.begin(), gap.rules.end());
     for (std::size_t i = 0; i < std::min(coverage.gaps.size(), gapsMax); ++i) {
         auto listed = coverage.gaps[i].listed;
-        if (!m_isFromFiles)
+        if (m_checked->isLab())
             listed.gap.location = {}; // the user has never seen the generated files
         lines << sanitizeLine(deploy::formatGapLine(listed));
     }
@@ -350,9 +348,13 @@ void ClusterPanel::showSeverityCounts()
 {
     const std::array<std::array<QString, 2>, 3> countTexts{
         {{tr("1 error"), tr("%1 errors")}, {tr("1 warning"), tr("%1 warnings")}, {tr("1 hint"), tr("%1 hints")}}};
+    const auto countOf = [&](Severity severity) {
+        return int(std::ranges::count_if(m_cards,
+            [&](const FindingCard* card) { return card->finding().severity == severity && !card->isRepaired(); }));
+    };
+    Q_EMIT findingsCounted(m_checked ? countOf(Severity::Error) : -1, countOf(Severity::Warning));
     for (int i = 0; i < m_severityChips.size(); ++i) {
-        const auto count = std::ranges::count_if(m_cards,
-            [&](const FindingCard* card) { return int(card->finding().severity) == i && !card->isRepaired(); });
+        const int count = countOf(Severity(i));
         m_severityChips[i]->setText(
             count == 1 ? countTexts.at(std::size_t(i))[0] : countTexts.at(std::size_t(i))[1].arg(count));
         m_severityChips[i]->setVisible(count > 0);
@@ -446,7 +448,6 @@ bool ClusterPanel::eventFilter(QObject* watched, QEvent* event)
 /// The changes that a repair will make to the running cluster, held while the nodes' current files are fetched.
 struct ClusterPanel::PendingRepair {
     std::shared_ptr<OwnFiles> files;
-    convert::ClusterFiles lab;
     std::vector<NodeChange> changes;
     std::size_t pendingResponses = 0; ///< The number of requested node files whose current text has not arrived yet.
     /// The name of a node whose edited file conflicts with the repair. Empty if there is no conflict.
@@ -461,14 +462,14 @@ void ClusterPanel::repairFinding(FindingCard* card)
         Q_EMIT statusMessage(tr("Could not fix this: %1").arg(sanitizeText(error.toString())));
     };
     auto repair = std::make_shared<PendingRepair>();
-    repair->files = std::make_shared<OwnFiles>(*m_current.files);
+    repair->files = std::make_shared<OwnFiles>(*m_checked);
     if (const auto repaired = repair->files->applyRepair(card->finding()); !repaired)
         return reportError(repaired.error());
     auto lab = repair->files->cluster();
     if (!lab)
         return reportError(lab.error());
-    repair->lab = std::move(*lab);
-    auto changes = changesBetween(m_current.lab, repair->lab);
+    const auto before = m_checked->cluster();
+    auto changes = before ? changesBetween(*before, *lab) : tl::unexpected(before.error());
     if (!changes)
         return reportError(changes.error());
     repair->changes = std::move(*changes);
@@ -480,8 +481,9 @@ void ClusterPanel::repairFinding(FindingCard* card)
         m_controller.settings(QString::fromStdString(change.node), card,
             [this, card, repair, &change](const lab::NodeSettings& settings) {
                 const auto file = std::ranges::find(settings.files, change.file, &lab::NodeSettings::File::path);
-                auto text = file == settings.files.end() ? std::nullopt
-                                                         : applyTextChange(file->text, change.before, change.after);
+                auto text = file == settings.files.end()
+                    ? std::nullopt
+                    : edit::mergeLineChanges(file->text, change.before, change.after);
                 if (text)
                     change.after = std::move(*text);
                 else
@@ -496,8 +498,9 @@ void ClusterPanel::finishRepair(FindingCard* card, const PendingRepair& repair)
     if (!repair.conflictingNode.isEmpty())
         return Q_EMIT statusMessage(
             tr("%1 has a different text there now. Correct it on its page Configuration.").arg(repair.conflictingNode));
-    m_current.files = repair.files;
-    m_current.lab = repair.lab;
+    m_checked = repair.files;
+    if (repair.files->isLab() != m_isFromFiles) // A repair of a Compose file, for example, may change no node.
+        m_current.files = repair.files;
     for (const auto& change : repair.changes)
         for (const auto& command : commandsFor(change))
             m_controller.perform(command);
@@ -510,8 +513,8 @@ void ClusterPanel::finishRepair(FindingCard* card, const PendingRepair& repair)
 void ClusterPanel::showFile(const FindingCard* card)
 {
     const auto& location = card->finding().location;
-    const auto text = m_current.files->texts().find(location.file);
-    if (text == m_current.files->texts().end())
+    const auto text = m_checked->texts().find(location.file);
+    if (text == m_checked->texts().end())
         return;
     auto* dialog = new SourceFileDialog(location, text->second, sanitizeText(card->finding().message), window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -1,7 +1,7 @@
 #pragma once
 
-// The left pane for the user's own cluster, in place of an exercise's guide. It has tiles for adding nodes, and lists
-// the lint findings for the cluster's configuration.
+// The overview in the side panel of a user's own cluster. It lists the lint findings of the design, and checks again
+// after each edit. For opened files, it checks those files with the edits patched in.
 
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/node_mark.h"
@@ -18,7 +18,6 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-class DesignPalette;
 class FindingCard;
 class LabController;
 class WrapLabel;
@@ -36,13 +35,19 @@ public:
     const ClusterStart& start() const { return m_current; }
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void addSection(QWidget* section); ///< Places `section` above the findings.
-    DesignPalette& designPalette() const { return *m_palette; }
+    void setRunsFaster(bool runsFaster); ///< Says whether the lab shortens the intervals of the design.
+    /// Returns the user's files as they were opened, or as a patch has left them. nullptr for another cluster.
+    std::shared_ptr<OwnFiles> openedFiles() const { return m_isFromFiles ? m_original.files : nullptr; }
+    /// Records that the user's files now have these texts.
+    void setOpenedFiles(const std::shared_ptr<OwnFiles>& files) { m_original.files = m_current.files = files; }
     /// Expands the next finding (+1, F8) or the previous one (-1, Shift+F8).
     void goToFinding(int direction);
     const QList<FindingCard*>& findings() const { return m_cards; }
 
 Q_SIGNALS:
     void openFilesRequested();
+    void patchRequested();
+    void findingsCounted(int errors, int warnings); ///< `errors` is -1 before the first check.
     /// Asks the topology view to mark the nodes of the hovered or expanded finding, and to draw its missing links.
     /// Empty arguments clear the marks.
     void marksRequested(const halab::app::NodeMarks& nodes, const std::vector<halab::lab::LinkView>& missing);
@@ -60,7 +65,8 @@ private:
     void showSeverityCounts();
     void addNotes();
     void scheduleLint();
-    void lintRunningCluster();
+    void lintDesign();
+    void showCheckedFiles(const std::shared_ptr<OwnFiles>& files);
     void highlightFinding(const FindingCard* card);
     void selectFinding(FindingCard* card);
     struct PendingRepair;
@@ -72,14 +78,12 @@ private:
     LabController& m_controller;
     ClusterStart m_original, m_current; ///< the cluster as it was started, and with later changes
     lab::SnapshotPtr m_snapshot;
-    /// True if the findings refer to the user's files. If false, the running nodes are linted instead.
-    bool m_isFromFiles = false;
-    bool m_isRedesigned = false; ///< True if the machines or zones have been edited since the cluster started.
-    /// The running cluster's findings about machines and zones. If set, they replace the placement findings from the
-    /// user's files.
-    std::optional<std::vector<lint::CheckFinding>> m_placementFindings;
+    bool m_isFromFiles = false; ///< True if the cluster was opened from the user's files.
+    /// The files to which the findings refer: the user's, if they can hold all edits, and otherwise those of the
+    /// design.
+    std::shared_ptr<OwnFiles> m_checked;
+    int m_generation = 0; ///< Incremented by each edit, so that the result of an older check is dropped.
     QTimer m_lintTimer;
-    DesignPalette* m_palette = nullptr;
     WrapLabel* m_timingNote = nullptr;
     QLabel* m_heading = nullptr;
     QList<QLabel*> m_severityChips; ///< counts of errors, warnings and hints
@@ -94,8 +98,7 @@ private:
     WrapLabel* m_coverage = nullptr; ///< Says which files were checked together, and what could not be checked.
     QPushButton* m_showNotesButton = nullptr;
     WrapLabel* m_notes = nullptr;
-    WrapLabel* m_footerLabel = nullptr;
-    QPushButton* m_openButton = nullptr;
+    QPushButton *m_openButton = nullptr, *m_patchButton = nullptr;
     WrapLabel* m_missingFilesNote = nullptr; ///< lists the referenced files that weren't opened
 };
 

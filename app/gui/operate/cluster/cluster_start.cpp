@@ -4,7 +4,6 @@
 #include "cluster/picture/plan.h"
 #include "common/open_cluster.h"
 #include "common/zipped_lab.h"
-#include "convert/running_lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "share/link_lab.h"
@@ -91,13 +90,6 @@ Result<lab::Exercise> loadCluster(const convert::ClusterFiles& files)
     for (const auto& [path, text] : files.files)
         HALAB_TRY(disk.replace(folder + "/" + path, text));
     return lab::loadExercise(disk, folder);
-}
-
-std::map<std::string, std::string> untimedLabFiles(
-    const lab::SessionOptions& options, const std::map<std::string, std::string>& files)
-{
-    return convert::withoutTiming(makeMachineHost()->host().disk(), options.labFolder, options.timing, files)
-        .value_or(files);
 }
 
 lab::SnapshotPtr previewSnapshot(const convert::ClusterFiles& files)

@@ -51,10 +51,6 @@ ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
 /// Parses a cluster's generated files as a lab, without touching the real disk.
 Result<lab::Exercise> loadCluster(const convert::ClusterFiles& files);
 
-/// Returns the files of a running lab without the short intervals of its timing, which no deployment would have.
-std::map<std::string, std::string> untimedLabFiles(
-    const lab::SessionOptions& options, const std::map<std::string, std::string>& files);
-
 /// Returns a snapshot of how the cluster will look, including node addresses. The snapshot is empty if the files aren't
 /// a valid lab.
 lab::SnapshotPtr previewSnapshot(const convert::ClusterFiles& files);

@@ -9,8 +9,6 @@ namespace halab::app {
 
 namespace {
 
-using Lines = std::vector<std::string>;
-
 lab::FlagValues parseFlagValues(const std::vector<std::string>& arguments)
 {
     lab::FlagValues out;
@@ -76,32 +74,6 @@ std::vector<lab::LabCommand> commandsFor(const NodeChange& change)
                 .text = change.after,
                 .flags = change.flags},
         {.fault = isFile ? "reload" : "restart", .node = change.node, .otherNode = {}}};
-}
-
-std::optional<std::string> applyTextChange(
-    const std::string& current, const std::string& before, const std::string& after)
-{
-    if (current == before)
-        return after;
-    const auto old = splitAt(before, '\n'), updated = splitAt(after, '\n');
-    auto lines = splitAt(current, '\n');
-    const auto shorter = std::min(old.size(), updated.size());
-    std::size_t prefix = 0, suffix = 0; // numbers of common lines at the start and at the end
-    while (prefix < shorter && old[prefix] == updated[prefix])
-        ++prefix;
-    while (suffix < shorter - prefix && old[old.size() - 1 - suffix] == updated[updated.size() - 1 - suffix])
-        ++suffix;
-    // The old lines, plus one line of context on each side, must occur exactly once.
-    const std::size_t contextAbove = prefix > 0 ? 1 : 0, contextBelow = suffix > 0 ? 1 : 0;
-    const Lines hunk(
-        old.begin() + std::ptrdiff_t(prefix - contextAbove), old.end() - std::ptrdiff_t(suffix - contextBelow));
-    const auto match = std::search(lines.begin(), lines.end(), hunk.begin(), hunk.end());
-    if (match == lines.end() || std::search(match + 1, lines.end(), hunk.begin(), hunk.end()) != lines.end())
-        return std::nullopt;
-    const auto begin = match + std::ptrdiff_t(contextAbove);
-    const auto gap = lines.erase(begin, match + std::ptrdiff_t(hunk.size() - contextBelow));
-    lines.insert(gap, updated.begin() + std::ptrdiff_t(prefix), updated.end() - std::ptrdiff_t(suffix));
-    return joined(lines, "\n");
 }
 
 } // namespace halab::app

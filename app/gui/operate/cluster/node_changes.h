@@ -29,9 +29,4 @@ std::vector<NodeChange> changesBetween(
 /// Returns the commands that apply `change` and then reload or restart the node.
 std::vector<lab::LabCommand> commandsFor(const NodeChange& change);
 
-/// Returns `current` with the same edit applied that turns `before` into `after`. The edited lines, plus one line of
-/// context on each side, must occur exactly once in `current`. Otherwise returns std::nullopt.
-std::optional<std::string> applyTextChange(
-    const std::string& current, const std::string& before, const std::string& after);
-
 } // namespace halab::app

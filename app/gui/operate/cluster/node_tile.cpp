@@ -17,25 +17,12 @@ NodeTile::NodeTile(lab::NodeKind kind, QWidget* parent)
     , m_kind(kind)
 {
     setObjectName(QStringLiteral("add:") + QString::fromUtf8(lab::kindOf(kind).keyword));
-    setText(nodeKindLabel(kind));
-    setAccessibleName(tr("Add a node: %1").arg(text()));
+    setText(QStringLiteral("+ ") + nodeKindLabel(kind));
+    setAccessibleName(tr("Add a node: %1").arg(nodeKindLabel(kind)));
     setToolTip(tr("Click it, or drag it into the picture"));
-    setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    setProperty("kind", "tile");
     setFocusPolicy(Qt::StrongFocus);
     TouchGestures::disableDragScrolling(*this);
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(this, &QToolButton::clicked, this, [this] { Q_EMIT addRequested(m_kind, {}); });
-    connect(&Theme::instance(), &Theme::changed, this, &NodeTile::applyTheme);
-    applyTheme();
-}
-
-void NodeTile::applyTheme()
-{
-    constexpr double side = 1.4; // in multiples of the font size
-    const int pixels = qRound(side * Theme::letter());
-    setIcon(QIcon(nodeKindPixmap(m_kind, pixels)));
-    setStyleSheet(QStringLiteral("qproperty-iconSize: %1px; padding: 3px 6px;").arg(pixels));
 }
 
 void NodeTile::mousePressEvent(QMouseEvent* event)
@@ -54,7 +41,7 @@ void NodeTile::mouseMoveEvent(QMouseEvent* event)
         setDown(false); // cancel the click
         m_dragIcon = new QLabel(window());
         m_dragIcon->setAttribute(Qt::WA_TransparentForMouseEvents);
-        m_dragIcon->setPixmap(icon().pixmap(iconSize()));
+        m_dragIcon->setPixmap(nodeKindPixmap(m_kind, 2 * Theme::letter()));
         m_dragIcon->adjustSize();
         m_dragIcon->show();
     }

@@ -30,7 +30,6 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
-    void applyTheme();
     void setDropTarget(TopologyView* view);
 
     lab::NodeKind m_kind;

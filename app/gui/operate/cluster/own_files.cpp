@@ -111,6 +111,16 @@ Result<OwnFiles> OwnFiles::fromLabFiles(std::map<std::string, std::string> files
     return out;
 }
 
+Result<OwnFiles> OwnFiles::withTexts(const std::map<std::string, std::string>& changed) const
+{
+    OwnFiles out = *this;
+    for (const auto& [name, text] : changed)
+        out.m_texts[name] = text;
+    if (!changed.empty())
+        HALAB_TRY(out.analyze());
+    return out;
+}
+
 Result<convert::ClusterFiles> OwnFiles::cluster() const
 {
     if (m_isLab)
@@ -118,8 +128,10 @@ Result<convert::ClusterFiles> OwnFiles::cluster() const
     const auto selected = convert::selectDeployment(m_input);
     HALAB_TRY(selected);
     auto out = convert::makeClusterFiles(selected->deployment, m_title.toStdString());
-    if (out && !m_openedPaths.empty() && hasCapability(Capability::Folders))
+    if (out && !m_openedPaths.empty() && hasCapability(Capability::Folders)) {
         out->files[convert::importedFromFileName] = joined(m_openedPaths, "\n") + "\n";
+        out->files[convert::importedChecksumsFileName] = convert::formatImportedChecksums(m_texts);
+    }
     return out;
 }
 

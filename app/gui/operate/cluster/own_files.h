@@ -1,7 +1,7 @@
 #pragma once
 
 // An in-memory copy of the user's Prometheus and Alertmanager deployment files, with the parsed deployment and its lint
-// findings. Repairs change only this copy; the originals are never written.
+// findings. Repairs change only this copy. Only PatchDialog writes the originals.
 
 #include "convert/cluster.h"
 #include "deploy/sources/source.h"
@@ -50,6 +50,8 @@ public:
 
     /// Applies a finding's repair to the in-memory text, then parses and lints everything again.
     Status applyRepair(const lint::CheckFinding& finding);
+    /// Returns a copy in which these files have other texts, parsed and linted again.
+    Result<OwnFiles> withTexts(const std::map<std::string, std::string>& changed) const;
     /// Generates the lab files for the cluster that these files describe.
     Result<convert::ClusterFiles> cluster() const;
 

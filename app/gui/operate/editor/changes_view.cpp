@@ -8,6 +8,7 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/node_changes.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QPlainTextEdit>
 #include <QTextBlock>
 #include <QVBoxLayout>
@@ -114,6 +115,20 @@ void ChangesView::setContent(Content content)
 {
     m_content = std::move(content);
     display(m_content);
+}
+
+void ChangesView::fitToLines()
+{
+    layout()->setContentsMargins(0, 0, 0, 0);
+    m_heading->setObjectName(QStringLiteral("formLinesHeading"));
+    m_heading->setProperty("role", "muted");
+    m_lines->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_lines->setWordWrapMode(QTextOption::WrapAnywhere);
+    // The height of a plain text document is its number of lines, including wrapped ones.
+    connect(m_lines->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, this,
+        [this](const QSizeF& size) {
+            m_lines->setFixedHeight(int(size.height() + 1) * QFontMetrics(Theme::font()).lineSpacing());
+        });
 }
 
 QString ChangesView::text() const { return m_heading->text() + u'\n' + m_lines->toPlainText(); }

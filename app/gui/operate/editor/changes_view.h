@@ -30,6 +30,8 @@ public:
     void showPreview(const Content& content) { display(content); }
     void endPreview() { display(m_content); }
     QString text() const;
+    /// Makes the view as high as its lines, for use inside a form.
+    void fitToLines();
 
 private:
     void display(const Content& content);

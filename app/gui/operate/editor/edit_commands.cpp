@@ -1,5 +1,6 @@
 #include "gui/operate/editor/edit_commands.h"
 
+#include "cluster/design/link_settings.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/editor/edit_texts.h"
 #include "gui/operate/editor/topology_editor.h"
@@ -14,7 +15,7 @@ namespace halab::app {
 
 using lab::DesignEdit;
 
-EditCommands::EditCommands(TopologyView& view, const TopologyEditor& editor, RedesignHandler request)
+EditCommands::EditCommands(TopologyView& view, TopologyEditor& editor, RedesignHandler request)
     : QObject(&view)
     , m_view(view)
     , m_editor(editor)
@@ -22,8 +23,32 @@ EditCommands::EditCommands(TopologyView& view, const TopologyEditor& editor, Red
 {
 }
 
+bool EditCommands::handleGroupKey(const QKeyEvent& event)
+{
+    auto& overlay = m_editor.overlay();
+    const auto selected = m_view.selectedNode().toStdString();
+    if (event.matches(QKeySequence::SelectAll)) {
+        std::vector<std::string> all;
+        std::ranges::transform(m_editor.nodes(), std::back_inserter(all), &lab::NodeSpec::name);
+        overlay.setGroup(std::move(all));
+    } else if (event.key() == Qt::Key_X && event.modifiers() == Qt::NoModifier && !selected.empty()) {
+        m_editor.toggleInGroup(selected);
+    } else if (event.key() == Qt::Key_Escape && !overlay.group().empty()) {
+        overlay.setGroup({});
+    } else if (event.key() == Qt::Key_Delete && !overlay.group().empty()) {
+        m_request({.verb = DesignEdit::remove, .name = overlay.group().front()});
+        return true;
+    } else {
+        return false;
+    }
+    Q_EMIT statusMessage(tr("Selected together: %1").arg(overlay.group().size()));
+    return true;
+}
+
 bool EditCommands::handleKey(const QKeyEvent& event)
 {
+    if (handleGroupKey(event))
+        return true;
     if (event.matches(QKeySequence::Paste)) {
         paste();
         return true;
@@ -64,7 +89,8 @@ QAction* EditCommands::addCommand(
 void EditCommands::addEdit(QMenu& menu, const QString& text, const DesignEdit& edit)
 {
     auto* action = menu.addAction(sanitizeLabel(text));
-    action->setObjectName(QString::fromStdString(edit.verb + ":" + edit.layer + ":" + edit.name + ":" + edit.to));
+    action->setObjectName(QString::fromStdString(
+        edit.verb + ":" + edit.layer + ":" + edit.name + ":" + edit.to + (edit.onlyNode.empty() ? "" : ":only")));
     connect(action, &QAction::triggered, this, [this, edit] { m_request(edit); });
 }
 
@@ -104,6 +130,17 @@ void EditCommands::fillConnectMenu(QMenu& menu, const std::string& node)
 {
     for (const auto& link : lab::listPossibleLinks(m_editor.nodes(), node))
         addEdit(menu, describeDesignLink(link), lab::makeLinkEdit(DesignEdit::link, link));
+    const auto own = std::ranges::find(m_editor.nodes(), node, &lab::NodeSpec::name);
+    if (!menu.isEmpty() && !lab::findNodesSharingFile(m_editor.nodes(), *own, lab::mainConfigPathOf(*own)).empty()) {
+        auto* only = menu.addMenu(sanitizeLabel(tr("Only %1").arg(sanitizeLine(node))));
+        for (const auto& link : lab::listPossibleLinks(m_editor.nodes(), node)) {
+            auto edit = lab::makeLinkEdit(DesignEdit::link, link);
+            edit.onlyNode = node;
+            if (link.from == node && link.layer != lab::LinkLayer::Gossip)
+                addEdit(*only, describeDesignLink(link), edit);
+        }
+        only->menuAction()->setVisible(!only->isEmpty());
+    }
     if (menu.isEmpty())
         menu.addAction(tr("It has every link that it can have"))->setEnabled(false);
 }
@@ -136,6 +173,10 @@ void EditCommands::fillLinkMenu(QMenu& menu, const std::string& nodeA, const std
 void EditCommands::fillPlaceMenu(QMenu& menu, const std::string& machineOrZone)
 {
     menu.addSeparator();
+    if (m_view.snapshot() &&
+        std::ranges::count(m_view.snapshot()->site.machines, machineOrZone, &lab::MachineView::name) > 0)
+        addCommand(
+            menu, "Settings", tr("Settings"), {}, [this, machineOrZone] { Q_EMIT machineChosen(machineOrZone); });
     addCommand(menu, "Rename", tr("Rename…"), Qt::Key_F2, [this, machineOrZone] { rename(machineOrZone); });
     addRemoval(menu, machineOrZone);
 }

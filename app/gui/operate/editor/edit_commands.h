@@ -21,7 +21,7 @@ class EditCommands : public QObject {
 
 public:
     /// `view` has the selection, and `editor` the specs of the nodes. `request` gets each chosen edit.
-    EditCommands(TopologyView& view, const TopologyEditor& editor, RedesignHandler request);
+    EditCommands(TopologyView& view, TopologyEditor& editor, RedesignHandler request);
 
     /// Performs the command of a key on the selection. Returns false if the key has none.
     bool handleKey(const QKeyEvent& event);
@@ -34,8 +34,11 @@ public:
 
 Q_SIGNALS:
     void statusMessage(const QString& message);
+    void machineChosen(const std::string& machine); ///< Asks for the machine's settings.
 
 private:
+    /// Handles the keys that select several nodes. Returns false for other keys.
+    bool handleGroupKey(const QKeyEvent& event);
     void fillConnectMenu(QMenu& menu, const std::string& node);
     QAction* addCommand(QMenu& menu, const char* name, const QString& text, const QKeySequence& keys,
         const std::function<void()>& perform);
@@ -48,7 +51,7 @@ private:
     std::optional<lab::DesignEdit> swapWithNeighbour(const std::string& node, int direction) const;
 
     TopologyView& m_view;
-    const TopologyEditor& m_editor;
+    TopologyEditor& m_editor;
     RedesignHandler m_request;
     std::string m_copiedNode;
 };

@@ -1,5 +1,8 @@
 #include "gui/operate/editor/edit_texts.h"
 
+#include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/kind_label.h"
@@ -24,7 +27,55 @@ QString describeLinkEdit(const lab::DesignEdit& edit, const lab::DesignLink& lin
                                                 : EditText::tr("Delete the link “%1”").arg(describeDesignLink(link));
 }
 
+QString describePartEdit(const lab::DesignEdit& edit, const lab::DesignPart& part)
+{
+    if (edit.verb == lab::DesignEdit::removePart)
+        return EditText::tr("Remove %1").arg(sanitizeLine(part.name));
+    if (!part.name.empty())
+        return EditText::tr("Change the settings of %1").arg(sanitizeLine(part.name));
+    const auto name = edit.values.find(lab::nameField);
+    return EditText::tr("Add %1").arg(name == edit.values.end() ? QString() : sanitizeLine(name->second));
+}
+
+QString describeCommand(const lab::LabCommand& command)
+{
+    const auto node = sanitizeLine(command.node), file = sanitizeLine(fileNameOf(command.file));
+    if (lab::changesConfiguration(command))
+        return file.isEmpty() ? EditText::tr("Change the flags of %1").arg(node)
+                              : EditText::tr("Change %1 of %2").arg(file, node);
+    const auto subject =
+        command.machineOrZone + command.node + (command.otherNode.empty() ? "" : " – " + command.otherNode);
+    return QStringLiteral("%1 (%2)").arg(
+        sanitizeLine(I18n::tr(lab::faultNamed(command.fault)->label.data())), sanitizeLine(subject));
+}
+
 } // namespace
+
+QString describeDesignAction(const std::optional<lab::DesignAction>& action)
+{
+    if (!action)
+        return {};
+    const auto* edit = std::get_if<lab::DesignEdit>(&*action);
+    return edit ? describeDesignEdit(*edit) : describeCommand(std::get<lab::LabCommand>(*action));
+}
+
+QString describeDesignPart(const lab::DesignPart& part)
+{
+    const auto name = sanitizeLine(part.name);
+    switch (part.kind) {
+    case lab::PartKind::Machine:
+        return name.isEmpty() ? EditText::tr("New machine") : name;
+    case lab::PartKind::Targets:
+        return name.isEmpty() ? EditText::tr("New targets") : EditText::tr("Job: %1").arg(name);
+    case lab::PartKind::Receiver:
+        return name.isEmpty() ? EditText::tr("New receiver") : EditText::tr("Receiver: %1").arg(name);
+    case lab::PartKind::Rule:
+        return name.isEmpty() ? EditText::tr("New rule") : EditText::tr("Rule: %1").arg(name);
+    case lab::PartKind::Server:
+        break;
+    }
+    return name;
+}
 
 QString describeDesignLink(const lab::DesignLink& link)
 {
@@ -49,8 +100,12 @@ QString describeDesignEdit(const lab::DesignEdit& edit)
     using lab::DesignEdit;
     if (const auto link = lab::linkOfEdit(edit))
         return describeLinkEdit(edit, *link);
-    const auto name = sanitizeLine(edit.name), to = sanitizeLine(edit.to);
-    if (const auto* kind = lab::kindNamed(edit.name); kind && edit.verb == DesignEdit::addNode)
+    if (const auto part = lab::partOfEdit(edit))
+        return describePartEdit(edit, *part);
+    const auto name = sanitizeLine(edit.name + (edit.others.empty() ? "" : ", " + joined(edit.others))),
+               to = sanitizeLine(edit.to);
+    if (const auto* kind = lab::kindNamed(edit.name);
+        kind && (edit.verb == DesignEdit::addNode || edit.verb == DesignEdit::addLinkedNode))
         return EditText::tr("Add a node: %1").arg(nodeKindLabel(kind->kind));
     if (edit.verb == DesignEdit::move)
         return to.isEmpty() ? EditText::tr("Let %1 stand by itself").arg(name)
@@ -60,6 +115,8 @@ QString describeDesignEdit(const lab::DesignEdit& edit)
                               : EditText::tr("Rename %1 to %2").arg(name, to);
     if (edit.verb == DesignEdit::remove)
         return EditText::tr("Remove %1").arg(name);
+    if (edit.verb == DesignEdit::restore)
+        return EditText::tr("Add %1").arg(name);
     if (edit.verb == DesignEdit::replicate)
         return EditText::tr("Add a replica of %1").arg(name);
     if (edit.verb == DesignEdit::swap)

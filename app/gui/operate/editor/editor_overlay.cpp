@@ -73,6 +73,12 @@ void EditorOverlay::setDeadAddresses(std::vector<lab::DeadAddress> addresses)
     update();
 }
 
+void EditorOverlay::setGroup(std::vector<std::string> nodes)
+{
+    m_group = std::move(nodes);
+    update();
+}
+
 void EditorOverlay::setMarks(std::vector<Mark> marks)
 {
     m_marks = std::move(marks);
@@ -146,9 +152,12 @@ void EditorOverlay::paintEvent(QPaintEvent* /*event*/)
         painter.setFont(Theme::font(1.15));
         painter.setPen(Theme::instance().colors().muted);
         painter.drawText(rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
-            tr("Add a Prometheus, an Alertmanager and a receiver.\nThen drag from the dot on one card to another "
-               "card."));
+            tr("Add machines, servers, targets and receivers with the buttons above.\nThen drag from the dot on a "
+               "Prometheus to an Alertmanager."));
     }
+    for (const std::string& node : m_group)
+        if (m_view.plan().cardOf(node))
+            paintOutline(painter, cardRect(node).adjusted(-3, -3, 3, 3), QPen(Theme::instance().colors().accent, 2));
     paintMarks(painter);
     paintDeadAddresses(painter);
     paintHandles(painter);

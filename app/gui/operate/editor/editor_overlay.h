@@ -40,6 +40,9 @@ public:
 
     void setDrag(std::optional<DragPicture> drag);
     void setDeadAddresses(std::vector<lab::DeadAddress> addresses);
+    /// Sets the nodes that are selected together.
+    void setGroup(std::vector<std::string> nodes);
+    const std::vector<std::string>& group() const { return m_group; }
     void setMarks(std::vector<Mark> marks);
     const std::vector<Mark>& marks() const { return m_marks; }
 
@@ -66,6 +69,7 @@ private:
     std::optional<DragPicture> m_drag;
     std::vector<lab::DeadAddress> m_deadAddresses;
     std::vector<Mark> m_marks;
+    std::vector<std::string> m_group;
 };
 
 } // namespace halab::app

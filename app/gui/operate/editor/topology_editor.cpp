@@ -1,5 +1,6 @@
 #include "gui/operate/editor/topology_editor.h"
 
+#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/link_settings.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -45,6 +46,30 @@ void TopologyEditor::setNodes(std::vector<lab::NodeSpec> nodes)
 {
     m_nodes = std::move(nodes);
     m_overlay->setDeadAddresses(lab::findDeadAddresses(m_nodes));
+    auto group = m_overlay->group();
+    std::erase_if(
+        group, [&](const auto& node) { return std::ranges::count(m_nodes, node, &lab::NodeSpec::name) == 0; });
+    m_overlay->setGroup(std::move(group));
+}
+
+void TopologyEditor::toggleInGroup(const std::string& node)
+{
+    auto group = m_overlay->group();
+    if (std::erase(group, node) == 0)
+        group.push_back(node);
+    m_overlay->setGroup(std::move(group));
+}
+
+lab::DesignEdit TopologyEditor::extendToGroup(lab::DesignEdit edit) const
+{
+    const bool isMove = edit.verb == lab::DesignEdit::move;
+    if ((!isMove && edit.verb != lab::DesignEdit::remove) || !containsValue(m_overlay->group(), edit.name))
+        return edit;
+    for (const lab::NodeSpec& node : m_nodes)
+        if (node.name != edit.name && containsValue(m_overlay->group(), node.name) &&
+            !(isMove && (node.isDerived || node.machine == edit.to)))
+            edit.others.push_back(node.name);
+    return edit;
 }
 
 bool TopologyEditor::eventFilter(QObject* /*watched*/, QEvent* event)
@@ -80,6 +105,18 @@ bool TopologyEditor::press(const QMouseEvent& event)
     }
     const auto handle = m_overlay->handleAt(event.position());
     const auto node = handle.empty() ? m_view.nodeAt(event.position()).toStdString() : handle;
+    if (!node.empty() && handle.empty() && event.modifiers().testAnyFlags(Qt::ControlModifier | Qt::ShiftModifier)) {
+        if (const auto selected = m_view.selectedNode().toStdString();
+            m_overlay->group().empty() && !selected.empty() && selected != node)
+            toggleInGroup(selected);
+        toggleInGroup(node);
+        if (m_view.selectedNode().isEmpty())
+            m_view.setSelectedNode(QString::fromStdString(node));
+        m_view.setFocus();
+        return true;
+    }
+    if (!containsValue(m_overlay->group(), node))
+        m_overlay->setGroup({});
     if (!node.empty())
         m_drag = Drag{.node = node, .start = event.position(), .isFromHandle = !handle.empty()};
     return !handle.empty();
@@ -105,7 +142,11 @@ bool TopologyEditor::move(const QMouseEvent& event)
     }
     m_view.scrollTowards(position);
     DragPicture picture{.node = drag.node, .position = position, .drawsLine = drag.isFromHandle};
-    const auto edit = findDrop(drag, picture);
+    auto edit = findDrop(drag, picture);
+    if (edit && edit->verb == lab::DesignEdit::link && event.modifiers().testFlag(Qt::ShiftModifier)) {
+        edit->onlyNode = edit->name;
+        picture.label = tr("Only %1").arg(sanitizeLine(edit->name));
+    }
     drag.refusal =
         drag.isFromHandle && !edit ? explainRefusal(drag.node, m_view.nodeAt(position).toStdString()) : QString();
     if (!drag.refusal.isEmpty())
@@ -221,7 +262,7 @@ QString TopologyEditor::linkLabel(const lab::DesignLink& link) const
     return describeDesignLink(link) +
         (replicas.empty()
                 ? QString()
-                : u'\n' + tr("The file is shared, so this applies to %1, too").arg(sanitizeLine(joined(replicas))));
+                : u'\n' + tr("This applies to %1, too, unless you hold Shift").arg(sanitizeLine(joined(replicas))));
 }
 
 } // namespace halab::app

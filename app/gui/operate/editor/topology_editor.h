@@ -22,6 +22,10 @@ public:
     /// Sets the specs of the nodes in the view, which determine the possible links.
     void setNodes(std::vector<lab::NodeSpec> nodes);
     const std::vector<lab::NodeSpec>& nodes() const { return m_nodes; }
+    /// Adds `node` to the nodes that are selected together, or takes it out.
+    void toggleInGroup(const std::string& node);
+    /// Returns `edit` for the whole group, if it moves or removes one of its nodes.
+    lab::DesignEdit extendToGroup(lab::DesignEdit edit) const;
     EditorOverlay& overlay() const { return *m_overlay; }
 
 Q_SIGNALS:

@@ -46,12 +46,9 @@ void ClusterCapture::fetch()
             for (const auto& file : node.files)
                 originalTexts.emplace(file.text, file.given);
         for (const auto& [path, text] : files)
-            state->runningFiles[path] = originalTexts.contains(text) ? originalTexts.at(text) : text;
-        const auto& options = m_controller.options();
-        state->savedFiles = m_state && m_state->runningFiles == state->runningFiles
-            ? m_state->savedFiles
-            : convert::labFilesToSave(
-                  makeMachineHost()->host().disk(), options.labFolder, options.timing, state->runningFiles);
+            state->files[path] = originalTexts.contains(text) ? originalTexts.at(text) : text;
+        state->files =
+            convert::labFilesToSave(makeMachineHost()->host().disk(), m_controller.options().labFolder, state->files);
         m_state = *state;
         Q_EMIT fetched();
     });
@@ -68,7 +65,7 @@ std::optional<QCborMap> ClusterCapture::record() const
         return std::nullopt;
     const auto& start = m_page.cluster()->panel()->start();
     QCborMap files;
-    for (const auto& [path, text] : m_state->savedFiles)
+    for (const auto& [path, text] : m_state->files)
         files.insert(QString::fromStdString(path), QByteArray::fromStdString(text));
     QCborArray notes;
     for (const auto& note : start.lab.notes)

@@ -46,8 +46,7 @@ Q_SIGNALS:
 private:
     using Files = std::map<std::string, std::string>;
     struct State {
-        Files runningFiles;
-        Files savedFiles; ///< `runningFiles` as Save would write them, with the lab's timing kept apart.
+        Files files; ///< As Save would write them, but without what the user has typed.
         QMap<QString, lab::NodeSettings> nodes;
     };
 

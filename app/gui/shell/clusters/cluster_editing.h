@@ -1,11 +1,9 @@
 #pragma once
 
-// Applies the edits of a user's own cluster to the running lab, shows the lines that they change, and keeps the undo
-// history. The history also has the faults and typed edits, so that Undo skips none of them.
+// Sends the edits of a user's own cluster to the engine, keeps a copy of its design, and shows the changed lines.
 
-#include "exercise/design_edit.h"
-#include "exercise/lab_command.h"
-#include "gui/operate/editor/design_history.h"
+#include "cluster/design/forms/design_form.h"
+#include "lab/design_state.h"
 
 #include <QObject>
 
@@ -19,23 +17,29 @@ class TopologyEditor;
 
 class ClusterEditing : public QObject {
     Q_OBJECT
-
 public:
     ClusterEditing(LabController& controller, RunPanes& panes, QObject* parent);
 
-    /// Enables the editor for a cluster, or disables it for an exercise. Clears the history.
+    /// Enables the editor for a cluster, or disables it for an exercise.
     void reset(bool isEnabled);
-    /// Applies `edit`. For a link to a receiver, asks first which alerts it gets.
     void request(const lab::DesignEdit& edit);
     /// Undoes an action if `direction` is -1, and redoes one if it is 1.
     void stepHistory(int direction);
+    /// Sends a typed file to the nodes that share it with the command's node, and reloads them.
+    void sendToReplicas(const lab::LabCommand& command);
 
-    const DesignHistory& history() const { return m_history; }
+    const lab::DesignState& state() const { return m_state; }
+    /// Return the name of the step that Undo or Redo would take, or an empty string.
+    QString undoText() const;
+    QString redoText() const;
     TopologyEditor& editor() const { return *m_editor; }
     EditCommands& commands() const { return *m_commands; }
     ChangesView& changes() const { return *m_changes; }
 
 Q_SIGNALS:
+    void stateChanged();
+    /// Emitted after stateChanged() when the engine has applied `edit`. `name` is what it returned.
+    void edited(const halab::lab::DesignEdit& edit, const std::string& name);
     void statusMessage(const QString& message);
     void announced(const QString& text); ///< For screen readers.
     void lineRequested(const QString& node, const QString& file, int line);
@@ -45,25 +49,19 @@ protected:
 
 private:
     bool requireLive();
-    void refreshNodes();
+    void setState(lab::DesignState state);
+    /// Fetches the design after a command, and shows the lines that it has changed.
+    void refresh(bool isTyped);
     void preview(const lab::DesignEdit& edit);
-    /// Sends `edit` to the engine, and shows its changes under `heading`.
-    void send(const lab::DesignEdit& edit, const QString& heading, const std::function<void()>& done);
-    void apply(const lab::DesignEdit& edit);
-    void recordCommand(const lab::LabCommand& command);
-    void recordConfigurationChange(const lab::LabCommand& command);
-    /// Returns the operation that performs `commands` in order.
-    DesignHistory::Operation operationFor(std::vector<lab::LabCommand> commands, const QString& heading);
+    void send(const lab::DesignEdit& edit);
 
     LabController& m_controller;
     RunPanes& m_panes;
     TopologyEditor* m_editor;
     EditCommands* m_commands;
     ChangesView* m_changes;
-    DesignHistory m_history;
-    /// The node whose files or flags the last command changed. Its restart belongs to that edit.
-    std::string m_reconfiguredNode;
-    bool m_isEnabled = false, m_hasNodes = false;
+    lab::DesignState m_state;
+    bool m_isEnabled = false, m_hasState = false;
 };
 
 } // namespace halab::app

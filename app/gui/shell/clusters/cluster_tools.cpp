@@ -11,6 +11,9 @@
 #include "gui/operate/cluster/fire_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
+#include "gui/shell/clusters/design_bars.h"
+#include "gui/shell/clusters/file_patching.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
@@ -31,6 +34,10 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     , m_panel(new ClusterPanel(controller, left))
     , m_firePanel(new FirePanel(controller, panes.bottomPane()))
     , m_editing(new ClusterEditing(controller, panes, this))
+    , m_sidePanel(new SidePanel(panes, *m_editing, m_panel, left))
+    , m_palette(new DesignPalette(panes.canvas()->parentWidget()))
+    , m_commandBar(new DesignCommandBar(left))
+    , m_verdictBar(new VerdictBar(panes.canvas()->parentWidget()))
 {
     constexpr double formHeightEm = 18;
     panes.bottomPane()->addPage({.id = QStringLiteral("fire"),
@@ -38,10 +45,13 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
         .page = m_firePanel,
         .visibility = BottomPane::Visibility::Hidden,
         .heightEm = formHeightEm});
-    auto* palette = &m_panel->designPalette();
-    palette->showHistory(m_editing->history().stack());
-    connect(palette, &DesignPalette::editRequested, m_editing, &ClusterEditing::request);
-    connect(palette, &DesignPalette::historyStepRequested, m_editing, &ClusterEditing::stepHistory);
+    auto* patching = new FilePatching(controller, *m_panel);
+    connect(m_panel, &ClusterPanel::patchRequested, patching, [this, patching] {
+        m_panes.inspector()->configurationPage()->sendAllEdits();
+        patching->start();
+    });
+    connect(patching, &FilePatching::statusMessage, this, &ClusterTools::statusMessage);
+    connectBars();
     connect(m_editing, &ClusterEditing::statusMessage, this, &ClusterTools::statusMessage);
     connect(m_panel, &ClusterPanel::openFilesRequested, this, &ClusterTools::openFilesRequested);
     connect(m_panel, &ClusterPanel::statusMessage, this, &ClusterTools::statusMessage);
@@ -51,7 +61,7 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
             m_panes.topology()->setMissingLinks(missing);
         });
     connect(panes.bottomPane()->tabs(), &TabStrip::currentChanged, this,
-        [this](const QString& page) { Q_EMIT firePanelVisibilityChanged(page == u"fire"); });
+        [this](const QString& page) { m_commandBar->fireButton()->setChecked(page == u"fire"); });
     connect(&controller, &LabController::labModified, this, [this] {
         m_isChanged = m_isUnsaved = true;
         m_isDiscardConfirmed = false;
@@ -71,6 +81,21 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     addShortcuts();
 }
 
+void ClusterTools::connectBars()
+{
+    connect(m_palette, &DesignPalette::editRequested, m_editing, &ClusterEditing::request);
+    connect(m_palette, &DesignPalette::newPartRequested, this,
+        [this](lab::PartKind kind) { m_sidePanel->showPart({.kind = kind}); });
+    connect(m_commandBar, &DesignCommandBar::historyStepRequested, m_editing, &ClusterEditing::stepHistory);
+    connect(m_commandBar->fireButton(), &QToolButton::clicked, this, &ClusterTools::setFirePanelVisible);
+    connect(m_editing, &ClusterEditing::stateChanged, this, [this] {
+        m_commandBar->setHistory(m_editing->undoText(), m_editing->redoText());
+        m_panel->setRunsFaster(m_editing->state().runsFaster);
+    });
+    connect(m_panel, &ClusterPanel::findingsCounted, m_verdictBar, &VerdictBar::setFindingCounts);
+    connect(m_verdictBar, &VerdictBar::detailsRequested, m_sidePanel, &SidePanel::showOverview);
+}
+
 bool ClusterTools::hasUnappliedEdits() const
 {
     return !m_panes.inspector()->configurationPage()->unsentCommands().empty();
@@ -86,7 +111,7 @@ bool ClusterTools::hasUnsavedWork() const
 void ClusterTools::addShortcuts()
 {
     const auto addShortcut = [this](const QKeySequence& keys, auto action) {
-        for (QWidget* pane : std::initializer_list<QWidget*>{m_panel, m_panes.canvas()->parentWidget()})
+        for (QWidget* pane : std::initializer_list<QWidget*>{m_sidePanel, m_panes.canvas()->parentWidget()})
             connect(new QShortcut(keys, pane, nullptr, nullptr, Qt::WidgetWithChildrenShortcut), &QShortcut::activated,
                 this, [this, action] {
                     if (m_isCluster)
@@ -94,11 +119,14 @@ void ClusterTools::addShortcuts()
                 });
     };
     addShortcut(Qt::Key_Insert, [this] {
-        m_panes.panes()->showPage(QStringLiteral("guide"));
-        m_panel->designPalette().focusFirstTile();
+        m_panes.panes()->showPage(QStringLiteral("picture"));
+        m_palette->focusFirstTile();
     });
-    addShortcut(Qt::Key_F8, [this] { m_panel->goToFinding(1); });
-    addShortcut(Qt::SHIFT | Qt::Key_F8, [this] { m_panel->goToFinding(-1); });
+    for (const int direction : {1, -1})
+        addShortcut(direction > 0 ? QKeySequence(Qt::Key_F8) : QKeySequence(Qt::SHIFT | Qt::Key_F8), [this, direction] {
+            m_sidePanel->showOverview();
+            m_panel->goToFinding(direction);
+        });
 }
 
 void ClusterTools::begin(const ClusterStart& cluster)
@@ -128,9 +156,12 @@ void ClusterTools::setCluster(bool isCluster)
     m_isChanged = m_isUnsaved = m_isFinished = m_isDiscardConfirmed = false;
     m_step = -1;
     m_title.clear();
+    m_sidePanel->setActive(isCluster);
     m_editing->reset(isCluster);
+    for (auto* bar : std::initializer_list<QWidget*>{m_palette, m_verdictBar, m_commandBar})
+        bar->setVisible(isCluster);
     Q_EMIT kindChanged(isCluster);
-    m_panes.panes()->setGuideTitle(isCluster ? tr("Build") : tr("Guide"));
+    m_panes.panes()->setGuideTitle(isCluster ? tr("Settings") : tr("Guide"));
     m_firePanel->clear();
     setFirePanelVisible(false);
 }
@@ -141,13 +172,14 @@ void ClusterTools::showSnapshot(const lab::SnapshotPtr& snapshot)
         before != m_title && !(before.empty() && m_title == lab::workshopTitle))
         Q_EMIT renamed(sanitizeLine(m_title));
     m_panel->showSnapshot(snapshot);
+    m_palette->setSnapshot(snapshot);
     m_firePanel->showSnapshot(snapshot);
 }
 
 void ClusterTools::setFirePanelVisible(bool on)
 {
     const bool isShown = on && m_isCluster;
-    Q_EMIT firePanelVisibilityChanged(isShown);
+    m_commandBar->fireButton()->setChecked(isShown);
     using enum BottomPane::Visibility;
     const auto page = QStringLiteral("fire");
     if (!isShown && m_panes.bottomPane()->currentPage() == page)

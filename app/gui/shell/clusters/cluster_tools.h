@@ -1,8 +1,8 @@
 #pragma once
 
-// The lab page's tools for a user's own cluster, which has no steps. The guide is replaced by a panel for adding nodes
-// and viewing findings. The bottom pane gets the tab "Fire an alert". This class also tracks unsaved work, for
-// exercises as well as clusters.
+// The lab page's tools for a user's own cluster, which has no steps. The guide is replaced by a side panel, and the
+// picture gets bars for adding parts and for the verdict. The bottom pane gets the tab "Fire an alert". This class also
+// tracks unsaved work, for exercises as well as clusters.
 
 #include "exercise/snapshot.h"
 
@@ -12,9 +12,13 @@ namespace halab::app {
 
 class ClusterEditing;
 class ClusterPanel;
+class DesignCommandBar;
+class DesignPalette;
 class FirePanel;
 class LabController;
 class RunPanes;
+class SidePanel;
+class VerdictBar;
 struct ClusterStart;
 
 /// Connects the cluster-editing panels to the running lab, and tracks whether the lab has unsaved work.
@@ -22,8 +26,8 @@ class ClusterTools : public QObject {
     Q_OBJECT
 
 public:
-    /// Creates the tools for editing a user's own cluster. `left` is the pane in which the lab page shows panel() in
-    /// place of the exercise guide.
+    /// Creates the tools for editing a user's own cluster. `left` is the pane in which the lab page shows sidePanel()
+    /// in place of the exercise guide.
     ClusterTools(LabController& controller, RunPanes& panes, QWidget* left);
 
     /// Enables the tools for a newly opened cluster.
@@ -52,6 +56,10 @@ public:
 
     ClusterEditing& editing() const { return *m_editing; }
     ClusterPanel* panel() const { return m_panel; }
+    SidePanel* sidePanel() const { return m_sidePanel; }
+    DesignPalette* designPalette() const { return m_palette; }
+    DesignCommandBar* commandBar() const { return m_commandBar; }
+    VerdictBar* verdictBar() const { return m_verdictBar; }
     FirePanel* firePanel() const { return m_firePanel; }
 
 Q_SIGNALS:
@@ -59,13 +67,13 @@ Q_SIGNALS:
     void statusMessage(const QString& message);
     void unsavedWorkResolved(); ///< The user has saved the unsaved work, or agreed to discard it.
     void renamed(const QString& title);
-    void firePanelVisibilityChanged(bool on);
     /// Emitted whenever a lab is opened or restarted. `isCluster` is true for a user's own cluster, and false for an
     /// exercise.
     void kindChanged(bool isCluster);
 
 private:
     void setCluster(bool isCluster);
+    void connectBars();
     void addShortcuts();
     bool hasUnappliedEdits() const;
 
@@ -74,6 +82,10 @@ private:
     ClusterPanel* m_panel;
     FirePanel* m_firePanel;
     ClusterEditing* m_editing;
+    SidePanel* m_sidePanel;
+    DesignPalette* m_palette;
+    DesignCommandBar* m_commandBar;
+    VerdictBar* m_verdictBar;
     QString m_savedFolder;
     std::string m_title; ///< The title in the latest snapshot.
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;

@@ -1,6 +1,5 @@
 #include "gui/shell/clusters/lab_drill.h"
 
-#include "convert/running_lab.h"
 #include "drill/failure_effects.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -115,18 +114,15 @@ void LabDrill::fetchInput(const std::function<void(Result<rootcause::DrillInput>
 {
     const auto* tools = m_pages.lab()->cluster();
     const auto& start = tools->panel()->start();
-    m_timed = m_untimed = {};
     // so that findings refer to lines in the user's files
     if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
         return done(rootcause::makeDrillInput(start.files->input()));
     const auto notes = tools->isCluster() ? convert::textsOf(start.lab.notes) : std::vector<std::string>();
-    m_controller.fetchLabFiles(this, [this, notes, done](const std::map<std::string, std::string>& files) {
-        auto input = rootcause::loadLabDrillInput(untimedLabFiles(m_controller.options(), files));
-        if (const auto timed = rootcause::loadLabDrillInput(files); input && timed) {
-            input->cluster.notes = notes;
-            m_timed = timed->cluster;
-            m_untimed = input->cluster;
-        }
+    m_controller.fetchLabFiles(this, [notes, done](const std::map<std::string, std::string>& files) {
+        auto input = rootcause::loadLabDrillInput(files);
+        if (input)
+            for (const std::string& note : notes)
+                input->cluster.notes.push_back(note);
         done(std::move(input));
     });
 }
@@ -158,14 +154,9 @@ bool LabDrill::applyFix(const drill::DrillCluster& before, const drill::DrillClu
     };
     if (!m_controller.isOpen() || !std::ranges::equal(before.nodes, after.nodes, hasSameStructure))
         return false;
-    for (auto& nodeChange : changesBetween(before.nodes, after.nodes)) {
-        const auto *timed = nodeNamed(m_timed, nodeChange.node), *untimed = nodeNamed(m_untimed, nodeChange.node);
-        if (timed && untimed && timed->files.contains(nodeChange.file))
-            nodeChange.after = convert::reapplyTiming(
-                nodeChange.after, untimed->files.at(nodeChange.file), timed->files.at(nodeChange.file));
+    for (const auto& nodeChange : changesBetween(before.nodes, after.nodes))
         for (const auto& command : commandsFor(nodeChange))
             m_controller.perform(command);
-    }
     return true;
 }
 

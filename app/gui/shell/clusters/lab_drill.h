@@ -58,8 +58,6 @@ private:
     LabController& m_controller;
     WindowPages& m_pages;
     RunFiles& m_runs;
-    /// The lab's nodes when the drill began, with and without the timing preset. A fix must not change the lab's pace.
-    drill::DrillCluster m_timed, m_untimed;
     WeakSpotFinder* m_weakSpots;
     DrillPage* m_page = nullptr;
     AsyncDrillRunner* m_trialRecorder = nullptr;

@@ -1,7 +1,7 @@
 #include "gui/shell/clusters/lab_export.h"
 
+#include "convert/design_deployment.h"
 #include "convert/imported_cluster.h"
-#include "convert/running_lab.h"
 #include "convert/selection.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
@@ -15,6 +15,7 @@
 #include "gui/shell/lab_page.h"
 #include "gui/shell/window_pages.h"
 #include "host/world.h"
+#include "lab/design_state.h"
 
 #include <utility>
 
@@ -55,15 +56,14 @@ void LabExport::show()
         : readLabInfo(QString::fromStdString(options.labFolder)).title;
     // Export the current state, including edits that have not been applied to a node yet.
     const auto unappliedEdits = m_pages.lab()->inspector()->configurationPage()->unsentCommands();
-    m_controller.fetchLabFiles(
-        this, [this, title, options, unappliedEdits](const std::map<std::string, std::string>& files) {
+    m_controller.fetchDesign(
+        this,
+        [this, title, options](const lab::DesignState& state) {
             if (!m_page)
                 m_page = m_pages.addOverlay<ExportPage>();
             const auto machine = makeMachineHost();
-            auto lab = convert::readRunningLab(
-                machine->host().disk(), options.labFolder, options.timing, files, unappliedEdits);
-            if (lab)
-                lab = withImportedSettings(*lab, *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);
+            auto lab = withImportedSettings(convert::makeDesignDeployment(state.design, options.labFolder),
+                *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);
             if (!m_page->showDeployment(title, std::move(lab)))
                 return;
             const auto& tools = *m_pages.lab()->cluster();
@@ -71,7 +71,8 @@ void LabExport::show()
             m_page->setInputPaths(ownFiles ? ownFiles->openedPaths() : std::vector{options.labFolder});
             m_pages.showOverlay(m_page);
             m_page->focusFirst();
-        });
+        },
+        unappliedEdits);
 }
 
 } // namespace halab::app

@@ -11,9 +11,9 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/lab_page.h"
-#include "gui/shell/layer_bar.h"
 
 #include <QMenu>
 #include <QToolButton>
@@ -59,7 +59,7 @@ WeakSpotFinder::WeakSpotFinder(LabController& controller, LabPage& page, LabDril
     page.cluster()->panel()->addSection(m_list);
     m_list->hide();
     m_startTimer.setSingleShot(true);
-    auto* toggle = page.layers()->weakSpotsButton();
+    auto* toggle = page.cluster()->verdictBar()->weakSpotsButton();
     connect(&m_startTimer, &QTimer::timeout, this, &WeakSpotFinder::start);
     connect(toggle, &QToolButton::toggled, this, &WeakSpotFinder::invalidate);
     connect(page.cluster(), &ClusterTools::kindChanged, toggle, [toggle] { toggle->setChecked(false); });
@@ -73,7 +73,7 @@ WeakSpotFinder::WeakSpotFinder(LabController& controller, LabPage& page, LabDril
 
 void WeakSpotFinder::invalidate()
 {
-    const bool isOn = m_page.layers()->weakSpotsButton()->isChecked();
+    const bool isOn = m_page.cluster()->verdictBar()->weakSpotsButton()->isChecked();
     ++m_generation;
     m_runner.cancel();
     show({});
@@ -162,6 +162,7 @@ void WeakSpotFinder::showStatus()
         progress = sanitizeText(report.headline) + u' ' + progress;
     }
     m_list->setStatus(heading, role, progress);
+    m_page.cluster()->verdictBar()->setSearchVerdict(heading, role);
     if (m_update.isFinished)
         Q_EMIT m_page.cluster()->editing().announced(heading + QStringLiteral(". ") + progress);
 }

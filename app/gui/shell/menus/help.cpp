@@ -111,6 +111,7 @@ void showKeyboardShortcuts(QWidget* window)
         "fire an alert</td></tr>"
         "<tr><td><b>C, F2, Ctrl+C, Ctrl+V, Ctrl+Z</b></td><td>in your own cluster: add a link, rename, copy, paste a "
         "replica, undo</td></tr>"
+        "<tr><td><b>X, Ctrl+A</b></td><td>in your own cluster: select another card, select all cards</td></tr>"
         "<tr><td><b>Ctrl+S</b></td><td>save your own cluster as a lab folder</td></tr>"
         "<tr><td><b>F5</b></td><td>present the lab on a projector; Space or a clicker continues, N shows the "
         "notes</td></tr>"

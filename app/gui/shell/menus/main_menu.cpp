@@ -11,6 +11,7 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
 #include "gui/shell/clusters/running_clusters.h"
@@ -18,7 +19,6 @@
 #include "gui/shell/explainer.h"
 #include "gui/shell/home_page.h"
 #include "gui/shell/lab_page.h"
-#include "gui/shell/layer_bar.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/menus/help.h"
 #include "gui/shell/menus/language_menu.h"
@@ -108,8 +108,17 @@ void MainMenu::fillFileMenu(QMenu& menu)
     for (const auto& format : {QStringLiteral("SVG"), QStringLiteral("PNG")})
         picture->addAction(sanitizeLabel(format), this, [this, format] {
             // Works for a lab, a recording or a watched cluster.
-            if (const auto* panes = m_pages.currentWidget()->findChild<RunPanes*>())
-                saveTopologyImageAs(*panes->topology(), format);
+            if (m_pages.isInLab() && m_pages.lab()->cluster()->isCluster())
+                saveImageAs(m_window, format, [this](const QString& path) {
+                    const auto& state = m_pages.lab()->cluster()->editing().state();
+                    lab::Exercise design;
+                    design.nodes = state.nodes;
+                    design.site = state.design.site;
+                    return writeDesignImage(design, path);
+                });
+            else if (const auto* panes = m_pages.currentWidget()->findChild<RunPanes*>())
+                saveImageAs(*panes->topology(), format,
+                    [panes](const QString& path) { return writeTopologyImage(*panes->topology(), path); });
             else
                 showMessageBox(&m_window, tr("Open an exercise, a cluster or a recording first."));
         });
@@ -117,6 +126,7 @@ void MainMenu::fillFileMenu(QMenu& menu)
     menu.addAction(tr("Sa&ve progress…"), &files.progress(), &ProgressFile::save);
     menu.addAction(tr("Loa&d progress…"), &files.progress(), &ProgressFile::choose);
     m_clusterActions << save;
+    connect(m_pages.lab()->cluster()->commandBar(), &DesignCommandBar::saveRequested, save, &QAction::trigger);
     if (!hasCapability(Capability::Quitting))
         return;
     menu.addSeparator();
@@ -145,7 +155,7 @@ void MainMenu::fillLabMenu(QMenu& menu)
     m_exerciseActions << solve << next;
     m_clusterActions << menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
         onlyInLab([](LabPage& lab) { lab.cluster()->setFirePanelVisible(true); }));
-    auto* toggle = m_pages.lab()->layers()->weakSpotsButton();
+    auto* toggle = m_pages.lab()->cluster()->verdictBar()->weakSpotsButton();
     auto* weakSpots = menu.addAction(tr("Weak spots"), toggle, &QToolButton::setChecked);
     weakSpots->setCheckable(true);
     connect(toggle, &QToolButton::toggled, weakSpots, &QAction::setChecked);
@@ -153,11 +163,11 @@ void MainMenu::fillLabMenu(QMenu& menu)
         onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(-1); }));
     auto* redo = menu.addAction(tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this,
         onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(1); }));
-    const auto* history = &m_pages.lab()->cluster()->editing().history().stack();
-    connect(history, &QUndoStack::undoTextChanged, undo,
-        [undo](const QString& name) { undo->setText(sanitizeLabel(undoLabel(name))); });
-    connect(history, &QUndoStack::redoTextChanged, redo,
-        [redo](const QString& name) { redo->setText(sanitizeLabel(redoLabel(name))); });
+    const auto* editing = &m_pages.lab()->cluster()->editing();
+    connect(editing, &ClusterEditing::stateChanged, undo, [editing, undo, redo] {
+        undo->setText(sanitizeLabel(undoLabel(editing->undoText())));
+        redo->setText(sanitizeLabel(redoLabel(editing->redoText())));
+    });
     m_clusterActions << weakSpots << undo << redo;
 }
 

@@ -318,7 +318,7 @@ void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFold
     m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& running) {
         const auto machine = makeMachineHost();
         const auto& options = m_controller.options();
-        const auto files = convert::labFilesToSave(machine->host().disk(), options.labFolder, options.timing, running);
+        const auto files = convert::labFilesToSave(machine->host().disk(), options.labFolder, running);
         const auto saved = [this, then](const QString& folder) {
             m_pages.lab()->cluster()->markSaved(folder);
             Q_EMIT m_pages.lab()->cluster()->statusMessage(tr("The cluster is saved."));

@@ -77,16 +77,30 @@ Status writeTopologyImage(TopologyView& view, const QString& path)
     return writeOutputFile(path.toStdString(), OutputKind::Png, *bytes);
 }
 
-void saveTopologyImageAs(TopologyView& view, const QString& format)
+Status writeDesignImage(const lab::Exercise& design, const QString& path)
+{
+    const auto sheet = lab::picture::buildDiagramSheet(lab::staticSnapshotOf(design), {});
+    if (path.endsWith(QStringLiteral(".svg"), Qt::CaseInsensitive))
+        return writeOutputFile(
+            path.toStdString(), OutputKind::Svg, lab::picture::renderSvg(sheet, Theme::instance().isDark()));
+    if (!path.endsWith(QStringLiteral(".png"), Qt::CaseInsensitive))
+        return fail(
+            ErrorKind::InvalidInput, TopologyExportText::tr("The name must end with .svg or .png.").toStdString());
+    const auto bytes = renderSheetAsPng(sheet);
+    HALAB_TRY(bytes);
+    return writeOutputFile(path.toStdString(), OutputKind::Png, *bytes);
+}
+
+void saveImageAs(QWidget& parent, const QString& format, const std::function<Status(const QString& path)>& write)
 {
     const FileDialogOptions dialogOptions{.title = TopologyExportText::tr("Save the picture"),
         .filters = QStringLiteral("%1 (*.%2)").arg(format, format.toLower()),
         .initialPath = QStringLiteral("cluster.") + format.toLower()};
-    chooseNewFile(&view, dialogOptions, [&view](const QString& path) {
-        if (const auto status = writeTopologyImage(view, path))
+    chooseNewFile(&parent, dialogOptions, [&parent, write](const QString& path) {
+        if (const auto status = write(path))
             deliverSavedFile(path);
         else
-            showMessageBox(view.window(), sanitizeText(status.error().toString()));
+            showMessageBox(parent.window(), sanitizeText(status.error().toString()));
     });
 }
 

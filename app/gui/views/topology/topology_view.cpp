@@ -31,7 +31,7 @@ bool hasSameCardAppearance(const lab::NodeView& a, const lab::NodeView& b)
 {
     const auto visibleFields = [](const lab::NodeView& node) {
         constexpr int progressSteps = 200;
-        return std::make_tuple(node.stateText, node.cardTitle, node.badge, node.badgeKind,
+        return std::make_tuple(node.stateText, node.cardTitle, node.routeText, node.badge, node.badgeKind,
             int(node.waitFraction * progressSteps), node.position, node.peerWaitSeconds, node.members,
             node.membersExpected, node.isGuest, node.address, node.webUrl);
     };

@@ -104,7 +104,8 @@ QList<TabStrip::Tab> BottomPane::visibleTabs() const
 {
     QList<TabStrip::Tab> tabs;
     for (const auto& page : m_pages)
-        if (page.visibility == Visibility::Always || (page.visibility == Visibility::WithDetails && m_hasDetails))
+        if (!page.isLent &&
+            (page.visibility == Visibility::Always || (page.visibility == Visibility::WithDetails && m_hasDetails)))
             tabs.append({page.id, page.title});
     return tabs;
 }
@@ -132,6 +133,21 @@ void BottomPane::setPageHeight(const QString& id, double heightEm)
 {
     if (std::exchange(pageWithId(id).heightEm, heightEm) != heightEm)
         Q_EMIT heightRequestChanged();
+}
+
+void BottomPane::setPageLent(const QString& id, bool isLent)
+{
+    Page& page = pageWithId(id);
+    if (std::exchange(page.isLent, isLent) == isLent)
+        return;
+    if (isLent) {
+        m_stack->removeWidget(page.page);
+    } else {
+        m_stack->addWidget(page.page);
+        if (page.tools)
+            m_headerRow->insertWidget(m_headerRow->indexOf(m_maximizeButton), page.tools, 1);
+    }
+    updateTabs();
 }
 
 void BottomPane::setPageLiveOnly(const QString& id, bool isLiveOnly)
@@ -204,10 +220,10 @@ void BottomPane::updateLayout()
         current && current->tools ? std::max(current->tools->minimumSizeHint().width(), width() / 4) : 0;
     m_tabs->setRoom(width() - toolsWidth - 4 * m_collapseButton->sizeHint().width()); // both buttons, and the margins
 
-    if (current)
+    if (current && !current->isLent)
         m_stack->setCurrentWidget(current->page);
     for (const auto& page : std::as_const(m_pages))
-        if (page.tools)
+        if (page.tools && !page.isLent)
             page.tools->setVisible(hasPage && &page == current);
     // In a very short window, only the tab of the topology view has space for the timeline.
     constexpr int singlePageHeightMinEm = 19;

@@ -30,6 +30,7 @@ public:
         /// True if the page can show only the present state of the lab. The timeline is then hidden, and the page gets
         /// its space.
         bool isLiveOnly = false;
+        bool isLent = false; ///< True while its widgets are shown elsewhere. See setPageLent().
     };
 
     explicit BottomPane(QWidget* parent = nullptr);
@@ -46,6 +47,8 @@ public:
     void setPageVisibility(const QString& id, Visibility visibility);
     void setPageHeight(const QString& id, double heightEm);
     void setPageLiveOnly(const QString& id, bool isLiveOnly);
+    /// Gives up the widgets of a page, so that the caller can place them elsewhere, or takes them back.
+    void setPageLent(const QString& id, bool isLent);
     void setHasDetails(bool hasDetails);
     bool hasDetails() const { return m_hasDetails; }
     /// Returns the page with this ID, or nullptr.

@@ -21,7 +21,7 @@ namespace {
 
 // All sizes are in em. Below the first three, more panes collapse into tabs.
 constexpr double collapseToTabsBelowWidth = 70, collapseToTabsBelowHeight = 36, collapseGuideBelow = 44;
-constexpr double defaultGuideWidth = 27.5, guideMin = 22;
+constexpr double defaultGuideWidth = 27.5, defaultSideWidth = 31, guideMin = 22;
 /// The window width, in em, below which the exercise guide gets only its minimum width.
 constexpr double narrowGuideBelow = 92;
 /// Default pane heights, in em. The topology view gets topologyHeightPreferred, which fits full-size node cards. The
@@ -90,6 +90,7 @@ LabPanes::LabPanes(QWidget* guide, QWidget* topology, BottomPane* bottomPane, QW
     // Release 1.1 saved the sizes of its simplified layout under keys of their own.
     , m_guideWidthEm(savedPaneSize("guide", savedPaneSize("calmGuide", defaultGuideWidth)))
     , m_bottomPaneHeightEm(savedPaneSize("history", savedPaneSize("story", 0)))
+    , m_sideWidthEm(savedPaneSize("side", defaultSideWidth))
 {
     for (auto* column : {m_column, m_mainAreaLayout}) {
         column->setContentsMargins(0, 0, 0, 0);
@@ -115,7 +116,8 @@ LabPanes::LabPanes(QWidget* guide, QWidget* topology, BottomPane* bottomPane, QW
 
     connect(m_columns, &QSplitter::splitterMoved, this, [this] {
         if (!isTabbed() && width() >= emToPixels(narrowGuideBelow))
-            m_guideWidthEm = savePaneSize("guide", m_guide->width());
+            (m_isGuideOnRight ? m_sideWidthEm : m_guideWidthEm) =
+                savePaneSize(m_isGuideOnRight ? "side" : "guide", m_guide->width());
     });
     connect(m_rows, &QSplitter::splitterMoved, this, &LabPanes::onBottomPaneResized);
     connect(bottomPane, &BottomPane::collapsedChanged, this, [this](bool isCollapsed) {
@@ -162,6 +164,12 @@ void LabPanes::setPaneHeight(lab::PaneHeight height)
         updateLayout();
 }
 
+void LabPanes::setGuideOnRight(bool isOnRight)
+{
+    m_isGuideOnRight = isOnRight;
+    updateLayout();
+}
+
 void LabPanes::setHasGuide(bool hasGuide)
 {
     m_hasGuide = hasGuide;
@@ -179,6 +187,10 @@ void LabPanes::fillTabs()
 
 bool LabPanes::showPage(const QString& id)
 {
+    if (const auto* page = m_bottomPane->findPage(id); page && page->isLent) {
+        Q_EMIT lentPageRequested();
+        return showPage(QStringLiteral("guide"));
+    }
     if (id == u"guide" && isStacked())
         return showPage(QStringLiteral("picture")); // the guide is below the topology view
     if (id == u"picture") {
@@ -201,6 +213,8 @@ QList<QWidget*> LabPanes::focusStops() const
     QList<QWidget*> stops{m_guide, m_tabRow, m_cover, m_topology};
     if (m_collapseLevel == CollapseLevel::Everything)
         stops.swapItemsAt(0, 1); // the guide is one of the tabs
+    else if (m_isGuideOnRight)
+        stops.move(0, stops.indexOf(m_topology));
     if (m_bottomPane->displayMode() != BottomPane::DisplayMode::TimeLineOnly)
         stops << m_bottomPane;
     stops.removeIf([this](const QWidget* pane) { return !pane || !pane->isVisibleTo(this); });
@@ -282,11 +296,12 @@ void LabPanes::updateSizes()
         margins.right());
     m_guide->setMinimumSize(guideWidthMin(), emToPixels(bottomPaneMin)); // it scrolls
 
-    if (const int guideIndex = isStacked() ? 1 : 0; m_columns->indexOf(m_guide) != guideIndex) {
-        m_columns->setOrientation(isStacked() ? Qt::Vertical : Qt::Horizontal);
+    m_columns->setOrientation(isStacked() ? Qt::Vertical : Qt::Horizontal);
+    if (const int guideIndex = isStacked() || m_isGuideOnRight ? 1 : 0; m_columns->indexOf(m_guide) != guideIndex)
         m_columns->insertWidget(guideIndex, m_guide);
-    }
-    const int first = isStacked() ? int(height() * stackedTopologyFraction) : guideWidth();
+    const int first = isStacked() ? int(height() * stackedTopologyFraction)
+        : m_isGuideOnRight        ? std::max(1, width() - guideWidth())
+                                  : guideWidth();
     m_columns->setSizes({first, std::max(1, (isStacked() ? height() : width()) - first)});
     m_rows->setSizes({std::max(1, height() - bottomPaneHeight()), bottomPaneHeight()});
 }
@@ -301,7 +316,9 @@ int LabPanes::guideWidth() const
 {
     if (isStacked() || !m_hasGuide)
         return 0;
-    const double widthEm = isTabbed() || width() < emToPixels(narrowGuideBelow) ? 0 : m_guideWidthEm;
+    const double widthEm = isTabbed() || width() < emToPixels(narrowGuideBelow) ? 0
+        : m_isGuideOnRight                                                      ? m_sideWidthEm
+                                                                                : m_guideWidthEm;
     return std::min(std::max(emToPixels(widthEm), guideWidthMin()), width() / 2);
 }
 

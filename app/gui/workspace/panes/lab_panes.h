@@ -42,6 +42,8 @@ public:
     void setGuideTitle(const QString& title);
     /// Sets the height that the current step wants for the bottom pane. A height chosen by the user takes precedence.
     void setPaneHeight(lab::PaneHeight height);
+    /// Moves the guide pane to the right of the others, where a cluster has its settings, or back to the left.
+    void setGuideOnRight(bool isOnRight);
     /// Sets whether there is a guide pane. An embedded cluster has only the topology view.
     void setHasGuide(bool hasGuide);
 
@@ -55,6 +57,7 @@ Q_SIGNALS:
     /// Emitted when the user requests a page that is available only in the lab's detailed view.
     void detailsRequested();
     void closeRequested(); ///< Emitted when the user presses Esc while the inspector shows a node.
+    void lentPageRequested(); ///< Emitted by showPage() for a page of the bottom pane that the guide pane shows.
     void arranged(); ///< Emitted when the set of visible panes may have changed.
 
 protected:
@@ -95,7 +98,8 @@ private:
     /// The bottom pane's height in em, as chosen by the user. If 0, the height is derived from the window's height.
     double m_bottomPaneHeightEm;
     lab::PaneHeight m_paneHeight = lab::PaneHeight::Normal;
-    bool m_hasGuide = true;
+    double m_sideWidthEm; ///< The width of the guide pane while it is on the right.
+    bool m_hasGuide = true, m_isGuideOnRight = false;
 };
 
 } // namespace halab::app

@@ -229,6 +229,7 @@ void RunPanes::selectNode(const QString& node)
     m_bottomPane->setPageTitle(QStringLiteral("node"), node.isEmpty() ? tr("Cluster") : sanitizeLabel(node));
     m_bottomPane->setPageVisibility(QStringLiteral("node"), node.isEmpty() ? WithDetails : Always);
     m_rewind->sequence()->view()->setSelectedNode(node);
+    Q_EMIT nodeSelected(node);
 }
 
 /// Shows the node's actions, and opens the node's inspector. In a small window the inspector would
@@ -242,6 +243,8 @@ void RunPanes::onNodePressed(const QString& node)
         m_actions->hide();
     else
         m_actions->open();
+    if (m_bottomPane->findPage(QStringLiteral("node"))->isLent && m_panes->showsGuide())
+        return; // the side panel follows the selection
     if (!m_panes->isTabbed() || m_actions->isHidden())
         m_panes->showPage(QStringLiteral("node"));
 }

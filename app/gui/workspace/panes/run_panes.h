@@ -50,6 +50,8 @@ public:
     void toggleTable();
     bool showsTopologyOrTable() const;
     void focusCanvas();
+    /// Deselects the node, and returns to the picture.
+    void closeNodePanel();
     /// Opens the page "Why?", which explains the notifications so far. The optional `group`, `receiver` and `received`
     /// (a time in RFC 3339) select one notification.
     void explain(const QString& group = {}, const QString& receiver = {}, const QString& received = {});
@@ -74,6 +76,7 @@ Q_SIGNALS:
     /// Emitted when the user clicks a node action, such as Stop. `fault` is the action's command keyword.
     void nodeActionRequested(const QString& node, const std::string& fault);
     void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
+    void nodeSelected(const QString& node); ///< An empty name stands for the whole cluster.
     void tableToggled(bool isTable);
 
 private:
@@ -84,7 +87,6 @@ private:
     void updateFooters();
     void addWhyPage();
     void showEvidenceTab(const QString& title);
-    void closeNodePanel();
     void onNodePressed(const QString& node);
 
     InspectorPanel* m_inspector;

@@ -1,15 +1,14 @@
-// Creates harmless stand-ins for the secret files that a configuration refers to.
+#include "cluster/design/secret_stand_ins.h"
 
 #include "base/url.h"
-#include "convert/server_node.h"
-#include "deploy/paths.h"
+#include "cluster/design/link_settings.h"
 #include "redact/stand_in_certificate.h"
 
 #include <algorithm>
 #include <array>
 #include <string_view>
 
-namespace halab::convert {
+namespace halab::lab {
 
 namespace {
 
@@ -32,12 +31,11 @@ constexpr std::array<StandInUrl, 8> standInUrls{{
     {"global", "slack", "https://hooks.slack.com/services/stand-in"},
 }};
 
-/// Walks a configuration and gives the node a stand-in for each secret file that it names.
+/// Walks a configuration and collects a stand-in for each secret file that it names.
 class SecretFileVisitor {
 public:
-    SecretFileVisitor(lab::NodeSpec& node, std::string folder)
-        : m_node(node)
-        , m_folder(std::move(folder))
+    explicit SecretFileVisitor(std::string configPath)
+        : m_configPath(std::move(configPath))
     {
     }
 
@@ -49,7 +47,7 @@ public:
             const auto found = std::ranges::find(standInUrls, member.key.scalar, &StandInUrl::section);
             if (member.key.scalar.ends_with("_file") && !member.key.scalar.ends_with("log_file") &&
                 !member.value.scalar.empty())
-                addFile(deploy::resolvePath(m_folder, member.value.scalar), standInContent(member.key.scalar, section));
+                addFile(resolveNodePath(m_configPath, member.value.scalar), member.key.scalar, section);
             else if (member.key.scalar == "token_url")
                 addService("login", member.value.scalar);
             else
@@ -57,9 +55,7 @@ public:
         }
     }
 
-    /// The external services found in the configuration. They come from `token_url` settings, and from the dummy URLs
-    /// that replace the content of secret URL files.
-    std::vector<lab::NotificationEndpoint> services;
+    SecretStandIns result;
 
 private:
     std::string standInContent(std::string_view key, const StandInUrl* section)
@@ -70,40 +66,39 @@ private:
             return redact::standInKey;
         if (!key.ends_with("url_file") || section == nullptr)
             return "stand-in\n";
-        addService(section->integration, section->url);
-        return std::string(section->url);
+        // Each file gets a host of its own, so that each receiver gets a card.
+        const int number = ++m_urlCounts[section->integration];
+        std::string url = number == 1 ? std::string(section->url)
+                                      : "https://" + std::string(section->integration) + "-" + std::to_string(number) +
+                ".invalid" + parseUrl(section->url)->path;
+        addService(section->integration, url);
+        return url;
     }
 
     void addService(std::string_view integration, std::string_view address)
     {
         if (const auto url = parseUrl(address); url && !url->host.empty())
-            services.push_back({.integration = std::string(integration),
+            result.services.push_back({.integration = std::string(integration),
                 .endpoint = {.host = url->host, .port = url->portOrDefault()}});
     }
 
-    void addFile(const std::string& path, std::string text)
+    void addFile(const std::string& path, std::string_view key, const StandInUrl* section)
     {
-        m_node.sources[path] = "conf/stand-ins/" + std::string(fileNameOf(path));
-        m_node.originalFiles[path] = m_node.files[path] = std::move(text);
+        if (!result.files.contains(path))
+            result.files[path] = standInContent(key, section);
     }
 
-    lab::NodeSpec& m_node;
-    std::string m_folder;
+    std::string m_configPath;
+    std::map<std::string_view, int> m_urlCounts; ///< By integration.
 };
 
 } // namespace
 
-std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node)
+SecretStandIns listSecretStandIns(const yaml::Node& config, const std::string& configPath)
 {
-    const auto path = flagValues(node, "config.file");
-    const auto file = path.empty() ? node.files.end() : node.files.find(path.back());
-    if (file == node.files.end())
-        return {};
-    const auto root = yaml::load(file->second, path.back(), yaml::Dialect::GoV2);
-    SecretFileVisitor visitor(node, folderOf(path.back()));
-    if (root)
-        visitor.visit(*root, nullptr);
-    return std::move(visitor.services);
+    SecretFileVisitor visitor(configPath);
+    visitor.visit(config, nullptr);
+    return std::move(visitor.result);
 }
 
-} // namespace halab::convert
+} // namespace halab::lab

@@ -1,0 +1,85 @@
+#include "gui/operate/editor/form_row.h"
+
+#include "common/plain_text.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+FormRow::FormRow(const lab::FormField& field, QWidget* parent)
+    : QWidget(parent)
+    , m_key(field.key)
+    , m_label(new WrapLabel(this))
+    , m_note(new WrapLabel(this))
+{
+    using enum lab::FormField::Input;
+    if (field.input == Choice) {
+        auto* box = new ComboBox(this);
+        box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        connect(box, &QComboBox::currentIndexChanged, this,
+            [this](int index) { Q_EMIT edited(m_choices.at(std::size_t(index)).value); });
+        m_input = box;
+    } else if (field.input == Lines) {
+        constexpr int heightEm = 7;
+        auto* lines = new QPlainTextEdit(this);
+        lines->setTabChangesFocus(true);
+        lines->setFixedHeight(heightEm * Theme::letter());
+        connect(lines, &QPlainTextEdit::textChanged, this,
+            [this, lines] { Q_EMIT edited(lines->toPlainText().toStdString()); });
+        m_input = lines;
+    } else {
+        auto* line = new QLineEdit(this);
+        connect(
+            line, &QLineEdit::textChanged, this, [this](const QString& text) { Q_EMIT edited(text.toStdString()); });
+        connect(line, &QLineEdit::returnPressed, this, &FormRow::submitted);
+        m_input = line;
+    }
+    m_input->setObjectName(QStringLiteral("field:") + QString::fromStdString(m_key));
+    m_note->setObjectName(QStringLiteral("note:") + QString::fromStdString(m_key));
+    setFocusProxy(m_input);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(3);
+    for (auto* widget : std::initializer_list<QWidget*>{m_label, m_input, m_note})
+        column->addWidget(widget);
+}
+
+void FormRow::showField(const lab::FormField& field, bool showsProblem, bool keepsText)
+{
+    const bool isWrong = showsProblem && !field.problem.empty();
+    const QString note = sanitizeText(isWrong ? field.problem : field.hint),
+                  value = QString::fromStdString(field.value);
+    m_label->setText(sanitizeLine(field.label));
+    m_note->setText(addBreakHints(note));
+    m_note->setVisible(!note.isEmpty());
+    setLook(m_note, "role", isWrong ? QStringLiteral("error") : QStringLiteral("muted"));
+    m_input->setAccessibleName(m_label->text());
+    m_input->setAccessibleDescription(note);
+    const QSignalBlocker blocker(m_input);
+    if (auto* box = qobject_cast<QComboBox*>(m_input)) {
+        if (std::exchange(m_choices, field.choices) != field.choices) {
+            box->clear();
+            for (const auto& choice : m_choices) {
+                const QString key = QString::fromStdString(choice.value);
+                box->addItem(sanitizeLine(choice.label), key);
+            }
+        }
+        box->setCurrentIndex(box->findData(value));
+    } else if (auto* lines = qobject_cast<QPlainTextEdit*>(m_input)) {
+        lines->setPlaceholderText(sanitizeLine(field.placeholder));
+        if (!keepsText && lines->toPlainText() != value)
+            lines->setPlainText(value);
+    } else if (auto* line = qobject_cast<QLineEdit*>(m_input)) {
+        line->setPlaceholderText(sanitizeLine(field.placeholder));
+        if (!keepsText && line->text() != value)
+            line->setText(value);
+    }
+}
+
+} // namespace halab::app

@@ -1,0 +1,271 @@
+#include "gui/operate/editor/settings_form.h"
+
+#include "cluster/design/cluster_design.h"
+#include "cluster/design/forms/part_effects.h"
+#include "common/plain_text.h"
+#include "gui/kit/platform/async.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/flow_layout.h"
+#include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/editor/changes_view.h"
+#include "gui/operate/editor/form_row.h"
+
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+using lab::DesignEdit, lab::PartKind;
+
+SettingsForm::SettingsForm(QWidget* parent)
+    : QWidget(parent)
+    , m_scroll(new QScrollArea(this))
+    , m_rowColumn(new QVBoxLayout)
+    , m_replicas(new ComboBox(this))
+    , m_effect(new WrapLabel(this))
+    , m_error(new WrapLabel(this))
+    , m_message(new QPlainTextEdit(this))
+    , m_lines(new ChangesView(this))
+{
+    constexpr int refreshDelayMs = 200, messageHeightEm = 12;
+    m_replicas->setObjectName(QStringLiteral("formReplicas"));
+    m_replicas->setAccessibleName(tr("Replicas to change"));
+    m_replicas->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_effect->setObjectName(QStringLiteral("formEffect"));
+    m_effect->setProperty("role", "title");
+    m_error->setObjectName(QStringLiteral("formError"));
+    m_error->setProperty("role", "error");
+    m_error->setContentsMargins(14, 6, 14, 0);
+    m_message->setObjectName(QStringLiteral("testMessage"));
+    m_message->setAccessibleName(tr("Message of the test alert"));
+    m_message->setReadOnly(true);
+    m_message->setTabChangesFocus(true);
+    m_message->setFixedHeight(messageHeightEm * Theme::letter());
+    m_lines->fitToLines();
+
+    auto* content = new QWidget;
+    auto* fields = new QVBoxLayout(content);
+    fields->setContentsMargins(14, 8, 14, 8);
+    fields->setSpacing(10);
+    m_rowColumn->setSpacing(10);
+    fields->addLayout(m_rowColumn);
+    for (auto* widget : std::initializer_list<QWidget*>{m_replicas, m_effect, m_message, m_lines})
+        fields->addWidget(widget);
+    fields->addStretch(1);
+    m_scroll->setWidget(content);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_scroll, 1);
+    column->addWidget(makeHairline(this));
+    column->addWidget(m_error);
+    column->addWidget(makeButtons());
+
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(refreshDelayMs);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &SettingsForm::refresh);
+    connect(m_replicas, &QComboBox::currentIndexChanged, this, &SettingsForm::refresh);
+}
+
+QWidget* SettingsForm::makeButtons()
+{
+    auto* box = new QWidget(this);
+    auto* row = FlowLayout::createWithMargins(box, 6, {14, 8, 14, 8});
+    const auto add = [&](const char* name, const QString& text, const std::function<void()>& perform) {
+        auto* button = new QPushButton(sanitizeLabel(text), box);
+        button->setObjectName(QString::fromLatin1(name));
+        connect(button, &QPushButton::clicked, this, perform);
+        row->addWidget(button);
+        return button;
+    };
+    m_apply = add("formApply", {}, [this] { submit(); });
+    m_apply->setProperty("kind", "primary");
+    m_discard = add("formDiscard", tr("Cancel"), [this] {
+        forgetDraft(m_part);
+        if (m_part.name.empty())
+            Q_EMIT cancelled();
+    });
+    m_test = add("formTest", tr("Send a test alert"), [this] { sendTestAlert(); });
+    m_remove = add("formRemove", tr("Remove"), [this] {
+        Q_EMIT editRequested(lab::serverKindOf(m_part.kind)
+                ? lab::makePartEdit(DesignEdit::removePart, m_part, {}, onlyNode())
+                : DesignEdit{.verb = DesignEdit::remove, .name = m_part.name});
+    });
+    return box;
+}
+
+void SettingsForm::setDesign(const lab::ClusterDesign& design)
+{
+    m_design = design;
+    if (isVisible())
+        refresh();
+}
+
+void SettingsForm::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    refresh();
+}
+
+void SettingsForm::setPart(const lab::DesignPart& part)
+{
+    if (std::exchange(m_part, part) == part)
+        return;
+    for (FormRow* row : std::exchange(m_rows, {})) {
+        row->hide();
+        row->deleteLater();
+    }
+    const QSignalBlocker blocker(m_replicas);
+    m_replicas->clear();
+    if (isVisible())
+        refresh();
+}
+
+void SettingsForm::forgetDraft(const lab::DesignPart& part)
+{
+    m_drafts.erase({part.kind, part.name});
+    if (part == m_part && isVisible())
+        refresh();
+}
+
+void SettingsForm::focusFirstField()
+{
+    if (!m_rows.isEmpty())
+        m_rows.front()->setFocus(Qt::OtherFocusReason);
+}
+
+std::string SettingsForm::onlyNode() const { return m_replicas->currentData().toString().toStdString(); }
+
+bool SettingsForm::refresh()
+{
+    m_refreshTimer.stop();
+    ++m_generation;
+    const auto form = lab::readForm(m_design, m_part, draft().typed, onlyNode());
+    showRows(form);
+    showReplicas(form);
+    const bool isNew = m_part.name.empty(), isValid = showPreview(form);
+    m_message->hide();
+    m_apply->setText(isNew ? tr("Add") : tr("Apply"));
+    m_discard->setVisible(isNew || !draft().typed.empty());
+    m_test->setVisible(m_part.kind == PartKind::Receiver);
+    m_remove->setVisible(!isNew);
+    return isValid;
+}
+
+void SettingsForm::showRows(const lab::DesignForm& form)
+{
+    QList<FormRow*> rows;
+    for (const lab::FormField& field : form.fields) {
+        const auto found = std::ranges::find(m_rows, field.key, &FormRow::key);
+        const bool isKept = found != m_rows.end(), isTyped = draft().typed.contains(field.key);
+        FormRow* row = isKept ? m_rows.takeAt(found - m_rows.begin()) : new FormRow(field, m_scroll->widget());
+        row->showField(field, isTyped || draft().showsAllProblems, isKept && isTyped);
+        if (m_rowColumn->indexOf(row) != rows.size())
+            m_rowColumn->insertWidget(int(rows.size()), row);
+        row->show();
+        rows << row;
+        if (isKept)
+            continue;
+        const bool isChoice = field.input == lab::FormField::Input::Choice;
+        connect(row, &FormRow::submitted, this, &SettingsForm::submit);
+        connect(row, &FormRow::edited, this, [this, row, isChoice](const std::string& value) {
+            draft().typed[row->key()] = value;
+            if (isChoice) // it may change the other fields
+                refresh();
+            else
+                m_refreshTimer.start();
+        });
+    }
+    for (FormRow* row : std::exchange(m_rows, rows)) {
+        m_rowColumn->removeWidget(row);
+        row->hide();
+        row->deleteLater();
+    }
+}
+
+void SettingsForm::showReplicas(const lab::DesignForm& form)
+{
+    const QSignalBlocker blocker(m_replicas);
+    const QVariant chosen = m_replicas->currentData();
+    m_replicas->clear();
+    m_replicas->addItem(tr("For all replicas"), QString());
+    for (const std::string& node : form.replicas) {
+        const QString key = QString::fromStdString(node);
+        if (m_part.kind != PartKind::Server || node == m_part.name)
+            m_replicas->addItem(tr("Only %1").arg(sanitizeLine(node)), key);
+    }
+    m_replicas->setCurrentIndex(std::max(0, m_replicas->findData(chosen)));
+    m_replicas->setVisible(form.replicas.size() > 1);
+}
+
+bool SettingsForm::showPreview(const lab::DesignForm& form)
+{
+    const bool isChanged = m_part.name.empty() || !draft().typed.empty();
+    m_preview = m_design;
+    Result<std::string> name = m_part.name;
+    if (isChanged && !form.firstProblem())
+        name = lab::applyDesignEdit(
+            m_preview, lab::makePartEdit(DesignEdit::configure, m_part, draft().typed, onlyNode()));
+    const bool isValid = name && !form.firstProblem() && !form.fields.empty();
+    m_previewName = name.value_or(std::string());
+    m_error->setText(name ? QString() : addBreakHints(sanitizeText(name.error().message)));
+    m_error->setVisible(!name);
+    m_effect->setText(isValid
+            ? addBreakHints(sanitizeText(lab::describePartEffect(m_preview, {m_part.kind, m_previewName})))
+            : QString());
+    m_effect->setVisible(!m_effect->text().isEmpty());
+    // The lines of an unchanged part are those that its removal would take away.
+    auto before = m_design;
+    const bool hasLines =
+        isValid && m_part.kind != PartKind::Machine && (isChanged || lab::removeDesignPart(before, m_part, onlyNode()));
+    if (hasLines)
+        m_lines->setContent({.heading = isChanged ? tr("This writes:") : tr("Its lines:"),
+            .before = before.nodes,
+            .after = m_preview.nodes});
+    m_lines->setVisible(hasLines);
+    return isValid;
+}
+
+void SettingsForm::submit()
+{
+    draft().showsAllProblems = true;
+    if (refresh()) {
+        if (m_part.name.empty() || !draft().typed.empty())
+            Q_EMIT editRequested(lab::makePartEdit(DesignEdit::configure, m_part, draft().typed, onlyNode()));
+        return;
+    }
+    const auto form = lab::readForm(m_design, m_part, draft().typed, onlyNode());
+    if (const auto* field = form.firstProblem()) {
+        FormRow* row = *std::ranges::find(m_rows, field->key, &FormRow::key);
+        row->setFocus(Qt::OtherFocusReason);
+        m_scroll->ensureWidgetVisible(row);
+    }
+}
+
+void SettingsForm::sendTestAlert()
+{
+    draft().showsAllProblems = true;
+    if (!refresh())
+        return;
+    m_message->setPlainText(tr("Sending it in a simulation…"));
+    m_message->show();
+    runAsync(
+        this, [design = m_preview, name = m_previewName] { return lab::simulateTestAlert(design, name); },
+        [this, generation = m_generation](const Result<std::string>& message) {
+            if (generation != m_generation)
+                return;
+            m_message->setPlainText(sanitizeText(message ? *message : message.error().message));
+            m_scroll->ensureWidgetVisible(m_message);
+        });
+}
+
+} // namespace halab::app

@@ -1,0 +1,99 @@
+#include "base/edit/line_diff.h"
+
+#include "base/text.h"
+
+namespace halab::edit {
+
+namespace {
+
+using DiffLines = std::vector<std::string>;
+
+/// Splits `text` into lines that keep their line breaks.
+DiffLines splitKeepingBreaks(const std::string& text)
+{
+    DiffLines out;
+    for (std::size_t begin = 0; begin < text.size();) {
+        const std::size_t end = std::min(text.find('\n', begin), text.size() - 1) + 1;
+        out.push_back(text.substr(begin, end - begin));
+        begin = end;
+    }
+    return out;
+}
+
+void appendDiffLines(std::string& out, char sign, const DiffLines& lines, int from, int to)
+{
+    for (int i = from; i < to; ++i) {
+        const std::string& line = lines[std::size_t(i)];
+        out += sign + line + (line.ends_with('\n') ? "" : "\n\\ No newline at end of file\n");
+    }
+}
+
+std::string formatDiffRange(int from, int to)
+{
+    return std::to_string(to > from ? from + 1 : from) + "," + std::to_string(to - from);
+}
+
+/// Quotes a path as git does if it has a character that would end it.
+std::string quoteDiffPath(const std::string& path)
+{
+    if (path.find_first_of("\"\\\n\t") == std::string::npos)
+        return path;
+    std::string out = "\"";
+    for (const char c : path)
+        out += c == '\n' ? "\\n" : c == '\t' ? "\\t" : c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
+    return out + '"';
+}
+
+} // namespace
+
+std::optional<std::string> mergeLineChanges(
+    const std::string& target, const std::string& before, const std::string& after)
+{
+    if (target == before)
+        return after;
+    const auto old = splitAt(before, '\n'), updated = splitAt(after, '\n');
+    auto lines = splitAt(target, '\n');
+    const auto differences = findHunks(lines, old), changes = findHunks(updated, old);
+    for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
+        int shift = 0;
+        for (const DiffHunk& difference : differences) {
+            if (difference.originalTo <= change->originalFrom)
+                shift = difference.to - difference.originalTo;
+            else if (difference.originalFrom < change->originalTo)
+                return std::nullopt;
+        }
+        const auto gap =
+            lines.erase(lines.begin() + change->originalFrom + shift, lines.begin() + change->originalTo + shift);
+        lines.insert(gap, updated.begin() + change->from, updated.begin() + change->to);
+    }
+    return joined(lines, "\n");
+}
+
+std::string formatUnifiedDiff(const std::string& path, const std::string& before, const std::string& after)
+{
+    constexpr int context = 3;
+    const auto old = splitKeepingBreaks(before), updated = splitKeepingBreaks(after);
+    const auto hunks = findHunks(updated, old);
+    if (hunks.empty())
+        return {};
+    std::string out = "--- " + quoteDiffPath("a/" + path) + "\n+++ " + quoteDiffPath("b/" + path) + "\n";
+    for (std::size_t first = 0, last = 0; first < hunks.size(); first = ++last) {
+        while (last + 1 < hunks.size() && hunks[last + 1].originalFrom - hunks[last].originalTo <= 2 * context)
+            ++last;
+        const int above = std::min(context, hunks[first].originalFrom),
+                  below = std::min(context, int(old.size()) - hunks[last].originalTo);
+        out += "@@ -" + formatDiffRange(hunks[first].originalFrom - above, hunks[last].originalTo + below) + " +" +
+            formatDiffRange(hunks[first].from - above, hunks[last].to + below) + " @@\n";
+        int line = hunks[first].originalFrom - above;
+        for (std::size_t i = first; i <= last; ++i) {
+            appendDiffLines(out, ' ', old, line, hunks[i].originalFrom);
+            appendDiffLines(out, '-', old, hunks[i].originalFrom, hunks[i].originalTo);
+            appendDiffLines(out, '+', updated, hunks[i].from, hunks[i].to);
+            line = hunks[i].originalTo;
+        }
+        appendDiffLines(out, ' ', old, line, line + below);
+    }
+    return out;
+}
+
+} // namespace halab::edit

@@ -1,0 +1,96 @@
+#include "cluster/design/forms/alerting_rules.h"
+
+#include "cluster/design/forms/yaml_settings.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/nodes/services.h"
+#include "prometheus/rules/heartbeat.h"
+#include "promql/engine.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+using edit::operator/;
+
+std::string DesignedRule::alert() const { return scalarAtKey(node, "alert"); }
+
+bool DesignedRule::isHeartbeat() const
+{
+    return prometheus::isHeartbeat(promql::parseOfAnyRelease(scalarAtKey(node, "expr")).get());
+}
+
+std::vector<DesignedRule> listAlertingRules(const NodeSpec& prometheus)
+{
+    std::vector<DesignedRule> out;
+    std::map<std::string, int> counts;
+    const auto main = mainConfigPathOf(prometheus);
+    for (const auto& [file, text] : prometheus.files) {
+        const auto root =
+            file == main ? yaml::Node() : yaml::load(text, file, yaml::Dialect::GoV3).value_or(yaml::Node());
+        const auto& groups = itemsAtKey(root, "groups");
+        for (std::size_t i = 0; i < groups.size(); ++i) {
+            const auto& rules = itemsAtKey(groups[i], "rules");
+            for (std::size_t k = 0; k < rules.size(); ++k) {
+                const std::string alert = scalarAtKey(rules[k], "alert");
+                if (const int count = ++counts[alert]; !alert.empty())
+                    out.push_back({.name = count == 1 ? alert : alert + " (" + std::to_string(count) + ")",
+                        .file = file,
+                        .path = edit::YamlPath{"groups"} / i / "rules" / k,
+                        .node = rules[k]});
+            }
+        }
+    }
+    return out;
+}
+
+std::vector<DesignedRule> listAlertingRules(const std::vector<NodeSpec>& nodes)
+{
+    std::vector<DesignedRule> out;
+    const NodeSpec* previous = nullptr;
+    for (const NodeSpec& node : nodes) {
+        if (node.kind != NodeKind::Prometheus || (previous && previous->files == node.files))
+            continue;
+        previous = &node;
+        for (DesignedRule& rule : listAlertingRules(node))
+            if (std::ranges::count(out, rule.name, &DesignedRule::name) == 0)
+                out.push_back(std::move(rule));
+    }
+    return out;
+}
+
+std::optional<DesignedRule> findAlertingRule(const NodeSpec& prometheus, const std::string& name)
+{
+    auto rules = listAlertingRules(prometheus);
+    const auto found = std::ranges::find(rules, name, &DesignedRule::name);
+    return found == rules.end() ? std::nullopt : std::optional(std::move(*found));
+}
+
+Status appendAlertingRule(NodeSpec& prometheus, const std::string& block)
+{
+    const auto appendTo = [&](const std::string& path) {
+        return editNodeFile(prometheus, path, [&](edit::YamlEditor& file) -> Status {
+            if (itemsAtKey(file.root(), "groups").empty())
+                HALAB_TRY(appendListItem(file, {"groups"}, "- name: alerts\n"));
+            const auto group = edit::YamlPath{"groups"} / (itemsAtKey(file.root(), "groups").size() - 1);
+            return appendListItem(file, group / "rules", block);
+        });
+    };
+    for (const auto& [path, text] : prometheus.files)
+        if (const auto root = yaml::load(text, path, yaml::Dialect::GoV3); root && root->find("groups"))
+            return appendTo(path);
+    const std::string name = "alerts.yml", path = resolveNodePath(mainConfigPathOf(prometheus), name);
+    HALAB_TRY(editNodeConfig(
+        prometheus, [&](edit::YamlEditor& file) { return appendListItem(file, {"rule_files"}, "- " + name + "\n"); }));
+    prometheus.files[path] = "groups:\n- name: alerts\n";
+    prometheus.sources[path] = "conf/" + name;
+    return appendTo(path);
+}
+
+Status removeAlertingRule(NodeSpec& prometheus, const DesignedRule& rule)
+{
+    return editNodeFile(prometheus, rule.file, [&](edit::YamlEditor& file) {
+        return removeYamlItem(file, {rule.path.begin(), rule.path.end() - 1}, std::stoul(rule.path.back()));
+    });
+}
+
+} // namespace halab::lab

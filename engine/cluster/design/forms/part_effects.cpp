@@ -1,0 +1,194 @@
+#include "cluster/design/forms/part_effects.h"
+
+#include "alertmanager/config/config.h"
+#include "alertmanager/dispatch/route.h"
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "base/json.h"
+#include "base/ranges.h"
+#include "base/text.h"
+#include "cluster/design/forms/alerting_rules.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/design/stand_ins.h"
+#include "cluster/nodes/headless_cluster.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/release.h"
+#include "cluster/nodes/route_text.h"
+#include "host/vocabulary.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace {
+
+using AlertLabelMap = std::map<std::string, std::string>;
+
+/// The routing tree of one Alertmanager.
+class DesignRouting {
+public:
+    explicit DesignRouting(const NodeSpec& server)
+    {
+        const auto path = mainConfigPathOf(server);
+        if (auto config = alertmanager::loadConfig(
+                path.empty() ? "" : server.files.at(path), path, alertmanagerReleaseOf(server))) {
+            m_root = alertmanager::Route::build(config->route);
+            for (const auto& receiver : config->receivers)
+                if (!receiver.integrations.empty())
+                    m_notifying.push_back(receiver.name);
+        }
+    }
+
+    /// Returns the receivers with an integration that get an alert with these labels.
+    std::vector<std::string> receiversOf(const AlertLabelMap& labels) const
+    {
+        std::vector<std::string> out;
+        if (m_root)
+            for (const auto* route : m_root->match(model::Labels::from({labels.begin(), labels.end()})))
+                if (const std::string& name = route->options().receiver;
+                    containsValue(m_notifying, name) && !containsValue(out, name))
+                    out.push_back(name);
+        return out;
+    }
+
+private:
+    std::unique_ptr<alertmanager::Route> m_root;
+    std::vector<std::string> m_notifying;
+};
+
+AlertLabelMap labelsOfRule(const DesignedRule& rule)
+{
+    AlertLabelMap out{{"alertname", rule.alert()}};
+    if (const auto* labels = rule.node.find("labels"))
+        for (const auto& [name, value] : labels->members)
+            out[name.scalar] = value.scalar;
+    return out;
+}
+
+/// Returns the first Alertmanager that has the part, or for a rule the first of all. Returns nullptr if there is none.
+const NodeSpec* findRoutingServer(const ClusterDesign& design, const DesignPart& part)
+{
+    const auto replicas =
+        part.kind == PartKind::Receiver ? readForm(design, part).replicas : std::vector<std::string>();
+    const auto found = std::ranges::find_if(design.nodes, [&](const NodeSpec& node) {
+        return node.kind == NodeKind::Alertmanager &&
+            (part.kind == PartKind::Rule || containsValue(replicas, node.name));
+    });
+    return found == design.nodes.end() ? nullptr : &*found;
+}
+
+/// Appends labels that satisfy the matchers of each route at or below `route`. A regular expression gets its first
+/// alternative, so the caller must check where they lead.
+void collectExampleLabels(const yaml::Node& route, AlertLabelMap labels, std::vector<AlertLabelMap>& out)
+{
+    for (const model::Matcher& matcher : matchersOfRoute(route))
+        if (matcher.isEqual())
+            labels[matcher.name()] = matcher.isRegex() ? splitAt(matcher.value(), '|').front() : matcher.value();
+    out.push_back(labels);
+    for (const yaml::Node& child : itemsAtKey(route, "routes"))
+        collectExampleLabels(child, labels, out);
+}
+
+std::optional<AlertLabelMap> chooseTestLabels(
+    const ClusterDesign& design, const NodeSpec& server, const std::string& receiver)
+{
+    std::vector<AlertLabelMap> candidates;
+    const auto config = loadMainConfig(server).value_or(yaml::Node());
+    if (const auto* route = config.find("route"))
+        collectExampleLabels(*route, {{"alertname", "TestAlert"}, {"job", "test"}}, candidates);
+    std::ranges::transform(listAlertingRules(design.nodes), std::back_inserter(candidates), labelsOfRule);
+    const DesignRouting routing(server);
+    for (const AlertLabelMap& labels : candidates)
+        if (containsValue(routing.receiversOf(labels), receiver))
+            return labels;
+    return std::nullopt;
+}
+
+std::string formatTestAlert(const AlertLabelMap& labels)
+{
+    json::Writer out;
+    out.beginArray().beginObject().key("labels").beginObject();
+    for (const auto& [name, value] : labels)
+        out.field(name, value);
+    out.endObject()
+        .key("annotations")
+        .beginObject()
+        .field("summary", "A test from HA Lab")
+        .endObject()
+        .endObject()
+        .endArray();
+    return out.take();
+}
+
+std::string abbreviatedList(std::vector<std::string> names)
+{
+    constexpr std::size_t shownMax = 8;
+    const std::size_t count = names.size();
+    if (count <= shownMax)
+        return joined(names);
+    names.resize(shownMax);
+    return formatText(I18n::tr("%1 and %2 more"), {joined(names), std::to_string(count - shownMax)});
+}
+
+} // namespace
+
+std::string describePartEffect(const ClusterDesign& design, const DesignPart& part)
+{
+    if (part.kind != PartKind::Rule && part.kind != PartKind::Receiver)
+        return {};
+    const NodeSpec* server = findRoutingServer(design, part);
+    const DesignRouting routing(server ? *server : NodeSpec());
+    std::vector<std::string> names;
+    for (const DesignedRule& rule : listAlertingRules(design.nodes)) {
+        if (part.kind == PartKind::Rule && rule.name == part.name)
+            names = routing.receiversOf(labelsOfRule(rule));
+        else if (part.kind == PartKind::Receiver && containsValue(routing.receiversOf(labelsOfRule(rule)), part.name))
+            names.push_back(rule.name);
+    }
+    if (names.empty())
+        return part.kind == PartKind::Rule ? I18n::tr("With the rule's own labels, its alerts reach no receiver.")
+                                           : I18n::tr("No rule reaches it with its own labels.");
+    return formatText(
+        part.kind == PartKind::Rule ? I18n::tr("Its alerts reach: %1") : I18n::tr("These rules reach it: %1"),
+        {abbreviatedList(std::move(names))});
+}
+
+Result<std::string> simulateTestAlert(const ClusterDesign& design, const std::string& receiver)
+{
+    constexpr auto waitMax = std::chrono::minutes{4}; // The alert ends after five minutes by default.
+    const NodeSpec* server = findRoutingServer(design, {.kind = PartKind::Receiver, .name = receiver});
+    const auto labels = server ? chooseTestLabels(design, *server, receiver) : std::nullopt;
+    if (!labels)
+        return fail(ErrorKind::NotFound, I18n::tr("HA Lab finds no labels that lead to this receiver."));
+    const auto allNodes = withStandIns(design.nodes, design.site);
+    auto nodes = allNodes;
+    std::erase_if(
+        nodes, [&](const NodeSpec& node) { return node.name != server->name && node.kind != NodeKind::Receiver; });
+    for (NodeSpec& node : nodes) {
+        node.start = true;
+        if (node.name == server->name)
+            node.arguments = withFlags(node.arguments, {{"cluster.listen-address", {""}}, {"cluster.peer", {}}});
+    }
+    HeadlessCluster cluster(nodes, design.site);
+    std::optional<Event> arrival;
+    cluster.subscribe(kind::notificationReceived, [&](const Event& event) {
+        if (!arrival && containsValue(findPartsOfNode(allNodes, event.node), DesignPart{PartKind::Receiver, receiver}))
+            arrival = event;
+    });
+    HALAB_TRY(cluster.start());
+    const Time start = cluster.now();
+    HALAB_TRY(cluster.fetch(server->name, "/api/v2/alerts", formatTestAlert(*labels)));
+    while (!arrival && cluster.now() - start < waitMax)
+        cluster.advanceTime(std::chrono::seconds{1});
+    if (!arrival)
+        return fail(ErrorKind::NotFound, I18n::tr("No message arrived within 4 minutes."));
+    const auto inbox = json::parse(cluster.fetch(arrival->node, "/api/notifications").value_or("[]"));
+    const std::string body = inbox ? std::string(inbox->at(0)["body"].text()) : std::string();
+    const std::string heading = formatText(I18n::tr("After %1, it gets this message:"),
+        {formatHumanDuration(std::chrono::round<std::chrono::seconds>(arrival->at - start))});
+    return redact::redactMessage(
+        heading + "\n" + arrival->fieldText("title") + "\n\n" + body, redact::findSecretsInFiles(server->files));
+}
+
+} // namespace halab::lab

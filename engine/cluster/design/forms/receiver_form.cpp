@@ -1,0 +1,391 @@
+// The form of a receiver: its service, the files with its secrets, and which alerts it gets.
+#include "alertmanager/config/matcher_parser.h"
+#include "base/i18n.h"
+#include "base/ranges.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "cluster/design/forms/alerting_rules.h"
+#include "cluster/design/forms/form_definition.h"
+#include "cluster/design/forms/receiver_routing.h"
+#include "cluster/design/forms/receiver_services.h"
+#include "cluster/design/forms/yaml_settings.h"
+#include "cluster/design/lab_text.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/design/receiver_route.h"
+#include "cluster/nodes/route_text.h"
+#include "redact/redactor.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace halab::lab {
+
+using edit::operator/;
+
+namespace {
+
+/// In the order of ReceiverRouting::Mode.
+constexpr std::array<std::string_view, 4> routingKeywords{"rest", "instead", "as-well", "other"};
+constexpr char heartbeatExpression[] = "vector(1)";
+
+const ReceiverService* findService(std::string_view keyword)
+{
+    const auto found = std::ranges::find(receiverServices(), keyword, &ReceiverService::keyword);
+    return found == receiverServices().end() ? nullptr : &*found;
+}
+
+/// Returns the key under which a secret would stand in the file itself: "api_url" for "api_url_file".
+std::string inlineKeyOf(const ServiceSetting& setting)
+{
+    const std::string_view key = setting.key;
+    return std::string(key.substr(0, key.rfind("_file")));
+}
+
+bool hasSecret(const std::string& url)
+{
+    return redact::Redactor({.scope = redact::RedactionScope::Recognized}).redactValue({}, "webhook_url", url) != url;
+}
+
+/// Returns the rule whose alert is the only one that `route` takes, if that rule is a heartbeat.
+std::optional<DesignedRule> findHeartbeatOfRoute(const ClusterDesign& design, const yaml::Node& route)
+{
+    const auto matchers = matchersOfRoute(route);
+    if (matchers.size() != 1 || matchers[0].name() != "alertname" || matchers[0].type() != model::Matcher::Type::Equal)
+        return std::nullopt;
+    for (DesignedRule& rule : listAlertingRules(design.nodes))
+        if (rule.alert() == matchers[0].value() && rule.isHeartbeat())
+            return std::move(rule);
+    return std::nullopt;
+}
+
+std::optional<DesignedRule> findHeartbeatOfReceiver(
+    const ClusterDesign& design, const edit::YamlEditor& file, const std::string& receiver)
+{
+    const auto* routes = file.at({"route", "routes"});
+    const auto index = findItemWith(routes, "receiver", receiver);
+    return index && readReceiverRouting(file, receiver).mode == ReceiverRouting::Mode::Instead
+        ? findHeartbeatOfRoute(design, routes->items[*index])
+        : std::nullopt;
+}
+
+/// Opens the server's alertmanager.yml, if it has a root route.
+std::optional<edit::YamlEditor> openRoutedConfig(const NodeSpec& server)
+{
+    const auto path = mainConfigPathOf(server);
+    auto file = edit::YamlEditor::openVerbatim(path.empty() ? std::string() : server.files.at(path), path);
+    return file && file->at({"route", "receiver"}) ? std::optional(std::move(*file)) : std::nullopt;
+}
+
+std::vector<std::string> listReceivers(const NodeSpec& server)
+{
+    const auto config = loadMainConfig(server).value_or(yaml::Node());
+    const auto* route = config.find("route");
+    std::vector<std::string> out;
+    if (route && !scalarAtKey(*route, "receiver").empty())
+        for (const yaml::Node& receiver : itemsAtKey(config, "receivers"))
+            if (hasIntegrations(receiver))
+                out.push_back(scalarAtKey(receiver, "name"));
+    return out;
+}
+
+FormValues readReceiver(const FormContext& context)
+{
+    const auto file = openRoutedConfig(context.server);
+    const auto index = file ? findItemWith(file->at({"receivers"}), "name", context.name) : std::nullopt;
+    if (!file || !index || context.name.empty())
+        return {{nameField, ""}, {"service", "slack"},
+            {"routing", !file || dropsUnroutedAlerts(*file) ? "rest" : "instead"},
+            {"matchers", R"(severity="critical")"}};
+    const auto routing = readReceiverRouting(*file, context.name);
+    FormValues out{{nameField, context.name}, {"service", "other"},
+        {"routing", std::string(routingKeywords.at(std::size_t(routing.mode)))}};
+    if (routing.mode == ReceiverRouting::Mode::Instead || routing.mode == ReceiverRouting::Mode::AsWell)
+        out["matchers"] = routing.matchers;
+    for (const ReceiverService& service : receiverServices()) {
+        const auto& integrations = itemsAtKey(file->at({"receivers"})->items[*index], service.section);
+        if (integrations.empty())
+            continue;
+        const bool isHeartbeat =
+            service.keyword == "webhook" && findHeartbeatOfReceiver(context.design, *file, context.name);
+        out["service"] = isHeartbeat ? heartbeatService : service.keyword;
+        for (const ServiceSetting& setting : service.settings) {
+            const std::string value = scalarAtKey(integrations.front(), setting.key);
+            out[setting.key] = setting.type == ServiceSetting::Type::PublicUrl && hasSecret(value) ? "" : value;
+        }
+        break;
+    }
+    return out;
+}
+
+/// Returns false for a secret that the other values make unnecessary.
+bool isSettingUsed(const ServiceSetting& setting, const FormValues& values)
+{
+    const std::string_view key = setting.key;
+    return key == "url_file" ? formValue(values, "url").empty()
+                             : key != "auth_password_file" || !formValue(values, "auth_username").empty();
+}
+
+std::string defaultSecretPath(const ServiceSetting& setting, const FormValues& values)
+{
+    const std::string name = formValue(values, nameField);
+    return "/etc/alertmanager/secrets/" + (name.empty() ? "NAME" : labIdFromTitle(name)) + "-" + setting.example;
+}
+
+std::string findSettingProblem(const ServiceSetting& setting, const std::string& value)
+{
+    using enum ServiceSetting::Type;
+    if (value.find('\n') != std::string::npos)
+        return I18n::tr("Write it on one line.");
+    if (setting.type == SecretFile && !value.empty() &&
+        (!value.starts_with('/') || value.ends_with('/') || value.find_first_of(" '\"\\$`:") != std::string::npos))
+        return I18n::tr("Never enter the secret itself. Name the file that will hold it, starting with a slash, or "
+                        "leave this empty.");
+    if (setting.type == PublicUrl && !value.empty()) {
+        if (const auto url = parseUrl(value); !url || !url->scheme.starts_with("http") || url->host.empty())
+            return I18n::tr("Enter a URL that starts with http:// or https://.");
+        return hasSecret(value)
+            ? I18n::tr("This URL has a secret. Leave this field empty, so that it is read from a file.")
+            : "";
+    }
+    if (setting.type == Required && value.empty())
+        return formatText(I18n::tr("Enter a value, such as %1."), {setting.example});
+    long long number = 0;
+    const bool isNumber =
+        std::from_chars(value.data(), value.data() + value.size(), number).ptr == value.data() + value.size();
+    return setting.type == Number && (!isNumber || number == 0)
+        ? formatText(I18n::tr("Enter a number, such as %1."), {setting.example})
+        : "";
+}
+
+void appendRoutingFields(std::vector<FormField>& out, const FormContext& context, const FormValues& values)
+{
+    const std::string routing = formValue(values, "routing"), matchers = formValue(values, "matchers");
+    FormField mode{.key = "routing",
+        .label = I18n::tr("Which alerts it gets"),
+        .input = FormField::Input::Choice,
+        .choices = {{"rest", I18n::tr("All that no other receiver takes")},
+            {"instead", I18n::tr("Some, instead of the other receivers")},
+            {"as-well", I18n::tr("Some or all, as well as the others")}}};
+    if (readReceiver(context).at("routing") == "other")
+        mode.choices.push_back({"other", I18n::tr("As the routes in the file say")});
+    out.push_back(std::move(mode));
+    if (routing != "instead" && routing != "as-well")
+        return;
+    const auto parsed = alertmanager::parseMatchers(matchers);
+    const bool isValid = matchers.empty() ? routing == "as-well" : parsed && !parsed->empty();
+    out.push_back({.key = "matchers",
+        .label = I18n::tr("Alerts with these labels"),
+        .placeholder = routing == "as-well" ? I18n::tr("all alerts") : R"(severity="critical")",
+        .problem = isValid ? "" : I18n::tr(R"(Write labels like this: severity="critical", team="db")")});
+}
+
+std::vector<FormField> listReceiverFields(const FormContext& context, const FormValues& values)
+{
+    const ReceiverService* service = findService(formValue(values, "service"));
+    const bool isHeartbeat = service && service->keyword == heartbeatService;
+    std::vector<std::string> names;
+    const auto config = loadMainConfig(context.server).value_or(yaml::Node());
+    std::ranges::transform(itemsAtKey(config, "receivers"), std::back_inserter(names),
+        [](const yaml::Node& receiver) { return scalarAtKey(receiver, "name"); });
+    std::vector<FormField> out{{.key = nameField,
+                                   .label = I18n::tr("Name"),
+                                   .placeholder = "on-call",
+                                   .problem = findNameProblem(formValue(values, nameField), context, names)},
+        {.key = "service",
+            .label = I18n::tr("Service"),
+            .input = FormField::Input::Choice,
+            .hint = isHeartbeat
+                ? I18n::tr(
+                      "It gets an alert that always fires, about every 5 minutes. Let it call you when that stops.")
+                : I18n::tr("In the lab, a stand-in answers. Nothing leaves this machine.")}};
+    for (const ReceiverService& entry : receiverServices())
+        out.back().choices.push_back({std::string(entry.keyword), I18n::tr(entry.label)});
+    const FormValues stored = readReceiver(context);
+    if (stored.at("service") == "other")
+        out.back().choices.push_back({"other", I18n::tr("Another service")});
+    for (const ServiceSetting& setting : service ? service->settings : std::span<const ServiceSetting>()) {
+        if (!isSettingUsed(setting, values))
+            continue;
+        const bool isSecret = setting.type == ServiceSetting::Type::SecretFile;
+        const bool isElsewhere = isSecret && stored.contains(setting.key) && stored.at(setting.key).empty() &&
+            formValue(stored, "url").empty() && stored.at("service") == formValue(values, "service") &&
+            isSettingUsed(setting, stored);
+        out.push_back({.key = setting.key,
+            .label = I18n::tr(setting.label),
+            .placeholder = isSecret && !isElsewhere ? defaultSecretPath(setting, values)
+                : isSecret                          ? ""
+                                                    : setting.example,
+            .hint = isElsewhere ? I18n::tr("It stands in alertmanager.yml now. Name a file to replace it.")
+                : isSecret      ? I18n::tr("You can leave this empty. The export tells you which file to create.")
+                                : "",
+            .problem = findSettingProblem(setting, formValue(values, setting.key))});
+    }
+    if (!isHeartbeat)
+        appendRoutingFields(out, context, values);
+    return out;
+}
+
+/// Returns the value to write for a setting, which is empty if the setting is not needed.
+std::string settingValue(const ServiceSetting& setting, const FormValues& values)
+{
+    std::string value = formValue(values, setting.key);
+    const bool needsDefault =
+        setting.type == ServiceSetting::Type::SecretFile && value.empty() && isSettingUsed(setting, values);
+    return needsDefault ? defaultSecretPath(setting, values) : value;
+}
+
+std::string formatIntegration(const ReceiverService& service, const FormValues& values, const std::string& indent)
+{
+    std::vector<std::string> lines;
+    for (const ServiceSetting& setting : service.settings)
+        if (const std::string value = settingValue(setting, values); !value.empty())
+            lines.push_back(setting.key +
+                (": " + (setting.type == ServiceSetting::Type::Number ? value : yaml::quoteScalar(value))));
+    if (service.sendsResolved)
+        lines.push_back(std::string("send_resolved: ") + service.sendsResolved);
+    return indent + "- " + joined(lines, "\n" + indent + "  ") + "\n";
+}
+
+Status updateIntegration(
+    edit::YamlEditor& file, const edit::YamlPath& integration, const ReceiverService& service, const FormChange& change)
+{
+    for (const ServiceSetting& setting : service.settings) {
+        const bool isUsed = isSettingUsed(setting, change.after);
+        if (!change.changes(setting.key) && isUsed == isSettingUsed(setting, change.before))
+            continue;
+        const std::string value = settingValue(setting, change.after);
+        // Of "url" and "url_file", or of a secret and its file, only one may stay.
+        const bool isUrl = setting.type == ServiceSetting::Type::PublicUrl;
+        const std::string rival = isUrl ? "url_file" : inlineKeyOf(setting);
+        if (!value.empty() && rival != setting.key && file.at(integration / rival) &&
+            !file.has(integration / setting.key))
+            HALAB_TRY(file.replaceMember(integration / rival, setting.key, value, {}));
+        else if (setting.type == ServiceSetting::Type::Number)
+            HALAB_TRY(setYamlSource(file, integration, setting.key, value));
+        else if (!isUrl || !value.empty())
+            HALAB_TRY(setYamlText(file, integration, setting.key, value));
+    }
+    return {};
+}
+
+Status writeIntegration(edit::YamlEditor& file, const FormChange& change)
+{
+    const ReceiverService *service = findService(change.after.at("service")),
+                          *former = findService(change.before.at("service"));
+    if (change.isNew())
+        return appendListItem(file, {"receivers"},
+            "- name: " + yaml::quoteScalar(change.after.at(nameField)) + "\n  " + service->section + ":\n" +
+                formatIntegration(*service, change.after, "  "));
+    const auto receiver =
+        edit::YamlPath{"receivers"} / findItemWith(file.at({"receivers"}), "name", change.name).value_or(0);
+    if (!service)
+        return {};
+    if (service == former && file.at(receiver / service->section / std::size_t{0}))
+        return updateIntegration(file, receiver / service->section / std::size_t{0}, *service, change);
+    // The form shows only the first integration, so the others stay.
+    const auto& members = file.at(receiver)->members;
+    const auto shown = std::ranges::find_if(members, [&](const yaml::Member& member) {
+        return !member.value.items.empty() && (!former || member.key.scalar == former->section);
+    });
+    if (shown != members.end()) {
+        const std::string section = shown->key.scalar;
+        HALAB_TRY(shown->value.items.size() == 1 ? removeYamlKey(file, receiver, section)
+                                                 : removeYamlItem(file, receiver / section, 0));
+    }
+    return appendListItem(file, receiver / service->section, formatIntegration(*service, change.after, {}));
+}
+
+/// Returns the name of the design's heartbeat alert. Adds one to each Prometheus if there is none.
+Result<std::string> ensureHeartbeatRule(ClusterDesign& design)
+{
+    std::vector<std::string> names;
+    for (const DesignedRule& rule : listAlertingRules(design.nodes)) {
+        if (rule.isHeartbeat())
+            return rule.alert();
+        names.push_back(rule.alert());
+    }
+    std::string name = "Watchdog";
+    while (containsValue(names, name))
+        name.insert(0, "Pair");
+    bool isAdded = false;
+    for (NodeSpec& node : design.nodes)
+        if (node.kind == NodeKind::Prometheus) {
+            HALAB_TRY(appendAlertingRule(node, "- alert: " + name + "\n  expr: " + heartbeatExpression + "\n"));
+            isAdded = true;
+        }
+    if (!isAdded)
+        return fail(ErrorKind::InvalidInput, I18n::tr("A heartbeat comes from Prometheus. Add one first."));
+    return name;
+}
+
+Result<ReceiverRouting> chooseRouting(ClusterDesign& design, const FormChange& change)
+{
+    if (change.after.at("service") != heartbeatService)
+        return ReceiverRouting{
+            .mode = ReceiverRouting::Mode(
+                std::ranges::find(routingKeywords, change.after.at("routing")) - routingKeywords.begin()),
+            .matchers = formValue(change.after, "matchers")};
+    const auto alert = ensureHeartbeatRule(design);
+    HALAB_TRY(alert);
+    // The interval must be longer than the last member's peer wait.
+    const bool isLarge = std::ranges::count(design.nodes, NodeKind::Alertmanager, &NodeSpec::kind) > 4;
+    return ReceiverRouting{.mode = ReceiverRouting::Mode::Instead,
+        .matchers = "alertname=\"" + *alert + '"',
+        .routeSettings = std::string("  group_interval: ") + (isLarge ? "5m" : "1m") + "\n  repeat_interval: 5m\n"};
+}
+
+Status writeReceiver(ClusterDesign& design, NodeSpec* server, const FormChange& change)
+{
+    if (!openRoutedConfig(*server))
+        return fail(ErrorKind::InvalidInput, I18n::tr("alertmanager.yml has no default receiver. Correct it first."));
+    const bool changesRouting = change.after.at("service") == heartbeatService
+        ? change.changes("service")
+        : change.changes("routing") || change.changes("matchers");
+    const auto routing = changesRouting ? chooseRouting(design, change) : ReceiverRouting();
+    HALAB_TRY(routing);
+    return editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
+        const std::string& name = change.after.at(nameField);
+        HALAB_TRY(writeIntegration(file, change));
+        if (!change.isNew() && change.changes(nameField))
+            renameReceiver(file, change.name, name);
+        if (!findItemWith(file.at({"receivers"}), "name", name))
+            return fail(ErrorKind::Unsupported, I18n::tr("HA Lab cannot rename this receiver. Rename it in the file."));
+        return writeReceiverRouting(file, name, *routing,
+            [&](const yaml::Node& route) { return findHeartbeatOfRoute(design, route).has_value(); });
+    });
+}
+
+Status removeReceiver(ClusterDesign& design, NodeSpec& server, const std::string& name)
+{
+    std::optional<DesignedRule> heartbeat;
+    HALAB_TRY(editNodeConfig(server, [&](edit::YamlEditor& file) {
+        heartbeat = findHeartbeatOfReceiver(design, file, name);
+        return removeReceiverWithRoutes(file, name);
+    }));
+    // Without its route, the alert would notify people.
+    const auto hasReceiver = [&](const NodeSpec& node) {
+        return node.kind == NodeKind::Alertmanager && containsValue(listReceivers(node), name);
+    };
+    if (!heartbeat || scalarAtKey(heartbeat->node, "expr") != heartbeatExpression ||
+        std::ranges::any_of(design.nodes, hasReceiver))
+        return {};
+    for (NodeSpec& node : design.nodes)
+        if (const auto rule =
+                node.kind == NodeKind::Prometheus ? findAlertingRule(node, heartbeat->name) : std::nullopt)
+            HALAB_TRY(removeAlertingRule(node, *rule));
+    return {};
+}
+
+} // namespace
+
+const FormDefinition receiverForm{.kind = PartKind::Receiver,
+    .keyword = "receiver",
+    .serverKind = NodeKind::Alertmanager,
+    .list = listReceivers,
+    .read = readReceiver,
+    .fields = listReceiverFields,
+    .write = writeReceiver,
+    .remove = removeReceiver};
+
+} // namespace halab::lab

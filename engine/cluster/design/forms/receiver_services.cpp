@@ -1,0 +1,53 @@
+#include "cluster/design/forms/receiver_services.h"
+
+#include "base/i18n.h"
+
+#include <array>
+
+namespace halab::lab {
+
+namespace {
+
+using SettingType = ServiceSetting::Type;
+
+constexpr std::array<ServiceSetting, 2> slackSettings{{
+    {"api_url_file", SettingType::SecretFile, I18n::trNoop("Webhook URL, read from this file"), "url"},
+    {"channel", SettingType::Text, I18n::trNoop("Channel"), "#alerts"},
+}};
+constexpr std::array<ServiceSetting, 1> pagerDutySettings{{
+    {"routing_key_file", SettingType::SecretFile, I18n::trNoop("Routing key, read from this file"), "key"},
+}};
+constexpr std::array<ServiceSetting, 5> mailSettings{{
+    {"to", SettingType::Required, I18n::trNoop("To"), "ops@example.org"},
+    {"from", SettingType::Required, I18n::trNoop("From"), "alerts@example.org"},
+    {"smarthost", SettingType::Required, I18n::trNoop("Mail server"), "mail.example.org:587"},
+    {"auth_username", SettingType::Text, I18n::trNoop("User name, if the server needs one"), ""},
+    {"auth_password_file", SettingType::SecretFile, I18n::trNoop("Password, read from this file"), "password"},
+}};
+constexpr std::array<ServiceSetting, 1> teamsSettings{{
+    {"webhook_url_file", SettingType::SecretFile, I18n::trNoop("Workflow URL, read from this file"), "url"},
+}};
+constexpr std::array<ServiceSetting, 2> telegramSettings{{
+    {"bot_token_file", SettingType::SecretFile, I18n::trNoop("Bot token, read from this file"), "token"},
+    {"chat_id", SettingType::Number, I18n::trNoop("Chat ID"), "-1001234567890"},
+}};
+constexpr std::array<ServiceSetting, 2> webhookSettings{{
+    {"url", SettingType::PublicUrl, I18n::trNoop("URL, if it has no secret"), "http://tickets.example.org/alerts"},
+    {"url_file", SettingType::SecretFile, I18n::trNoop("URL, read from this file"), "url"},
+}};
+
+constexpr std::array<ReceiverService, 7> serviceTable{{
+    {"slack", "Slack", "slack_configs", slackSettings, "true"},
+    {"pagerduty", "PagerDuty", "pagerduty_configs", pagerDutySettings, nullptr},
+    {"email", I18n::trNoop("E-mail"), "email_configs", mailSettings, "true"},
+    {"teams", "Microsoft Teams", "msteamsv2_configs", teamsSettings, nullptr},
+    {"telegram", "Telegram", "telegram_configs", telegramSettings, nullptr},
+    {"webhook", "Webhook", "webhook_configs", webhookSettings, nullptr},
+    {heartbeatService, I18n::trNoop("Heartbeat service"), "webhook_configs", webhookSettings, "false"},
+}};
+
+} // namespace
+
+std::span<const ReceiverService> receiverServices() { return serviceTable; }
+
+} // namespace halab::lab

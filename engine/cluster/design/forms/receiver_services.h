@@ -1,0 +1,37 @@
+#pragma once
+
+// The notification services that a receiver's form offers, and their settings.
+
+#include <span>
+#include <string_view>
+
+namespace halab::lab {
+
+struct ServiceSetting {
+    enum class Type {
+        Text,
+        Required,
+        Number,
+        PublicUrl, ///< Optional, and refused if it has a secret.
+        SecretFile, ///< The path of a file. `example` is the end of the default file's name.
+    };
+
+    const char* key; ///< In alertmanager.yml.
+    Type type;
+    const char* label; ///< Marked for translation.
+    const char* example;
+};
+
+struct ReceiverService {
+    std::string_view keyword;
+    const char* label; ///< Marked for translation.
+    const char* section; ///< Such as "slack_configs".
+    std::span<const ServiceSetting> settings;
+    const char* sendsResolved; ///< The value of send_resolved in a new receiver, or nullptr for the default.
+};
+
+inline constexpr std::string_view heartbeatService = "heartbeat";
+
+std::span<const ReceiverService> receiverServices();
+
+} // namespace halab::lab

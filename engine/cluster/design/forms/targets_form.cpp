@@ -1,0 +1,205 @@
+// The form of a scrape job: its name, static targets, scheme and path.
+#include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/design/forms/form_definition.h"
+#include "cluster/design/forms/yaml_settings.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/nodes/names.h"
+
+#include <algorithm>
+#include <set>
+
+namespace halab::lab {
+
+using edit::operator/;
+
+namespace {
+
+constexpr std::size_t jobAddressesMax = 2000;
+
+std::vector<std::string> listJobs(const NodeSpec& server)
+{
+    const auto config = loadMainConfig(server).value_or(yaml::Node());
+    std::vector<std::string> out;
+    std::ranges::transform(itemsAtKey(config, "scrape_configs"), std::back_inserter(out),
+        [](const yaml::Node& job) { return scalarAtKey(job, "job_name"); });
+    return out;
+}
+
+/// Splits a pasted list, which may also be YAML or JSON. Drops repeated addresses.
+std::vector<std::string> splitAddressList(std::string text)
+{
+    std::ranges::replace_if(
+        text, [](char c) { return std::string_view(",;\n\r\t'\"").find(c) != std::string::npos; }, ' ');
+    std::vector<std::string> out;
+    std::set<std::string> seen{"", "-", "[", "]"};
+    for (std::string word : splitAt(text, ' '))
+        if (seen.insert(word).second)
+            out.push_back(std::move(word));
+    return out;
+}
+
+FormValues readJob(const FormContext& context)
+{
+    if (context.name.empty())
+        return {{nameField, ""}, {"addresses", ""}, {"scheme", "http"}, {"path", ""}};
+    const auto config = loadMainConfig(context.server).value_or(yaml::Node());
+    const auto* jobs = config.find("scrape_configs");
+    const yaml::Node& job = jobs->items[findItemWith(jobs, "job_name", context.name).value_or(0)];
+    const std::string scheme = scalarAtKey(job, "scheme");
+    return {{nameField, context.name}, {"addresses", joined(listStaticTargetsOfJob(job), "\n")},
+        {"scheme", scheme.empty() ? "http" : scheme}, {"path", scalarAtKey(job, "metrics_path")}};
+}
+
+std::string findAddressesProblem(const FormContext& context, const std::vector<std::string>& addresses)
+{
+    if (addresses.empty())
+        return I18n::tr("Enter at least one address.");
+    if (addresses.size() > jobAddressesMax)
+        return formatText(I18n::tr("A job can have %1 addresses here."), {std::to_string(jobAddressesMax)});
+    const auto stored = splitAddressList(readJob(context).at("addresses"));
+    const std::set<std::string> known(stored.begin(), stored.end());
+    for (const std::string& address : addresses) {
+        if (known.contains(address))
+            continue;
+        if (address.find_first_of("/@") != std::string::npos) // It may have a password, so it is not quoted.
+            return I18n::tr("Write each address as host:port. The scheme and the path have fields of their own.");
+        const auto alias = parseHostAlias(address);
+        if (!alias || alias->inside != 0)
+            return formatText(I18n::tr("“%1” is no address. Write host:port."), {address});
+        if (alias->port == 0)
+            return formatText(I18n::tr("“%1” has no port. The node exporter uses 9100."), {address});
+    }
+    return {};
+}
+
+std::vector<FormField> listJobFields(const FormContext& context, const FormValues& values)
+{
+    const std::string path = formValue(values, "path");
+    const bool isValidPath =
+        path.empty() || (path.starts_with('/') && path.find_first_of(" ?#\n") == std::string::npos);
+    return {{.key = nameField,
+                .label = I18n::tr("Job"),
+                .placeholder = "node",
+                .problem = findNameProblem(formValue(values, nameField), context, listJobs(context.server))},
+        {.key = "addresses",
+            .label = I18n::tr("Addresses"),
+            .input = FormField::Input::Lines,
+            .placeholder = "web1.example.org:9100",
+            .hint = I18n::tr("Paste a list of host:port. In the lab, a stand-in answers for them."),
+            .problem = findAddressesProblem(context, splitAddressList(formValue(values, "addresses")))},
+        {.key = "scheme",
+            .label = I18n::tr("Scheme"),
+            .input = FormField::Input::Choice,
+            .choices = {{"http", "http"}, {"https", "https"}}},
+        {.key = "path",
+            .label = I18n::tr("Path"),
+            .placeholder = "/metrics",
+            .problem = isValidPath ? "" : I18n::tr("A path starts with a slash, as in /metrics.")}};
+}
+
+std::string formatTargetItems(const std::vector<std::string>& addresses, const std::string& indent)
+{
+    std::string out;
+    for (const std::string& address : addresses)
+        out += indent + "- " + yaml::quoteScalar(address) + "\n";
+    return out;
+}
+
+/// Removes `removed` from one list of targets, and appends `added`.
+Status updateTargetList(edit::YamlEditor& file, const edit::YamlPath& group, const std::set<std::string>& removed,
+    const std::vector<std::string>& added)
+{
+    constexpr std::size_t singleEditsMax = 10; // Each edit parses the whole file.
+    const auto list = group / "targets";
+    std::vector<std::string> wanted;
+    std::vector<std::size_t> indices;
+    const auto& items = itemsAtKey(*file.at(group), "targets");
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (removed.contains(items[i].scalar))
+            indices.insert(indices.begin(), i);
+        else
+            wanted.push_back(items[i].scalar);
+    }
+    const bool keepsList = !wanted.empty() && indices.size() + added.size() <= singleEditsMax;
+    if (indices.empty() && added.empty())
+        return {};
+    if (keepsList) {
+        for (const std::string& address : added)
+            HALAB_TRY(file.addItem(list, formatTargetItems({address}, {}), {}));
+        for (const std::size_t index : indices)
+            HALAB_TRY(file.removeItem(list / index, {}));
+        return {};
+    }
+    wanted.insert(wanted.end(), added.begin(), added.end());
+    if (wanted.empty() || file.at(group)->members.size() > 1)
+        return setYamlSource(file, group, "targets", formatFlowList(wanted));
+    // A group without other keys is written again, with one address on each line.
+    const edit::YamlPath groups(group.begin(), group.end() - 1);
+    const std::size_t index = std::stoul(group.back());
+    HALAB_TRY(file.insertItem(groups, index + 1, "- targets:\n" + formatTargetItems(wanted, "  "), {}));
+    return removeYamlItem(file, groups, index);
+}
+
+Status writeAddresses(edit::YamlEditor& file, const edit::YamlPath& job, const FormChange& change)
+{
+    const auto before = splitAddressList(formValue(change.before, "addresses")),
+               present = listStaticTargetsOfJob(*file.at(job));
+    auto added = splitAddressList(change.after.at("addresses"));
+    std::set<std::string> removed(before.begin(), before.end()), known = removed;
+    known.insert(present.begin(), present.end());
+    for (const std::string& address : added)
+        removed.erase(address);
+    std::erase_if(added, [&](const std::string& address) { return known.contains(address); });
+    const std::size_t groups = itemsAtKey(*file.at(job), "static_configs").size();
+    if (groups == 0)
+        return appendListItem(file, job / "static_configs", "- targets:\n" + formatTargetItems(added, "  "));
+    for (std::size_t i = 0; i < groups; ++i)
+        HALAB_TRY(updateTargetList(file, job / "static_configs" / i, removed, std::exchange(added, {})));
+    return {};
+}
+
+Status writeJob(ClusterDesign& /*design*/, NodeSpec* server, const FormChange& change)
+{
+    return editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
+        const edit::YamlPath jobs{"scrape_configs"};
+        const std::string &name = change.after.at(nameField), &scheme = change.after.at("scheme"),
+                          &path = change.after.at("path");
+        if (change.isNew())
+            return appendListItem(file, jobs,
+                "- job_name: " + yaml::quoteScalar(name) + "\n" +
+                    (scheme == "http" ? "" : "  scheme: " + scheme + "\n") +
+                    (path.empty() ? "" : "  metrics_path: " + yaml::quoteScalar(path) + "\n") +
+                    "  static_configs:\n  - targets:\n" +
+                    formatTargetItems(splitAddressList(change.after.at("addresses")), "    "));
+        const auto job = jobs / findItemWith(file.at(jobs), "job_name", change.name).value_or(0);
+        if (change.changes(nameField))
+            HALAB_TRY(setYamlText(file, job, "job_name", name));
+        if (change.changes("scheme"))
+            HALAB_TRY(setYamlText(file, job, "scheme", scheme == "http" ? "" : scheme));
+        if (change.changes("path"))
+            HALAB_TRY(setYamlText(file, job, "metrics_path", path));
+        return change.changes("addresses") ? writeAddresses(file, job, change) : Status();
+    });
+}
+
+Status removeJob(ClusterDesign& /*design*/, NodeSpec& server, const std::string& name)
+{
+    return editNodeConfig(server, [&](edit::YamlEditor& file) {
+        const edit::YamlPath jobs{"scrape_configs"};
+        return removeYamlItem(file, jobs, findItemWith(file.at(jobs), "job_name", name).value_or(0));
+    });
+}
+
+} // namespace
+
+const FormDefinition targetsForm{.kind = PartKind::Targets,
+    .keyword = "targets",
+    .serverKind = NodeKind::Prometheus,
+    .list = listJobs,
+    .read = readJob,
+    .fields = listJobFields,
+    .write = writeJob,
+    .remove = removeJob};
+
+} // namespace halab::lab

@@ -1,0 +1,36 @@
+#pragma once
+
+// Sets and removes single settings in a server's files, in whatever style they are written.
+
+#include "base/edit/yaml_editor.h"
+#include "exercise/exercise.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace halab::lab {
+
+using FileEdit = std::function<Status(edit::YamlEditor& file)>;
+
+Status editNodeFile(NodeSpec& node, const std::string& path, const FileEdit& change);
+/// Edits the file that --config.file names.
+Status editNodeConfig(NodeSpec& node, const FileEdit& change);
+
+/// Sets a text in a mapping, which is created if needed. An empty `value` removes the key.
+Status setYamlText(edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key, const std::string& value);
+/// Sets a key to `source`, which is YAML on one line, such as a number or a flow list.
+Status setYamlSource(
+    edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key, const std::string& source);
+Status removeYamlKey(edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key);
+/// Removes a list item, also a mapping from a flow list.
+Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& list, std::size_t index);
+
+/// Returns `node` as YAML on one line.
+std::string formatFlowYaml(const yaml::Node& node);
+std::string formatFlowList(const std::vector<std::string>& texts);
+
+/// Returns the index of the first item of `list` whose `key` has this value, or std::nullopt. `list` may be nullptr.
+std::optional<std::size_t> findItemWith(const yaml::Node* list, std::string_view key, const std::string& value);
+
+} // namespace halab::lab

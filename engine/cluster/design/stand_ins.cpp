@@ -1,0 +1,167 @@
+#include "cluster/design/stand_ins.h"
+
+#include "alertmanager/config/config.h"
+#include "base/ranges.h"
+#include "base/url.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/design/secret_stand_ins.h"
+#include "cluster/design/stand_in_nodes.h"
+#include "cluster/nodes/names.h"
+#include "cluster/nodes/release.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace {
+
+/// Collects the addresses at which no node answers, and creates their stand-ins.
+class StandInPlanner {
+public:
+    StandInPlanner(const std::vector<NodeSpec>& nodes, const Site& site)
+        : m_names(nodes)
+        , m_site(site)
+    {
+        m_taken.insert(site.zones.begin(), site.zones.end());
+        for (const MachineSpec& machine : site.machines)
+            m_taken.insert(machine.name);
+        for (const NodeSpec& node : nodes) {
+            m_taken.insert(node.name);
+            if (node.plays.empty())
+                m_labNodes.insert(node.name);
+            m_hasLabReceiver = m_hasLabReceiver || (node.kind == NodeKind::Receiver && node.plays.empty());
+            if (node.kind == NodeKind::Prometheus || node.kind == NodeKind::Alertmanager)
+                for (const HostAlias& alias : aliasesOf(node))
+                    m_serverHosts.insert(alias.name);
+        }
+    }
+
+    void addJob(const NodeSpec& server, const yaml::Node& job)
+    {
+        auto addresses = listJobAddresses(job);
+        bool scrapesLabNodes = false;
+        std::erase_if(addresses, [&](const std::string& address) {
+            const auto found = m_names.resolve(server, address);
+            scrapesLabNodes = scrapesLabNodes || (!found.empty() && m_labNodes.contains(found.front()));
+            return !found.empty() || containsValue(server.unreachable, address);
+        });
+        for (const std::string& address : addresses) {
+            const auto alias = parseHostAlias(address);
+            if (!alias || alias->inside != 0 || !isRealHost(alias->name, scrapesLabNodes) ||
+                m_serverHosts.contains(alias->name) || !m_seenAddresses.insert(address).second)
+                continue;
+            m_jobs[{scalarAtKey(job, "job_name"), machineAt(alias->name)}].push_back(
+                {.host = alias->name, .port = alias->port});
+        }
+    }
+
+    void addService(const NodeSpec& server, const NotificationEndpoint& service)
+    {
+        const Endpoint& endpoint = service.endpoint;
+        if ((service.isFromFile || isRealHost(endpoint.host, m_hasLabReceiver)) && parseHostAlias(endpoint.host) &&
+            m_names.resolve(server, endpoint).empty() && m_seenAddresses.insert(endpoint.toString()).second)
+            m_services.push_back(service);
+    }
+
+    void appendStandIns(std::vector<NodeSpec>& nodes)
+    {
+        for (std::size_t i = 0; i < m_services.size(); ++i) {
+            const NotificationEndpoint& service = m_services[i];
+            if (i < standInsMax) {
+                appendNode(nodes, NodeKind::Receiver,
+                    service.receivers.empty() ? service.integration : service.receivers.front());
+                const bool isMadeUp = service.isFromFile && service.endpoint.host.ends_with(".invalid");
+                nodes.back().plays = isMadeUp ? service.integration : service.endpoint.host;
+                nodes.back().machine = machineAt(service.endpoint.host);
+            }
+            addServiceAlias(nodes.back(), service);
+        }
+        std::size_t count = 0;
+        for (const auto& [key, endpoints] : m_jobs) {
+            if (count++ < standInsMax) {
+                appendNode(nodes, NodeKind::Target, key.first);
+                nodes.back().plays = describeJobTargets(key.first, endpoints);
+                nodes.back().machine = key.second;
+            }
+            addTargetAliases(nodes.back(), endpoints);
+        }
+    }
+
+private:
+    /// The limit for receivers, and for targets. The last stand-in also answers for all that remain.
+    static constexpr std::size_t standInsMax = 20;
+
+    static bool isRealHost(const std::string& host, bool isAmongLabNodes)
+    {
+        const bool isQualified = host.find_first_of(".:") != std::string::npos;
+        return !host.ends_with(".invalid") && (isQualified || !isAmongLabNodes);
+    }
+
+    /// Returns the machine with this host name or address, or an empty string.
+    std::string machineAt(const std::string& host) const
+    {
+        for (const MachineSpec& machine : m_site.machines)
+            if (machine.name == host || machine.address == host)
+                return machine.name;
+        return {};
+    }
+
+    void appendNode(std::vector<NodeSpec>& nodes, NodeKind kind, const std::string& name)
+    {
+        nodes.push_back(makeStandInNode(kind, name, m_taken));
+        nodes.back().isDerived = true;
+    }
+
+    NodeNameResolver m_names;
+    const Site& m_site;
+    std::set<std::string> m_taken, m_labNodes, m_serverHosts, m_seenAddresses;
+    bool m_hasLabReceiver = false;
+    std::map<std::pair<std::string, std::string>, std::vector<Endpoint>> m_jobs; ///< By job and machine.
+    std::vector<NotificationEndpoint> m_services;
+};
+
+bool isConfiguredServer(const NodeSpec& node)
+{
+    return (node.kind == NodeKind::Prometheus || node.kind == NodeKind::Alertmanager) &&
+        !mainConfigPathOf(node).empty();
+}
+
+} // namespace
+
+std::vector<NodeSpec> withStandIns(std::vector<NodeSpec> nodes, const Site& site)
+{
+    StandInPlanner planner(nodes, site);
+    for (NodeSpec& node : nodes) {
+        const auto config = isConfiguredServer(node) ? loadMainConfig(node) : yaml::Node();
+        if (!config || config->isNull())
+            continue;
+        const auto path = mainConfigPathOf(node);
+        auto secrets = listSecretStandIns(*config, path);
+        node.files.merge(secrets.files);
+        for (const yaml::Node& job : itemsAtKey(*config, "scrape_configs"))
+            planner.addJob(node, job);
+        if (node.kind != NodeKind::Alertmanager)
+            continue;
+        for (const NotificationEndpoint& service : notificationEndpointsOf(node, path))
+            planner.addService(node, service);
+        for (const NotificationEndpoint& service : secrets.services)
+            if (service.integration == "login")
+                planner.addService(node, service);
+    }
+    planner.appendStandIns(nodes);
+    return nodes;
+}
+
+bool areConfigurationsReadable(const std::vector<NodeSpec>& nodes)
+{
+    return std::ranges::all_of(nodes, [](const NodeSpec& node) {
+        if (!isConfiguredServer(node))
+            return true;
+        const auto path = mainConfigPathOf(node);
+        return node.kind == NodeKind::Prometheus
+            ? loadMainConfig(node).has_value()
+            : alertmanager::loadConfig(node.files.at(path), path, alertmanagerReleaseOf(node)).has_value();
+    });
+}
+
+} // namespace halab::lab

@@ -1,0 +1,201 @@
+// Tests the settings beside the picture in the real window: forms, files of replicas, several cards, and the way back.
+
+#include "app/lab_window.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/kit/widgets/finding_card.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/editor/changes_view.h"
+#include "gui/operate/editor/settings_form.h"
+#include "gui/operate/editor/topology_editor.h"
+#include "gui/shell/clusters/cluster_editing.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/side_panel.h"
+#include "support/company_design.h"
+#include "support/registry.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QTemporaryDir>
+
+using namespace halab;
+using namespace halab::app;
+
+class SidePanelTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<test::LabWindow> m_lab;
+    std::unique_ptr<test::Student> m_student;
+
+    ClusterTools& tools() { return *m_lab->page().cluster(); }
+    const lab::DesignState& state() { return tools().editing().state(); }
+    TopologyView& view() { return *m_lab->page().topology(); }
+
+    void open(const ClusterStart& start)
+    {
+        m_lab->window().labOpener().openCluster(start);
+        QVERIFY(m_student->waitFor([&] { return view().snapshot() && !state().design.title.empty(); }));
+    }
+    bool showsCard(const char* name)
+    {
+        return m_student->waitFor([&] { return view().plan().cardOf(name) != nullptr; });
+    }
+    bool reachesStep(std::size_t count)
+    {
+        return m_student->waitFor([&] { return state().undoCount == count; });
+    }
+    void fill(const lab::FormValues& values)
+    {
+        for (const bool choosesService : {true, false})
+            for (const auto& [key, value] : values) {
+                if ((key == "service") != choosesService)
+                    continue;
+                QWidget* input = m_student->find(QString::fromStdString("field:" + key));
+                QVERIFY2(input, key.c_str());
+                if (auto* box = qobject_cast<QComboBox*>(input))
+                    box->setCurrentIndex(box->findData(QString::fromStdString(value)));
+                else if (auto* line = qobject_cast<QLineEdit*>(input))
+                    line->setText(QString::fromStdString(value));
+                else
+                    qobject_cast<QPlainTextEdit*>(input)->setPlainText(QString::fromStdString(value));
+            }
+    }
+    static QByteArray readFile(const QString& path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    static void writeFile(const QString& path, const QByteArray& text)
+    {
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size());
+    }
+
+private Q_SLOTS:
+    void initTestCase() { test::LabWindow::useOwnSettings(); }
+    void init()
+    {
+        m_lab = std::make_unique<test::LabWindow>(QSize(1366, 768));
+        m_student = std::make_unique<test::Student>(m_lab->window());
+    }
+    void cleanup()
+    {
+        m_student.reset();
+        m_lab.reset();
+    }
+
+    void designsCompanyPairWithoutYaml()
+    {
+        open(emptyCluster());
+        std::size_t steps = 0;
+        for (const lab::DesignEdit& edit : test::companyDesignEdits()) {
+            if (edit.verb == lab::DesignEdit::link) {
+                tools().editing().request(edit);
+            } else {
+                m_student->click(m_student->find(QString::fromStdString("add:" + edit.part + edit.name)));
+                fill(edit.values);
+                if (!edit.part.empty())
+                    m_student->click(m_student->find("formApply"));
+            }
+            QVERIFY2(reachesStep(++steps), (edit.part + edit.name).c_str());
+        }
+        QVERIFY(showsCard("heartbeat"));
+        m_student->clickNode("on-call");
+        QCOMPARE(m_student->find<WrapLabel>("formEffect")->text(), "These rules reach it: ShopDown");
+        QVERIFY(tools().sidePanel()->form().lines().text().contains(
+            "routing_key_file: /etc/alertmanager/secrets/on-call-key"));
+        QCOMPARE(view().plan().cardOf("on-call")->routeText, "severity=critical");
+        QCOMPARE(view().plan().cardOf("team")->routeText, "everything else");
+        m_lab->pictures("design");
+
+        fill({{"routing_key_file", "R0123456789"}});
+        m_student->click(m_student->find("formApply"));
+        QVERIFY(m_student->find<WrapLabel>("note:routing_key_file")->text().startsWith("Never enter the secret"));
+        m_lab->picture("design-wrong-value");
+        m_student->click(m_student->find("formDiscard"));
+        m_student->click(m_student->find("formTest"));
+        QVERIFY(m_student->waitFor(
+            [&] { return m_student->find<QPlainTextEdit>("testMessage")->toPlainText().contains("TestAlert"); }));
+        QCOMPARE(state().undoCount, steps);
+        m_lab->picture("design-test-alert");
+    }
+
+    void typedFileGoesToAllReplicasAndPictureStaysWhole()
+    {
+        open(clusterFromCounts({.machines = 2}));
+        QVERIFY(showsCard("prometheus-2"));
+        m_student->clickNode("prometheus-2");
+        m_lab->picture("design-server");
+        m_student->click(tools().sidePanel()->tabs().button("files"));
+        auto* editor = m_lab->page().inspector()->configurationPage()->findChild<FileEditor*>();
+        QVERIFY(m_student->waitFor(
+            [&] { return editor->isVisible() && editor->toPlainText().contains("scrape_configs"); }));
+        m_lab->picture("design-file");
+        for (const auto& node : view().plan().nodes)
+            QVERIFY2(QRectF(view().rect()).contains(view().cardRect(node.name.c_str())), node.name.c_str());
+        editor->appendPlainText("- {job_name: db, static_configs: [{targets: ['db.example.org:9187']}]}");
+        m_student->click(m_student->find("configurationReload"));
+        QVERIFY(showsCard("db"));
+        QVERIFY(m_student->waitFor([&] {
+            return lab::readForm(state().design, {lab::PartKind::Targets, "db"}).replicas.size() == 2;
+        }));
+        QCOMPARE(state().undoCount, 1U);
+    }
+
+    void removesSeveralCardsInOneStep()
+    {
+        open(clusterFromCounts({}));
+        QVERIFY(showsCard("app"));
+        const auto count = state().nodes.size();
+        for (const char* node : {"prometheus-2", "alertmanager-2"})
+            QTest::mouseClick(&view(), Qt::LeftButton, Qt::ControlModifier, view().cardRect(node).center().toPoint());
+        m_student->key(Qt::Key_Delete);
+        QVERIFY(reachesStep(1));
+        QCOMPARE(state().nodes.size(), count - 2);
+        m_student->click(m_student->find("undo"));
+        QVERIFY(reachesStep(0));
+        QCOMPARE(state().nodes.size(), count);
+    }
+
+    void appliesPatchOnlyToUnchangedFiles()
+    {
+        const QTemporaryDir folder;
+        QVERIFY(QDir(folder.path()).mkdir("conf"));
+        for (const char* name : {"compose.yaml", "conf/prometheus.yml", "conf/alertmanager.yml", "conf/rules.yml"})
+            writeFile(folder.filePath(name),
+                readFile(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/docs/examples/monitoring/" + name));
+        const QString path = folder.filePath("conf/prometheus.yml");
+        const QByteArray original = readFile(path);
+        open(clusterFromFiles({folder.path()}).value());
+        const auto hasError = [&] {
+            return std::ranges::any_of(tools().panel()->findings(),
+                [](const FindingCard* card) { return card->finding().severity == lint::Severity::Error; });
+        };
+        QVERIFY(hasError());
+        tools().editing().request(lab::makeLinkEdit(
+            lab::DesignEdit::link, {.from = "prometheus-1", .to = "alertmanager-2", .layer = lab::LinkLayer::Alert}));
+        QVERIFY(m_student->waitFor([&] { return !hasError(); }));
+        m_student->click(m_student->find("applyToFiles"));
+        QVERIFY(m_student->waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
+        QWidget* dialog = QApplication::activeModalWidget();
+        test::saveScreenshot(*dialog, "design-patch");
+        QCOMPARE(readFile(path), original);
+
+        writeFile(path, original + "# by a colleague\n");
+        dialog->findChild<QAbstractButton*>("applyPatch")->click();
+        QVERIFY(dialog->findChild<WrapLabel*>("patchError")->isVisible());
+        QCOMPARE(readFile(path), original + "# by a colleague\n");
+        writeFile(path, original);
+        dialog->findChild<QAbstractButton*>("applyPatch")->click();
+        QCOMPARE(readFile(path),
+            QByteArray(original).replace(
+                "['alertmanager-1:9093']", "['alertmanager-1:9093', \"alertmanager-2:9093\"]"));
+    }
+};
+
+HALAB_TEST(SidePanelTest, "side_panel")
+#include "side_panel_test.moc"

@@ -1,0 +1,372 @@
+// Tests the forms of a design: the lines that they write, wrong values, stand-ins, the undo history and the export.
+
+#include "base/text.h"
+#include "cluster/design/cluster_design.h"
+#include "cluster/design/forms/part_effects.h"
+#include "cluster/design/link_settings.h"
+#include "cluster/design/stand_ins.h"
+#include "convert/design_deployment.h"
+#include "deploy/sources/source.h"
+#include "export/target.h"
+#include "lab/design_state.h"
+#include "support/company_design.h"
+#include "support/opened_cluster.h"
+#include "support/random_design_edits.h"
+#include "support/registry.h"
+
+#include <QTest>
+
+using namespace halab;
+using namespace halab::lab;
+using namespace std::chrono_literals;
+
+class DesignFormsTest : public QObject {
+    Q_OBJECT
+
+    static ClusterDesign makeCompanyDesign()
+    {
+        ClusterDesign design;
+        design.title = "shop";
+        for (const DesignEdit& edit : test::companyDesignEdits())
+            if (const auto result = applyDesignEdit(design, edit); !result)
+                qFatal("%s", result.error().toString().c_str());
+        return design;
+    }
+    static std::string& configOf(ClusterDesign& design, const std::string& name)
+    {
+        NodeSpec& node = *std::ranges::find(design.nodes, name, &NodeSpec::name);
+        return node.files.at(mainConfigPathOf(node));
+    }
+    /// Parses "KIND NAME;key=value;key=value". The name "+" adds a part.
+    static DesignEdit parseFormEdit(const QString& text)
+    {
+        const QStringList parts = text.split(u';'), head = parts.front().split(u' ');
+        DesignEdit out{.verb = DesignEdit::configure,
+            .name = head[1] == u"+" ? "" : head[1].toStdString(),
+            .part = head[0].toStdString()};
+        for (const QString& entry : parts.mid(1))
+            out.values[entry.section(u'=', 0, 0).toStdString()] = entry.section(u'=', 1).toStdString();
+        return out;
+    }
+    static void drawCompanyDesign(Session& session)
+    {
+        for (const DesignEdit& edit : test::companyDesignEdits())
+            QVERIFY(session.redesign(edit, Actor::Student));
+    }
+    static std::string describeStates(Session& session)
+    {
+        std::string out;
+        const Snapshot snapshot = session.snapshot();
+        for (const NodeView& node : snapshot.nodes)
+            if (node.state == NodeState::Paused || node.state == NodeState::Stopped || node.state == NodeState::Killed)
+                out += node.name + (node.state == NodeState::Paused ? " is paused\n" : " is down\n");
+        for (const auto& [ends, faults] : session.world().links().all())
+            if (faults.cut)
+                out += ends.first + " cannot reach " + ends.second + "\n";
+        return out;
+    }
+    static std::map<std::string, std::string> exportTexts(const deploy::Deployment& deployment, const char* target)
+    {
+        std::map<std::string, std::string> out;
+        const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget(target), {});
+        for (const auto& file : exported ? exported->files : std::vector<exports::ExportedFile>())
+            out[file.path] = edit::textOf(file.lines);
+        return out;
+    }
+
+private Q_SLOTS:
+    void alertsReachTheirReceivers_data()
+    {
+        QTest::addColumn<QString>("edit");
+        QTest::addColumn<QString>("receivers"); // of ShopDown, InstanceDown and Watchdog
+
+        QTest::newRow("as drawn") << "rule ShopDown"
+                                  << "on-call|team|heartbeat";
+        QTest::newRow("as well") << "receiver on-call;routing=as-well"
+                                 << "on-call, team|team|heartbeat";
+        QTest::newRow("a copy of all") << "receiver +;name=log;service=webhook;routing=as-well;matchers="
+                                       << "log, on-call|log, team|heartbeat";
+        QTest::newRow("other labels") << "receiver on-call;matchers=severity=page"
+                                      << "team|on-call|heartbeat";
+        QTest::newRow("another default") << "receiver on-call;routing=rest"
+                                         << "on-call|on-call|heartbeat";
+        QTest::newRow("no default") << "receiver team;routing=instead;matchers=a=b"
+                                    << "on-call||heartbeat";
+        QTest::newRow("renamed") << "receiver team;name=chat"
+                                 << "on-call|chat|heartbeat";
+        QTest::newRow("another severity") << "rule InstanceDown;severity=critical"
+                                          << "on-call|on-call|heartbeat";
+    }
+    void alertsReachTheirReceivers()
+    {
+        QFETCH(const QString, edit);
+        QFETCH(const QString, receivers);
+        auto design = makeCompanyDesign();
+        const auto result = applyDesignEdit(design, parseFormEdit(edit));
+        QVERIFY2(result, result ? "" : result.error().message.c_str());
+        QStringList found;
+        for (const char* rule : {"ShopDown", "InstanceDown", "Watchdog"})
+            found << QString::fromStdString(describePartEffect(design, {PartKind::Rule, rule})).section(": ", 1);
+        QVERIFY2(found.join(u'|') == receivers,
+            qPrintable(found.join(u'|') + u'\n' + configOf(design, "alertmanager-2").c_str()));
+    }
+
+    void wrongValueGetsItsReasonAtTheField_data()
+    {
+        QTest::addColumn<QString>("edit");
+        QTest::addColumn<QString>("field");
+
+        QTest::newRow("machine name") << "machine +;name=mon 3"
+                                      << "name";
+        QTest::newRow("taken address") << "machine mon1.example.org;address=10.0.0.12"
+                                       << "address";
+        QTest::newRow("no port") << "targets node;addresses=web1.example.org"
+                                 << "addresses";
+        QTest::newRow("URL as target") << "targets node;addresses=http://u:SECRET@web:80/"
+                                       << "addresses";
+        QTest::newRow("taken job") << "targets node;name=shop"
+                                   << "name";
+        QTest::newRow("pasted key") << "receiver on-call;routing_key_file=SECRET0123"
+                                    << "routing_key_file";
+        QTest::newRow("pasted URL") << "receiver team;api_url_file=https://hooks.slack.com/services/SECRET"
+                                    << "api_url_file";
+        QTest::newRow("password in URL") << "receiver +;name=w;service=webhook;url=https://u:SECRET@example.org/"
+                                         << "url";
+        QTest::newRow("chat") << "receiver +;name=t;service=telegram;chat_id=me"
+                              << "chat_id";
+        QTest::newRow("matchers") << "receiver on-call;matchers=critical"
+                                  << "matchers";
+        QTest::newRow("service") << "receiver on-call;service=fax"
+                                 << "service";
+        QTest::newRow("expression") << "rule ShopDown;expression=up =="
+                                    << "expression";
+        QTest::newRow("for") << "rule ShopDown;for=5"
+                             << "for";
+        QTest::newRow("retention in days") << "server alertmanager-1;retention=5d"
+                                           << "retention";
+    }
+    void wrongValueGetsItsReasonAtTheField()
+    {
+        QFETCH(const QString, edit);
+        QFETCH(const QString, field);
+        auto design = makeCompanyDesign();
+        const auto change = parseFormEdit(edit);
+        const auto form = readForm(design, *partOfEdit(change), change.values);
+        QVERIFY(form.firstProblem());
+        QCOMPARE(form.firstProblem()->key, field.toStdString());
+        const auto result = applyDesignEdit(design, change);
+        QVERIFY(!result && result.error().message.find("SECRET") == std::string::npos);
+    }
+
+    void keepsCommentsAndUnknownKeys()
+    {
+        auto design = makeCompanyDesign();
+        std::string& jobs = configOf(design, "prometheus-2");
+        replaceAll(jobs, "- job_name: node\n", "- job_name: node # ours\n  sample_limit: 7\n");
+        std::string& routes = configOf(design, "alertmanager-1");
+        replaceAll(routes, "- receiver: on-call\n", "- receiver: on-call\n    group_wait: 7s\n");
+        QVERIFY(applyDesignEdit(design, parseFormEdit("targets node;path=/m")));
+        QVERIFY(applyDesignEdit(design, parseFormEdit("receiver on-call;routing=as-well")));
+        QVERIFY(configOf(design, "prometheus-2").find("node # ours\n  sample_limit: 7\n") != std::string::npos);
+        for (const char* server : {"prometheus-1", "prometheus-2"})
+            QVERIFY(configOf(design, server).find("metrics_path: /m\n") != std::string::npos);
+        QVERIFY2(configOf(design, "alertmanager-1").find("group_wait: 7s\n    continue: true") != std::string::npos,
+            configOf(design, "alertmanager-1").c_str());
+
+        auto only = parseFormEdit("server prometheus-1;scrape_interval=15s");
+        only.onlyNode = "prometheus-1";
+        QVERIFY(applyDesignEdit(design, only));
+        QCOMPARE(readForm(design, {PartKind::Server, "prometheus-1"}).values().at("scrape_interval"), "15s");
+        QCOMPARE(readForm(design, {PartKind::Server, "prometheus-2"}).values().at("scrape_interval"), "30s");
+    }
+
+    void eachServiceShowsItsTestMessage_data()
+    {
+        QTest::addColumn<QString>("values");
+        for (const char* values :
+            {"slack", "pagerduty", "teams", "webhook", "webhook;url=http://tickets:81/in", "telegram;chat_id=-100",
+                "email;to=a@example.org;from=b@example.org;smarthost=mail.example.org:587;auth_username=b"})
+            QTest::newRow(values) << values;
+    }
+    void eachServiceShowsItsTestMessage()
+    {
+        QFETCH(const QString, values);
+        ClusterDesign design;
+        QVERIFY(applyDesignEdit(design, parseFormEdit("receiver +;name=first;service=slack")));
+        const auto added =
+            applyDesignEdit(design, parseFormEdit("receiver +;name=it;matchers=team=db;service=" + values));
+        QVERIFY2(added, added ? "" : added.error().message.c_str());
+        const auto message = simulateTestAlert(design, "it");
+        QVERIFY2(message, message ? "" : message.error().message.c_str());
+        QVERIFY2(message->find("After 30 s") == 0 && message->find("TestAlert") != std::string::npos, message->c_str());
+    }
+
+    void realAddressesAnswerAndEachAlertArrivesOnce()
+    {
+        test::OpenedCluster cluster(convert::buildEmptyCluster());
+        Session& session = cluster.session();
+        drawCompanyDesign(session);
+        cluster.runFor(2min);
+        QCOMPARE(cluster.count(kind::targetDown), 0);
+        QCOMPARE(cluster.getJson("prometheus-2", "/api/v1/targets")["data"]["activeTargets"].size(), 14U);
+        QVERIFY(
+            session.perform({.fault = "machine.off", .node = {}, .otherNode = {}, .machineOrZone = "mon1.example.org"},
+                Actor::Student));
+        cluster.stop("shop");
+        cluster.runFor(4min);
+        QCOMPARE(cluster.count(kind::notificationSent, {{"firing_names", "ShopDown"}}), 1);
+        QCOMPARE(cluster.getJson("on-call", "/api/notifications").size(), 1U);
+        QCOMPARE(cluster.getJson("team", "/api/notifications").size(), 2U); // InstanceDown, for two jobs
+        QVERIFY(cluster.getJson("heartbeat", "/api/notifications").size() > 0);
+    }
+
+    void editRestartsOnlyTheNodesThatNeedIt()
+    {
+        test::OpenedCluster cluster(convert::buildEmptyCluster());
+        Session& session = cluster.session();
+        drawCompanyDesign(session);
+        cluster.runFor(1s);
+        std::set<std::string> started;
+        session.world().trace().subscribe([&](const Event& event) { started.insert(event.node); }, kind::nodeStarted);
+        for (const char* edit : {"targets node;addresses=db.example.org:9100", "receiver team;channel=#b",
+                 "server prometheus-1;scrape_interval=20s"})
+            QVERIFY(session.redesign(parseFormEdit(edit), Actor::Student));
+        cluster.runFor(1min);
+        QVERIFY(started.empty() && cluster.count(kind::targetDown) == 0);
+        QVERIFY(session.redesign(parseFormEdit("server prometheus-1;retention=30d"), Actor::Student));
+        cluster.runFor(1min);
+        QVERIFY(started == std::set<std::string>({"prometheus-1", "prometheus-2"}));
+    }
+
+    void typedServiceGetsStandInAndKeepsItWhileTheFileIsBroken()
+    {
+        test::OpenedCluster cluster(convert::buildCluster({}));
+        Session& session = cluster.session();
+        LabCommand typed{.fault = "config.set",
+            .node = "alertmanager-1",
+            .otherNode = {},
+            .file = "/etc/alertmanager/alertmanager.yml",
+            .text = "route: {receiver: chat}\nreceivers: [{name: chat, slack_configs: [{api_url: "
+                    "'https://chat.example.org/x'}]}]\n"};
+        QVERIFY(session.perform(typed, Actor::Student) && session.exercise().node("chat"));
+        typed.node = "alertmanager-2";
+        QVERIFY(session.perform(typed, Actor::Student));
+        QCOMPARE(session.designState({}).undoCount, 1U);
+        typed.text = "route: [";
+        for (const char* node : {"alertmanager-1", "alertmanager-2"}) {
+            typed.node = node;
+            QVERIFY(session.perform(typed, Actor::Student) && session.exercise().node("chat"));
+        }
+        QVERIFY(session.redesign({.verb = DesignEdit::undo}, Actor::Student) &&
+            session.redesign({.verb = DesignEdit::undo}, Actor::Student));
+        QVERIFY(!session.exercise().node("chat"));
+    }
+
+    void debianExportAsksOnlyForSecretsAndOpensAgain()
+    {
+        auto design = makeCompanyDesign();
+        QVERIFY(applyDesignEdit(design, parseFormEdit("server alertmanager-1;repeat_interval=30m")));
+        const auto deployment = convert::makeDesignDeployment(design, "/lab");
+        const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("debian"), {});
+        QVERIFY(exported && exported->newErrors.empty());
+        QCOMPARE(joined(exported->missingValues, " ", &exports::MissingValue::name),
+            "secrets/alertmanager/team-url secrets/alertmanager/on-call-key secrets/alertmanager/heartbeat-url");
+        for (const char* target : {"debian", "compose-two-machines"}) {
+            const auto first = exportTexts(deployment, target);
+            const auto second = exportTexts(deploy::readDeployment(first).deployment, target);
+            std::string all;
+            for (const auto& [path, text] : first) {
+                const bool isConfiguration =
+                    !path.ends_with(".md") && !path.ends_with(".sh") && path.find("test") == std::string::npos;
+                QVERIFY2(!isConfiguration || (second.contains(path) && second.at(path) == text), path.c_str());
+                all += isConfiguration ? text : "";
+            }
+            for (const char* value :
+                {"10.0.0.12", "web10.example.org:9100", "repeat_interval: 30m", "#alerts", "ShopDown"})
+                QVERIFY2(all.find(value) != std::string::npos, value);
+        }
+    }
+
+    void undoRestoresFormsTypingAndFaults_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<int>("seed");
+        const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
+        for (const char* name : {"empty", "pair", "compose"})
+            for (int i = 0; i < std::max(1, qEnvironmentVariableIntValue("HALAB_SEEDS")); ++i)
+                QTest::addRow("%s, seed %d", name, first + i) << name << first + i;
+    }
+    void undoRestoresFormsTypingAndFaults()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const int, seed);
+        constexpr std::size_t steps = 30;
+        constexpr std::array faults{
+            "kill", "pause", "resume", "start", "partition", "heal", "restart", "machine.off", "machine.on"};
+        test::OpenedCluster cluster(test::makeEditedCluster(name.toStdString()));
+        Session& session = cluster.session();
+        std::mt19937 random(static_cast<unsigned>(seed));
+        const auto pick = [&](const auto& items) { return items[random() % items.size()]; };
+        const auto capture = [&] {
+            cluster.runFor(100ms);
+            return std::pair(session.asLabFiles(), describeStates(session));
+        };
+        std::vector states{capture()};
+        std::string story;
+        while (states.size() <= steps) {
+            const auto design = session.designState({}).design;
+            const auto& nodes = design.nodes;
+            const auto choice = nodes.size() < 2 ? 0 : random() % 6;
+            if (choice < 4) {
+                const auto edit = choice < 3 ? test::randomFormEdit(design, random)
+                                             : test::randomDesignEdit(session.exercise(), random);
+                const auto result = session.redesign(edit, Actor::Student);
+                story += edit.verb + " " + edit.part + " " + edit.name + " " + edit.to;
+                for (const auto& [key, value] : edit.values)
+                    story += ";" + key + "=" + value;
+                story += result ? "\n" : " refused: " + result.error().message + "\n";
+                QVERIFY2(result || session.asLabFiles() == states.back().first, story.c_str());
+                QVERIFY2(areConfigurationsReadable(session.designState({}).design.nodes), story.c_str());
+                // The form then shows what was written.
+                const auto part = partOfEdit(edit);
+                const auto shown = result && part
+                    ? readForm(session.designState({}).design, {part->kind, *result}).values()
+                    : FormValues();
+                for (const char* key :
+                    {"service", "channel", "expression", "severity", "summary", "scheme", "retention", "zone"})
+                    QVERIFY2(!shown.contains(key) || !edit.values.contains(key) || shown.at(key) == edit.values.at(key),
+                        (story + key).c_str());
+            } else {
+                const NodeSpec node = pick(nodes);
+                LabCommand command{.fault = pick(faults),
+                    .node = node.name,
+                    .otherNode = pick(nodes).name,
+                    .machineOrZone = node.machine};
+                if (const auto path = mainConfigPathOf(node); choice == 4 && !path.empty())
+                    command = {.fault = "config.set",
+                        .node = node.name,
+                        .otherNode = {},
+                        .file = path,
+                        .text = node.files.at(path) + "# " + std::to_string(states.size()) + "\n"};
+                story += command.fault + " " + command.node + " " + command.otherNode + "\n";
+                (void)session.perform(command, Actor::Student);
+            }
+            if (session.designState({}).undoCount == states.size())
+                states.push_back(capture());
+        }
+        QVERIFY2(test::OpenedCluster(convert::ClusterFiles{.files = states.back().first, .notes = {}})
+                     .session()
+                     .asLabFiles() == states.back().first,
+            story.c_str());
+        for (std::size_t i = states.size() - 1; i > 0; --i)
+            QVERIFY2(session.redesign({.verb = DesignEdit::undo}, Actor::Student) && capture() == states[i - 1],
+                (story + std::to_string(i) + describeStates(session)).c_str());
+        QVERIFY(!session.redesign({.verb = DesignEdit::undo}, Actor::Student));
+        for (std::size_t i = 1; i < states.size(); ++i)
+            QVERIFY2(session.redesign({.verb = DesignEdit::redo}, Actor::Student) && capture() == states[i],
+                (story + std::to_string(i) + describeStates(session)).c_str());
+    }
+};
+
+HALAB_TEST(DesignFormsTest, "design_forms")
+#include "design_forms_test.moc"
