@@ -61,9 +61,9 @@ Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, c
     HALAB_TRY(opened);
     const bool isRedesigned = std::ranges::any_of(cluster.servers, [&](const deploy::DeployedServer& node) {
         const deploy::DeployedServer* before = opened->server(node.name);
-        return before != nullptr
-            ? before->placement.machine != node.placement.machine || before->placement.zone != node.placement.zone
-            : node.kind != deploy::ServerKind::Other;
+        return before != nullptr ? before->placement.machine != node.placement.machine ||
+                before->placement.zone != node.placement.zone || before->placement.address != node.placement.address
+                                 : node.kind != deploy::ServerKind::Other;
     });
     deploy::Deployment out = source;
     std::erase_if(

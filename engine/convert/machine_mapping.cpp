@@ -1,9 +1,11 @@
 #include "convert/machine_mapping.h"
 
 #include "base/i18n.h"
+#include "cluster/design/design.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "convert/server_node.h"
 #include "deploy/paths.h"
+#include "lint/machine_addresses.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"
 
@@ -80,6 +82,7 @@ MachineMapping::MachineMapping(const deploy::Deployment& deployment, std::set<st
     const auto nameFor = [&](const std::string& preferred) {
         return *takenNames.insert(lab::claimNodeName(preferred, used)).first;
     };
+    const bool isExport = deployment.isExport();
     std::map<std::string, std::string> zones;
     for (const deploy::DeployedServer& server : deployment.servers) {
         const deploy::ServerPlacement& placement = server.placement;
@@ -87,8 +90,13 @@ MachineMapping::MachineMapping(const deploy::Deployment& deployment, std::set<st
             continue;
         const auto [name, isNew] = m_machineNames.try_emplace(machineKey(server));
         if (isNew) {
-            name->second = nameFor(shortMachineName(placement, keys.size() == 1));
-            m_site.machines.push_back({.name = name->second});
+            const bool isDesigned = isExport && placement.source == PlacedBy::Files &&
+                lab::validateNewMachineName(m_site, {}, placement.machine) && used.insert(placement.machine).second;
+            name->second = isDesigned ? *takenNames.insert(placement.machine).first
+                                      : nameFor(shortMachineName(placement, keys.size() == 1));
+            const auto addresses = isDesigned ? lint::machineAddressesOf(server) : std::set<std::string>();
+            m_site.machines.push_back(
+                {.name = name->second, .address = addresses.size() == 1 ? *addresses.begin() : ""});
         }
         std::string& machineZone = std::ranges::find(m_site.machines, name->second, &lab::MachineSpec::name)->zone;
         if (placement.zone.empty() || !machineZone.empty() || zones.size() >= lab::Site::zonesMax)

@@ -70,4 +70,12 @@ bool Deployment::mayResolveExternally(std::string_view site, std::string_view na
         std::ranges::none_of(knownDomains, isCoveredBy);
 }
 
+bool Deployment::isExport() const
+{
+    return std::ranges::any_of(servers, [](const DeployedServer& server) {
+        return std::ranges::any_of(
+            server.files, [](const ServerFile& file) { return file.document.text.starts_with(generatedRulesHeader); });
+    });
+}
+
 } // namespace halab::deploy

@@ -22,6 +22,9 @@
 
 namespace halab::deploy {
 
+/// Starts the rule file that every export generates anew. A PrometheusRule loses this line, so the reader restores it.
+inline constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
+
 enum class ServerKind { Prometheus, Alertmanager, Other };
 
 struct Version {
@@ -304,6 +307,8 @@ struct Deployment {
 
     std::vector<const DeployedServer*> serversOfKind(ServerKind kind) const;
     const DeployedServer* server(std::string_view name) const;
+    /// Returns true if HA Lab has exported these files, so that their machines have the names of a design.
+    bool isExport() const;
     /// Returns true if `name` may resolve to a host that the files do not define. The caller has already checked that
     /// `name` matches no server or frontend in `site`.
     bool mayResolveExternally(std::string_view site, std::string_view name) const;

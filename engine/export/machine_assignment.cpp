@@ -3,6 +3,7 @@
 #include "base/display_escape.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "cluster/nodes/names.h"
 #include "export/plan.h"
 #include "lint/machine_addresses.h"
 
@@ -75,6 +76,22 @@ void assignGroupToMachines(ServerGroup& group, std::vector<deploy::ServerPlaceme
     }
 }
 
+/// Returns the machines of `plan`. Those of an earlier export for several machines keep their names.
+std::vector<deploy::ServerPlacement> withEarlierNames(const ExportPlan& plan, const deploy::Deployment& input)
+{
+    auto out = plan.machinePlacements;
+    const auto isNamed = [](const PlannedServer& member) { // A single Docker host has a description instead.
+        return member.server != nullptr && member.server->placement.source == deploy::ServerPlacement::Source::Files &&
+            lab::parseHostAlias(member.server->placement.machine);
+    };
+    if (!input.isExport())
+        return out;
+    for (const PlannedServer& member : plan.prometheus.members)
+        if (isNamed(member) && out[member.machineIndex].machine.empty())
+            out[member.machineIndex].machine = member.server->placement.machine;
+    return out;
+}
+
 /// Names each machine as in the design, as far as that is a safe and unique file name. Numbers the others.
 std::vector<std::string> chooseMachineNames(const std::vector<deploy::ServerPlacement>& machines)
 {
@@ -120,12 +137,12 @@ const PlannedServer* ServerGroup::memberOnMachine(std::size_t machine) const
     return found == members.end() ? nullptr : &*found;
 }
 
-void assignMachines(ExportPlan& plan)
+void assignMachines(ExportPlan& plan, const deploy::Deployment& input)
 {
     addDesignedMachines(plan);
     assignGroupToMachines(plan.prometheus, plan.machinePlacements);
     assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
-    plan.machineNames = chooseMachineNames(plan.machinePlacements);
+    plan.machineNames = chooseMachineNames(withEarlierNames(plan, input));
     plan.machineAddresses = chooseMachineAddresses(plan);
 }
 
@@ -136,7 +153,7 @@ std::vector<ExportedMachine> listExportedMachines(const deploy::Deployment& depl
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const deploy::DeployedServer* server : deployment.serversOfKind(group->kind))
             group->members.push_back({.server = server, .name = {}, .host = {}});
-    assignMachines(plan);
+    assignMachines(plan, deployment);
     std::vector<ExportedMachine> out(plan.machineCount());
     for (std::size_t i = 0; i < out.size(); ++i)
         out[i] = {.name = plan.machineNames[i], .defaultAddress = plan.machineAddresses[i]};

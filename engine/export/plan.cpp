@@ -305,7 +305,7 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
         plan.otherServiceNames.insert(plan.otherServiceNames.end(), other->names.begin(), other->names.end());
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         addGroupMembers(deployment, platform, *group, plan.omissionNotes);
-    assignMachines(plan);
+    assignMachines(plan, deployment);
     if (plan.machineCount() == 0)
         return fail(ErrorKind::InvalidInput, "there is no Prometheus and no Alertmanager to export");
     HALAB_TRY(assignMachineAddresses(plan, options));

@@ -223,7 +223,7 @@ void planArguments(
     ServerGroup& group, const PlatformTraits& platform, bool isLab, std::vector<std::string>& omissionNotes);
 /// Assigns each server to a machine. Follows the lab's design, except that no machine gets two servers of one kind.
 /// A machine keeps the address that it has in the input, or else gets an example address.
-void assignMachines(ExportPlan& plan);
+void assignMachines(ExportPlan& plan, const deploy::Deployment& input);
 /// Adds notes to `out` on how the export's server placement differs from the lab's: which servers moved to another
 /// machine, and which machines were renamed.
 void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out);

@@ -1,7 +1,6 @@
 // Builds the exported prometheus.yml and rule files: the user's text, plus the settings for high availability.
 
 #include "base/durations.h"
-#include "deploy/sources/kubernetes/operator.h"
 #include "deploy/yaml_editor.h"
 #include "deploy/yaml_values.h"
 #include "export/configuration/prometheus_edits.h"
@@ -89,7 +88,7 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
     std::string haRulesFile = "ha.yml";
     for (const deploy::ServerFile* file : filesReferencedBy(server, *main)) {
         const std::string path = exportedRelativePath(plan.platform, *main, file->path);
-        const bool isGenerated = file->document.text.starts_with(deploy::kubernetes::generatedRulesHeader);
+        const bool isGenerated = file->document.text.starts_with(deploy::generatedRulesHeader);
         if (isGenerated)
             continue; // regenerated below
         haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;

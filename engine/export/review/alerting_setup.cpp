@@ -2,7 +2,6 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
-#include "deploy/sources/kubernetes/operator.h"
 #include "drill/alert_condition.h"
 #include "export/plan.h"
 #include "export/review/matcher_examples.h"
@@ -123,7 +122,7 @@ AlertingSetup::AlertingSetup(const deploy::Deployment& deployment, const std::st
 void AlertingSetup::addRules(const AlertSender& sender)
 {
     for (const deploy::ServerFile* file : filesReferencedBy(*sender.server, *mainConfigFile(*sender.server))) {
-        const bool isGenerated = file->document.text.starts_with(deploy::kubernetes::generatedRulesHeader);
+        const bool isGenerated = file->document.text.starts_with(deploy::generatedRulesHeader);
         for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "groups")))
             for (const yaml::Node& node : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
                 RuleText text{.isAlert = deploy::memberOf(&node, "alert") != nullptr,

@@ -71,8 +71,9 @@ std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group,
     const std::string address = plan.machineHost(group.members[i].machineIndex);
     const std::string& zone = plan.machinePlacements[group.members[i].machineIndex].zone;
     std::string peers;
-    for (std::size_t k = 0; group.size() > 1 && k < group.size(); ++k)
-        peers += " --cluster.peer=" + plan.machineHost(group.members[k].machineIndex) + ":9094";
+    for (std::size_t machine = 0; group.size() > 1 && machine < plan.machineCount(); ++machine)
+        if (group.memberOnMachine(machine) != nullptr)
+            peers += " --cluster.peer=" + plan.machineHost(machine) + ":9094";
     std::string peersComment = group.size() == 2
         ? "# Both machines know both peers. So the last one to start finds the other.\n"
         : "# All machines know all peers. So the last one to start finds the others.\n";

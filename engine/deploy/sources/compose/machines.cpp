@@ -11,11 +11,12 @@ namespace halab::deploy::compose {
 namespace {
 
 /// Returns true if `name` has the form "NAME.env" or ".env.NAME", such as "machine-1.env". Returns false for plain
-/// ".env", and for sample files such as ".env.example".
+/// ".env", and for sample files such as ".env.example". NAME can be a host, as in "mon1.example.org.env".
 bool isNamedEnvFile(std::string_view name)
 {
+    const auto stem = name.substr(0, name.size() - (name.ends_with(".env") ? 4 : 0));
     for (const std::string_view sample : {"example", "sample", "template", "dist", "default"})
-        if (name.find(sample) != std::string_view::npos)
+        if (stem.find(sample, stem.rfind('.') + 1) != std::string_view::npos)
             return false;
     return name != ".env" && (name.ends_with(".env") || name.starts_with(".env."));
 }

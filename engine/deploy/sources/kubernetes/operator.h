@@ -9,9 +9,6 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Starts the rule file that every export generates anew. A PrometheusRule loses this line, so the reader restores it.
-inline constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
-
 /// The scrape job that replaces the servers' own ServiceMonitors in DeployedServer::operatorGeneratedFiles.
 inline constexpr std::string_view selfMonitoringJobName = "monitoring";
 
