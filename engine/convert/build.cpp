@@ -114,10 +114,8 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
 
 ClusterFiles buildEmptyCluster()
 {
-    return {
-        .files = lab::generateLabFiles(
-            {.title = lab::workshopTitle, .timingsYaml = "timings:\n  workshop: {}\n", .hasRealIntervals = true}, {}),
-        .notes = {}};
+    const lab::ClusterMetadata head{.title = lab::workshopTitle, .timingsYaml = {}, .hasRealIntervals = true};
+    return {.files = lab::generateLabFiles(head, {}), .notes = {}};
 }
 
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files)

@@ -11839,10 +11839,6 @@
         <translation>„%1“ ist keine Adresse. Schreib host:port.</translation>
     </message>
     <message>
-        <source>“%1” has no port. The node exporter uses 9100.</source>
-        <translation>„%1“ hat keinen Port. Der Node Exporter nutzt 9100.</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>Job</translation>
     </message>
@@ -11921,6 +11917,10 @@
     <message>
         <source>HA Lab cannot remove a flag of %1. Remove it yourself: %2</source>
         <translation>HA Lab kann ein Flag von %1 nicht entfernen. Entferne es selbst: %2</translation>
+    </message>
+    <message>
+        <source>“%1” has no port. Write host:port, as in web1:9100.</source>
+        <translation>„%1“ hat keinen Port. Schreib host:port, etwa web1:9100.</translation>
     </message>
 </context>
 <context>
@@ -12687,10 +12687,6 @@
         <translation>Ersetzen</translation>
     </message>
     <message>
-        <source>The cluster is saved as the lab %1. Open it again from the list of recent clusters, or with: halab %2</source>
-        <translation>Der Cluster ist als Lab %1 gespeichert. Du öffnest ihn wieder aus der Liste der letzten Cluster oder mit: halab %2</translation>
-    </message>
-    <message>
         <source>Choose an empty folder for this cluster</source>
         <translation>Wähle einen leeren Ordner für diesen Cluster</translation>
     </message>
@@ -12709,6 +12705,10 @@
     <message>
         <source>The cluster is in your downloads, as one .zip, and in the list of recent clusters.</source>
         <translation>Der Cluster ist in deinen Downloads, als eine .zip-Datei, und in der Liste der letzten Cluster.</translation>
+    </message>
+    <message>
+        <source>The cluster is saved in the folder “%1”. Open it again from the list of recent clusters, or with: halab %2</source>
+        <translation>Der Cluster ist im Ordner „%1“ gespeichert. Du öffnest ihn wieder aus der Liste der letzten Cluster oder mit: halab %2</translation>
     </message>
 </context>
 <context>
@@ -21895,8 +21895,8 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Fehler: %1. Warnungen: %2.</translation>
     </message>
     <message>
-        <source>No failure was tried.</source>
-        <translation>Kein Ausfall wurde probiert.</translation>
+        <source>“Weak spots” tries each failure.</source>
+        <translation>„Schwachstellen“ probiert jeden Ausfall aus.</translation>
     </message>
 </context>
 <context>

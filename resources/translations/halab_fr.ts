@@ -11839,10 +11839,6 @@
         <translation>«&#xa0;%1&#xa0;» n’est pas une adresse. Écrivez host:port.</translation>
     </message>
     <message>
-        <source>“%1” has no port. The node exporter uses 9100.</source>
-        <translation>«&#xa0;%1&#xa0;» n’a pas de port. Le node exporter utilise 9100.</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>Job</translation>
     </message>
@@ -11921,6 +11917,10 @@
     <message>
         <source>HA Lab cannot remove a flag of %1. Remove it yourself: %2</source>
         <translation>HA Lab ne peut pas retirer une option de %1. Retirez-la vous-même&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>“%1” has no port. Write host:port, as in web1:9100.</source>
+        <translation>« %1 » n’a pas de port. Écrivez hôte:port, comme web1:9100.</translation>
     </message>
 </context>
 <context>
@@ -12687,10 +12687,6 @@
         <translation>Remplacer</translation>
     </message>
     <message>
-        <source>The cluster is saved as the lab %1. Open it again from the list of recent clusters, or with: halab %2</source>
-        <translation>Le cluster est enregistré comme lab %1. Rouvrez-le depuis la liste des clusters récents, ou avec : halab %2</translation>
-    </message>
-    <message>
         <source>Choose an empty folder for this cluster</source>
         <translation>Choisissez un dossier vide pour ce cluster</translation>
     </message>
@@ -12709,6 +12705,10 @@
     <message>
         <source>The cluster is in your downloads, as one .zip, and in the list of recent clusters.</source>
         <translation>Le cluster est dans vos téléchargements, en une archive .zip, et dans la liste des clusters récents.</translation>
+    </message>
+    <message>
+        <source>The cluster is saved in the folder “%1”. Open it again from the list of recent clusters, or with: halab %2</source>
+        <translation>Le cluster est enregistré dans le dossier « %1 ». Rouvrez-le depuis la liste des clusters récents, ou avec : halab %2</translation>
     </message>
 </context>
 <context>
@@ -21895,8 +21895,8 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Erreurs&#xa0;: %1. Avertissements&#xa0;: %2.</translation>
     </message>
     <message>
-        <source>No failure was tried.</source>
-        <translation>Aucune panne n&apos;a été essayée.</translation>
+        <source>“Weak spots” tries each failure.</source>
+        <translation>« Points faibles » essaie chaque panne.</translation>
     </message>
 </context>
 <context>

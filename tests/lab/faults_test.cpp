@@ -176,9 +176,7 @@ private Q_SLOTS:
         QFETCH(const QString, pager);
         const Fixture run(placed::labFiles(placed::labYaml(), pager.toStdString()));
         QCOMPARE(run.runCommands("fire W; wait 9s; restart.address pager; wait 1s; fire X; wait 20s"), QString());
-        auto events = run.events; // A stand-in answers at an address that no node has.
-        std::erase_if(events, [](const Event& event) { return event.node != "pager"; });
-        QTEST(placed::receivedNotifications(events), "received");
+        QTEST(placed::receivedNotifications(run.events), "received");
     }
 
     void receiverFaultsApplyToEmail_data()

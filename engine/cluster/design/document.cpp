@@ -33,7 +33,9 @@ ClusterDesign designOf(const Exercise& exercise)
 
 std::map<std::string, std::string> generateDesignFiles(const ClusterDesign& design, const TimingPreset& timing)
 {
-    const bool hasTimings = !timing.isEmpty() || design.origin != DesignOrigin::Deployment;
+    // Without timings, designOriginOf() would take a lab's short intervals for those of a deployment.
+    const bool hasTimings =
+        !timing.isEmpty() || design.origin == DesignOrigin::Exercise || design.origin == DesignOrigin::Workshop;
     return generateLabFiles({.title = design.title,
                                 .timingsYaml = hasTimings ? timing.toYaml(design.nodes) : std::string(),
                                 .site = design.site,

@@ -94,7 +94,8 @@ private:
     static bool isRealHost(const std::string& host, bool isAmongLabNodes)
     {
         const bool isQualified = host.find_first_of(".:") != std::string::npos;
-        return !host.ends_with(".invalid") && (isQualified || !isAmongLabNodes);
+        const bool isSimulatedNode = host.starts_with("172.18.0."); // A stand-in would take that node's requests.
+        return !host.ends_with(".invalid") && !isSimulatedNode && (isQualified || !isAmongLabNodes);
     }
 
     /// Returns the machine with this host name or address, or an empty string.

@@ -13,6 +13,7 @@ namespace halab::lab {
 ///
 /// An address stays dead if it is likely a mistake or meant to fail:
 /// - It is in NodeSpec::unreachable, or its host ends in ".invalid" or is an alias of a server.
+/// - It is in 172.18.0.0/24, where a simulation has its nodes.
 /// - Its host has no dot, and its job or Alertmanager also uses nodes that the lab itself has.
 std::vector<NodeSpec> withStandIns(std::vector<NodeSpec> nodes, const Site& site);
 

@@ -133,15 +133,20 @@ NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name)
 
 void useRealIntervals(NodeSpec& node)
 {
-    if (node.kind != NodeKind::Alertmanager)
+    const bool isPrometheus = node.kind == NodeKind::Prometheus;
+    if (!isPrometheus && node.kind != NodeKind::Alertmanager)
         return;
-    auto file = YamlEditor::open(node.files.at(alertmanagerConfigPath), "alertmanager.yml");
+    const std::string path = isPrometheus ? prometheusConfigPath : alertmanagerConfigPath;
+    auto file = YamlEditor::open(node.files.at(path), path);
     if (!file)
         return;
-    for (const auto& [key, value] :
-        {std::pair{"group_wait", "30s"}, {"group_interval", "5m"}, {"repeat_interval", "4h"}})
-        (void)file->replace({"route", key}, value, {});
-    addNodeFile(node, alertmanagerConfigPath, edit::textOf(file->lines()));
+    if (isPrometheus) // With the default of 1m, the replicas' alerts can be more than a minute apart.
+        (void)file->set({"global", "evaluation_interval"}, "30s", {});
+    else
+        for (const auto& [key, value] :
+            {std::pair{"group_wait", "30s"}, {"group_interval", "5m"}, {"repeat_interval", "4h"}})
+            (void)file->replace({"route", key}, value, {});
+    addNodeFile(node, path, edit::textOf(file->lines()));
 }
 
 } // namespace halab::lab

@@ -6,6 +6,7 @@
 #include "gui/kit/widgets/finding_card.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/cluster/node_tile.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/own_clusters.h"
@@ -208,14 +209,14 @@ private Q_SLOTS:
                 });
             };
             const auto before = running();
-            auto* tile = student.find(QStringLiteral("add:") + QString::fromUtf8(info.keyword));
+            auto* tile = student.find<NodeTile>(QStringLiteral("add:") + QString::fromUtf8(info.keyword));
             if (!tile)
-                continue; // this kind is available only in labs
+                continue; // this kind has a form or a menu entry instead
             ++dragged;
             drag(*tile, lab.page().topology()->mapToGlobal(QPoint(100, 100)));
             QVERIFY2(student.waitFor([&] { return running() > before; }), student.story());
         }
-        QCOMPARE(dragged, 5);
+        QCOMPARE(dragged, 3);
     }
 
     /// Insert focuses the tiles that add nodes, and Enter adds a node. M opens the node's menu, in which F removes the
@@ -228,7 +229,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-1"); }), student.story());
         lab.page().topology()->setFocus();
         student.key(Qt::Key_Insert);
-        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("add:prometheus"));
+        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("add:machine"));
         QVERIFY(student.tabToName(QStringLiteral("add:alertmanager")));
         student.key(Qt::Key_Return);
         QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-2"); }), student.story());

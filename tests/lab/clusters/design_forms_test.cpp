@@ -5,6 +5,7 @@
 #include "cluster/design/forms/part_effects.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/stand_ins.h"
+#include "convert/cluster.h"
 #include "convert/design_deployment.h"
 #include "deploy/sources/source.h"
 #include "export/target.h"
@@ -180,6 +181,15 @@ private Q_SLOTS:
         QCOMPARE(readForm(design, {PartKind::Server, "prometheus-2"}).values().at("scrape_interval"), "30s");
     }
 
+    void addressOfAMachineLeadsToItsServer()
+    {
+        auto design = makeCompanyDesign();
+        QVERIFY(applyDesignEdit(
+            design, parseFormEdit("targets +;name=own;addresses=mon2.example.org:9093 10.0.0.11:9093 10.0.0.11:9100")));
+        const auto addresses = readForm(design, {.kind = PartKind::Targets, .name = "own"}).values().at("addresses");
+        QCOMPARE(addresses, std::string("alertmanager-1:9093\nalertmanager-2:9093\n10.0.0.11:9100"));
+    }
+
     void eachServiceShowsItsTestMessage_data()
     {
         QTest::addColumn<QString>("values");
@@ -273,7 +283,13 @@ private Q_SLOTS:
             "secrets/alertmanager/team-url secrets/alertmanager/on-call-key secrets/alertmanager/heartbeat-url");
         for (const char* target : {"debian", "compose-two-machines"}) {
             const auto first = exportTexts(deployment, target);
-            const auto second = exportTexts(deploy::readDeployment(first).deployment, target);
+            const auto reopened = deploy::readDeployment(first).deployment;
+            QCOMPARE(reopened.servers.size(), std::size_t(4));
+            const auto files = convert::makeClusterFiles(reopened, "t").value().files;
+            const auto machines = convert::loadLabFromFiles(files).value().site.machines;
+            QCOMPARE(joined(machines, " ", &MachineSpec::name), "mon1.example.org mon2.example.org");
+            QCOMPARE(joined(machines, " ", &MachineSpec::address), "10.0.0.11 10.0.0.12");
+            const auto second = exportTexts(reopened, target);
             std::string all;
             for (const auto& [path, text] : first) {
                 const bool isConfiguration =

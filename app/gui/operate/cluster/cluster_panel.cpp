@@ -288,6 +288,7 @@ void ClusterPanel::showFindings()
         auto* card = new FindingCard(finding, FindingCard::Style::Collapsible, m_list);
         card->setListPosition(++number, count);
         card->setExcerpt(sourceExcerpt(*m_checked, finding.location));
+        card->showFileButton()->setVisible(m_checked->texts().contains(finding.location.file));
         card->header()->installEventFilter(this);
         card->header()->setFocusPolicy(number == 1 ? Qt::StrongFocus : Qt::ClickFocus); // the list is a single tab stop
         // Hide multiple hints behind a button if there are more severe findings.

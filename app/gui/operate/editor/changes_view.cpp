@@ -123,7 +123,7 @@ void ChangesView::fitToLines()
     m_heading->setObjectName(QStringLiteral("formLinesHeading"));
     m_heading->setProperty("role", "muted");
     m_lines->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_lines->setWordWrapMode(QTextOption::WrapAnywhere);
+    m_lines->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     // The height of a plain text document is its number of lines, including wrapped ones.
     connect(m_lines->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, this,
         [this](const QSizeF& size) {

@@ -28,8 +28,11 @@ FormRow::FormRow(const lab::FormField& field, QWidget* parent)
     } else if (field.input == Lines) {
         constexpr int heightEm = 7;
         auto* lines = new QPlainTextEdit(this);
+        lines->setProperty("kind", QStringLiteral("field"));
         lines->setTabChangesFocus(true);
-        lines->setFixedHeight(heightEm * Theme::letter());
+        // The style sheet resets a minimum height.
+        lines->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+        lines->setMaximumHeight(heightEm * Theme::letter());
         connect(lines, &QPlainTextEdit::textChanged, this,
             [this, lines] { Q_EMIT edited(lines->toPlainText().toStdString()); });
         m_input = lines;

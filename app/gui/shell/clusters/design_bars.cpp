@@ -112,7 +112,7 @@ void VerdictBar::updateText()
     const bool isSearching = m_weakSpots->isChecked();
     const QString counts =
         m_errors < 0 ? tr("Not checked yet.") : tr("Errors: %1. Warnings: %2.").arg(m_errors).arg(m_warnings);
-    m_text->setText(isSearching ? m_searchVerdict : counts + u' ' + tr("No failure was tried."));
+    m_text->setText(isSearching ? m_searchVerdict : counts + u' ' + tr("“Weak spots” tries each failure."));
     setLook(m_text, "role",
         isSearching        ? m_searchRole
             : m_errors > 0 ? QStringLiteral("error")

@@ -76,8 +76,8 @@ void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidge
         return app::showMessageBox(window,
             ClustersText::tr("The cluster is in your downloads, as one .zip, and in the list of recent clusters."));
     app::showMessageBox(window,
-        ClustersText::tr(
-            "The cluster is saved as the lab %1. Open it again from the list of recent clusters, or with: halab %2")
+        ClustersText::tr("The cluster is saved in the folder “%1”. Open it again from the list of recent clusters, or "
+                         "with: halab %2")
             .arg(sanitizeLine(QFileInfo(folder).fileName()), sanitizeLine(folder)));
 }
 

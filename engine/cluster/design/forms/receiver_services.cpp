@@ -32,7 +32,7 @@ constexpr std::array<ServiceSetting, 2> telegramSettings{{
     {"chat_id", SettingType::Number, I18n::trNoop("Chat ID"), "-1001234567890"},
 }};
 constexpr std::array<ServiceSetting, 2> webhookSettings{{
-    {"url", SettingType::PublicUrl, I18n::trNoop("URL, if it has no secret"), "http://tickets.example.org/alerts"},
+    {"url", SettingType::PublicUrl, I18n::trNoop("URL, if it has no secret"), "https://example.org/hook"},
     {"url_file", SettingType::SecretFile, I18n::trNoop("URL, read from this file"), "url"},
 }};
 

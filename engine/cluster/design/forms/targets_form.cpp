@@ -1,5 +1,6 @@
 // The form of a scrape job: its name, static targets, scheme and path.
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/design/forms/yaml_settings.h"
@@ -68,7 +69,7 @@ std::string findAddressesProblem(const FormContext& context, const std::vector<s
         if (!alias || alias->inside != 0)
             return formatText(I18n::tr("“%1” is no address. Write host:port."), {address});
         if (alias->port == 0)
-            return formatText(I18n::tr("“%1” has no port. The node exporter uses 9100."), {address});
+            return formatText(I18n::tr("“%1” has no port. Write host:port, as in web1:9100."), {address});
     }
     return {};
 }
@@ -159,8 +160,29 @@ Status writeAddresses(edit::YamlEditor& file, const edit::YamlPath& job, const F
     return {};
 }
 
-Status writeJob(ClusterDesign& /*design*/, NodeSpec* server, const FormChange& change)
+/// Replaces each new address that leads to a server on one of the design's machines with that server's own address.
+/// The export turns it back, and it stays right when the server moves.
+FormChange withServerAddresses(const ClusterDesign& design, FormChange change)
 {
+    auto addresses = splitAddressList(change.after.at("addresses"));
+    const auto stored = splitAddressList(formValue(change.before, "addresses"));
+    for (const NodeSpec& node : design.nodes) {
+        const MachineSpec* machine = design.site.machine(node.machine);
+        if (!machine || design.origin == DesignOrigin::Deployment || mainConfigPathOf(node).empty())
+            continue;
+        for (const std::string& host : {machine->name, machine->address})
+            if (const auto address = Endpoint{.host = host, .port = node.webPort}.toString();
+                containsValue(addresses, address) && !containsValue(stored, address)) {
+                std::ranges::replace(addresses, address, webAddressOf(node));
+                change.after["addresses"] = joined(addresses, "\n");
+            }
+    }
+    return change;
+}
+
+Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed)
+{
+    const FormChange change = withServerAddresses(design, typed);
     return editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
         const edit::YamlPath jobs{"scrape_configs"};
         const std::string &name = change.after.at(nameField), &scheme = change.after.at("scheme"),
