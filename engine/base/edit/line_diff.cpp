@@ -2,6 +2,8 @@
 
 #include "base/text.h"
 
+#include <algorithm>
+
 namespace halab::edit {
 
 namespace {
@@ -53,18 +55,20 @@ std::optional<std::string> mergeLineChanges(
         return after;
     const auto old = splitAt(before, '\n'), updated = splitAt(after, '\n');
     auto lines = splitAt(target, '\n');
-    const auto differences = findHunks(lines, old), changes = findHunks(updated, old);
-    for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
+    const auto differences = findHunks(lines, old);
+    auto changes = findHunks(updated, old);
+    std::ranges::reverse(changes); // so that the line numbers of the remaining ones stay valid
+    for (const DiffHunk& change : changes) {
         int shift = 0;
         for (const DiffHunk& difference : differences) {
-            if (difference.originalTo <= change->originalFrom)
+            if (difference.originalTo <= change.originalFrom)
                 shift = difference.to - difference.originalTo;
-            else if (difference.originalFrom < change->originalTo)
+            else if (difference.originalFrom < change.originalTo)
                 return std::nullopt;
         }
         const auto gap =
-            lines.erase(lines.begin() + change->originalFrom + shift, lines.begin() + change->originalTo + shift);
-        lines.insert(gap, updated.begin() + change->from, updated.begin() + change->to);
+            lines.erase(lines.begin() + change.originalFrom + shift, lines.begin() + change.originalTo + shift);
+        lines.insert(gap, updated.begin() + change.from, updated.begin() + change.to);
     }
     return joined(lines, "\n");
 }

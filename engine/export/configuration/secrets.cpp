@@ -174,7 +174,7 @@ std::string dummyFor(const std::string& key, const std::string& name)
 std::string nameInDummy(const std::string& url)
 {
     const auto parsed = parseUrl(url);
-    std::string name = parsed ? parsed->host.substr(0, parsed->host.rfind('.')) : std::string();
+    const std::string name = parsed ? parsed->host.substr(0, parsed->host.rfind('.')) : std::string();
     return url == dummyFor("url", name) ? name : std::string();
 }
 

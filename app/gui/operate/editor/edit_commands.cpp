@@ -41,7 +41,8 @@ bool EditCommands::handleGroupKey(const QKeyEvent& event)
     } else {
         return false;
     }
-    Q_EMIT statusMessage(tr("Selected together: %1").arg(overlay.group().size()));
+    const QString message = tr("Selected together: %1").arg(overlay.group().size());
+    Q_EMIT statusMessage(message);
     return true;
 }
 

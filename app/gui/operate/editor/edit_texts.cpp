@@ -61,7 +61,7 @@ QString describeDesignAction(const std::optional<lab::DesignAction>& action)
 
 QString describeDesignPart(const lab::DesignPart& part)
 {
-    const auto name = sanitizeLine(part.name);
+    QString name = sanitizeLine(part.name);
     switch (part.kind) {
     case lab::PartKind::Machine:
         return name.isEmpty() ? EditText::tr("New machine") : name;

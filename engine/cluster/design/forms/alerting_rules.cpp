@@ -10,8 +10,6 @@
 
 namespace halab::lab {
 
-using edit::operator/;
-
 std::string DesignedRule::alert() const { return scalarAtKey(node, "alert"); }
 
 bool DesignedRule::isHeartbeat() const

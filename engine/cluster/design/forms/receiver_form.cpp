@@ -21,8 +21,6 @@
 
 namespace halab::lab {
 
-using edit::operator/;
-
 namespace {
 
 /// In the order of ReceiverRouting::Mode.
@@ -229,7 +227,7 @@ std::vector<FormField> listReceiverFields(const FormContext& context, const Form
 /// Returns the value to write for a setting, which is empty if the setting is not needed.
 std::string settingValue(const ServiceSetting& setting, const FormValues& values)
 {
-    std::string value = formValue(values, setting.key);
+    const std::string value = formValue(values, setting.key);
     const bool needsDefault =
         setting.type == ServiceSetting::Type::SecretFile && value.empty() && isSettingUsed(setting, values);
     return needsDefault ? defaultSecretPath(setting, values) : value;

@@ -13,8 +13,6 @@
 
 namespace halab::lab {
 
-using edit::operator/;
-
 namespace {
 
 using RoutingMode = ReceiverRouting::Mode;

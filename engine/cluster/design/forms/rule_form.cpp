@@ -12,8 +12,6 @@
 
 namespace halab::lab {
 
-using edit::operator/;
-
 namespace {
 
 std::vector<std::string> listRuleNames(const NodeSpec& server)

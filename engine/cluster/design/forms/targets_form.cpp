@@ -12,8 +12,6 @@
 
 namespace halab::lab {
 
-using edit::operator/;
-
 namespace {
 
 constexpr std::size_t jobAddressesMax = 2000;

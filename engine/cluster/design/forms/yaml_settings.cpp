@@ -6,8 +6,6 @@
 
 namespace halab::lab {
 
-using edit::operator/;
-
 namespace {
 
 std::string quoteInFlow(const std::string& text)

@@ -11,6 +11,8 @@
 
 namespace halab::lab {
 
+using edit::operator/;
+
 using FileEdit = std::function<Status(edit::YamlEditor& file)>;
 
 Status editNodeFile(NodeSpec& node, const std::string& path, const FileEdit& change);
