@@ -8,6 +8,7 @@
 #include "convert/cluster.h"
 #include "convert/design_deployment.h"
 #include "deploy/sources/source.h"
+#include "exercise/snapshot.h"
 #include "export/target.h"
 #include "lab/design_state.h"
 #include "support/company_design.h"

@@ -35,6 +35,7 @@
 #include "gui/views/accessibility/glossary_view.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/topology/topology_export.h"
+#include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "gui/workspace/recordings/recording_page.h"
