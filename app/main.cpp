@@ -89,6 +89,8 @@ std::string helpPage()
                  "      --class ADDRESS|CODE                 join a class; the teacher shows its address or code\n"
                  "      --language en|de|fr|system           the language\n"
                  "      --theme light|dark|projector|system  the colours\n"
+                 "      --present                            present LAB, several labs, or a track such as half-day\n"
+                 "      --runtime NAME                       where labs run: loopback, simulated or binaries\n"
                  "      --timing NAME                        the timing of the lab, such as workshop or classroom\n"
                  "      --speed N                            how fast lab time runs, 0.1 to 50\n"
                  "      --allow-network lab|loopback|all     what the lab's nodes may connect to; see halab run --help\n"
@@ -102,7 +104,8 @@ bool isLab(const std::string& word)
 
 bool isThere(const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); }
 
-constexpr std::string_view windowFlags[] = {"--timing", "--speed", "--theme", "--class", "--language", "--allow-network", "--open-to-pages"};
+constexpr std::string_view windowFlags[] = {"--timing", "--speed", "--theme", "--class", "--language", "--allow-network", "--open-to-pages",
+    "--present", "--runtime"};
 
 bool isWindowFlag(const std::string& word)
 {

@@ -7,6 +7,18 @@ source "$(dirname "${BASH_SOURCE[0]}")/apt.sh"
 # shellcheck source=cmake/dependencies.sh
 source "$(dirname "${BASH_SOURCE[0]}")/dependencies.sh"
 
+# lock_until_exit FOLDER: waits until no other script uses FOLDER, and reserves it until this script and its children
+# have ended. The lock is the file FOLDER.lock, so the folder may be deleted meanwhile.
+lock_until_exit() {
+    local lock
+    mkdir -p "$(dirname "$1")"
+    exec {lock}>>"$1.lock"
+    if ! flock --nonblock "$lock"; then
+        echo "Waiting for another build that uses $1"
+        flock "$lock"
+    fi
+}
+
 # configure_preset PRESET: creates or updates build/PRESET. Warnings are errors only with CI=true, so that a newer
 # compiler does not stop somebody who just wants the program.
 configure_preset() {

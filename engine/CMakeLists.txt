@@ -9,7 +9,7 @@ halab_module(base DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expec
         text.cpp timezone url.cpp utf8 yaml_)
 target_link_libraries(halab_base PRIVATE PkgConfig::ZIP)
 halab_module(host DEPENDS halab::base Qt6::Network crypt
-    HOT address clock http/ kernel/ links outbound/client.cpp simulated/ trace)
+    HOT address clock http/ kernel/ links loopback/.*timeline loopback/reactor outbound/client.cpp simulated/ trace)
 halab_embed(halab_host host/web/page.css host/web/page.js)
 
 halab_module(redact DEPENDS halab::base HOT patterns secret_set yaml_redaction)

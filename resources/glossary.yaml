@@ -32,6 +32,15 @@ terms:
         Les états d'une alerte. Elle est pending jusqu'à ce que sa condition soit vraie depuis le temps fixé par "for"
         dans la règle. Ensuite, elle est firing. Quand la condition n'est plus vraie, elle est resolved.
   - en:
+      term: pending samples
+      text: Samples that wait in the remote write queue of a Prometheus. The store has not accepted them yet.
+    de:
+      term: wartende Messwerte
+      text: Messwerte in der Remote-Write-Warteschlange eines Prometheus. Der Speicher hat sie noch nicht angenommen.
+    fr:
+      term: échantillons en attente
+      text: Les échantillons dans la file d'envoi d'un Prometheus. Le stockage ne les a pas encore acceptés.
+  - en:
       term: scrape
       also: [scrapes, scraped, scraping]
       text: Prometheus reads the current metrics of a server. It does so once in every scrape interval.

@@ -30,6 +30,7 @@ if [ -n "$built_qt" ] && [ ! -e "$built_qt" ]; then
 fi
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/halab/web
+lock_until_exit "$cache"
 if [ -f "$built_qt" ]; then
     install_packages zstd
     rm -rf "$cache/unpacked-qt" && mkdir -p "$cache/unpacked-qt"
@@ -60,7 +61,8 @@ make_libraries() {
     [ web/libraries/CMakeLists.txt -nt "$libraries/made" ] || return 0
     for package in libyaml yaml-cpp xxhash protobuf snappy zlib libzip libzstd; do fetch_source $package; done
     fetch_source re2 bookworm # later versions depend on all of Abseil
-    emcmake cmake -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-dev -D SOURCES="$cache/sources" \
+    # --fresh: another source tree may have configured this folder
+    emcmake cmake --fresh -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-dev -D SOURCES="$cache/sources" \
         -D CMAKE_BUILD_TYPE=Release -D CMAKE_C_FLAGS_RELEASE=-O2 -D CMAKE_CXX_FLAGS_RELEASE=-O2 \
         -D CMAKE_INSTALL_PREFIX="$libraries" >/dev/null
     run_ninja "Compiling the libraries for WebAssembly" "$cache/build/libraries"

@@ -6,6 +6,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QWidget>
 
 #include <emscripten/bind.h>
 
@@ -30,6 +31,8 @@ std::string places()
 {
     QJsonArray elements;
     collectElements(QAccessible::queryAccessibleInterface(qApp), elements);
+    if (auto* popup = QApplication::activePopupWidget()) // the application does not list it
+        collectElements(QAccessible::queryAccessibleInterface(popup), elements);
     return QJsonDocument(elements).toJson(QJsonDocument::Compact).toStdString();
 }
 

@@ -1,4 +1,4 @@
-# On a tag such as v1.3.0: runs the tests, attaches the output of release.sh to a release, and publishes the web build.
+# On a tag such as v1.4.0: runs the tests, attaches the output of release.sh to a release, and publishes the web build.
 name: Release
 on:
   push:

@@ -23,6 +23,9 @@ constexpr std::size_t stateRowsMax = 3, drawnNodesPerColumnMax = 4;
 
 QString sceneCardText(const SceneCard& card, const NodeCardState* state)
 {
+    if (!card.secondTopic.isEmpty())
+        return QStringLiteral("%1, %2; %3, %4")
+            .arg(card.topics.last(), card.state.text, card.secondTopic, card.secondState.text);
     if (card.count < 0)
         return card.topics.isEmpty() ? card.state.text : card.topics.last() + QStringLiteral(", ") + card.state.text;
     const auto count = QString::number(card.count) + u' ' + card.state.text;

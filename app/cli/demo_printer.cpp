@@ -109,6 +109,71 @@ void DemoFormatter::addChart(const PlayedScene& played, std::vector<std::string>
         addText(sanitizeLine(line), plainColour, out);
 }
 
+void DemoFormatter::addStory(const PlayedScene& played, std::vector<std::string>& out)
+{
+    for (const auto& row : played.story.rows) {
+        QStringList entries;
+        for (const auto& block : row.blocks)
+            if (!lab::isTick(block.kind))
+                entries << sanitizeLine(lab::storyText(block, played.snapshot->now));
+        if (!entries.isEmpty())
+            addText(sanitizeLine("│ " + row.node + (row.peer.empty() ? "" : " – " + row.peer) + ':') + u' ' +
+                    entries.join(QStringLiteral(" → ")),
+                plainColour, out);
+    }
+}
+
+void DemoFormatter::addFile(const lab::Scene& scene, std::vector<std::string>& out) const
+{
+    using enum lab::SceneLine::Kind;
+    const auto bar = std::string(demoGutterWidth, ' ') + colourize(QStringLiteral("│ "), dimColour);
+    const int width = m_columns - demoGutterWidth - 2;
+    for (const auto& line : scene.lines) {
+        const auto indent = std::min(line.text.find_first_not_of(' '), std::size_t(width / 2));
+        const auto margin = lineSignOf(line) + QString(qsizetype(indent), u' ');
+        const auto* colour = line.kind == Added || line.kind == Removed
+            ? ansiColourOf(QLatin1String(line.kind == Added ? "ok" : "alert"))
+            : line.kind == Marked ? boldColour
+                                  : dimColour;
+        for (const auto& part : wrapText(sanitizeLine(line.text).trimmed().toStdString(), width - int(margin.size())))
+            out.push_back(bar + colourize(margin + QString::fromStdString(part), colour));
+    }
+}
+
+/// Adds what the scene shows above its caption. Of the pictures, a terminal gets the first and the results of steps.
+void DemoFormatter::addSubject(const PlayedScene& played, std::vector<std::string>& out)
+{
+    using enum lab::SceneSubject;
+    const auto& scene = played.scene;
+    if (scene.subject != Chart)
+        m_previousChart = {};
+    switch (scene.subject) {
+    case Chart:
+        return addChart(played, out);
+    case Story:
+        return addStory(played, out);
+    case File:
+        return addFile(scene, out);
+    case Trials:
+        for (const auto& [title, finding] : listEntriesOf(played))
+            addText(
+                labTextAsLine(finding.empty() ? "│ ✓ " + title : "│ ✕ " + title + ": " + finding), plainColour, out);
+        break;
+    case Lessons:
+        if (!std::ranges::all_of(
+                scene.lessons, [this](const auto& lesson) { return m_takeaways.contains(labTextAsLine(lesson)); }))
+            for (const auto& lesson : scene.lessons)
+                addText(QStringLiteral("• ") + labTextAsLine(lesson), plainColour, out);
+        break;
+    case Title:
+        break;
+    default:
+        if (scene.kind == lab::Scene::Kind::Opening ||
+            (scene.kind == lab::Scene::Kind::Takeaway && scene.question.id.empty()))
+            addCluster(played, out);
+    }
+}
+
 std::vector<std::string> DemoFormatter::format(const PlayedScene& played, int columns)
 {
     m_columns = std::min(columns, columnsMax);
@@ -116,8 +181,9 @@ std::vector<std::string> DemoFormatter::format(const PlayedScene& played, int co
     const auto& scene = played.scene;
     std::vector<std::string> out;
     m_gutter = labTime(played.snapshot->now, played.snapshot->startedAt).section(u'.', 0, 0);
-    const bool repeatsEarlierText =
-        scene.kind == Opening || scene.kind == Summary || (scene.kind == Takeaway && !scene.question.id.empty());
+    const bool repeatsEarlierText = scene.kind == Opening || scene.kind == Summary || scene.kind == Announcement ||
+        (scene.kind != Question && !scene.question.id.empty());
+    addText(labTextAsLine(scene.headline), boldColour, out);
     if (const auto lead = labTextAsLine(scene.lead);
         !repeatsEarlierText && !lead.isEmpty() && std::exchange(m_previousLead, lead) != lead)
         addText(lead, dimColour, out);
@@ -127,14 +193,13 @@ std::vector<std::string> DemoFormatter::format(const PlayedScene& played, int co
             answers << labTextAsLine(choice.text);
     if (!answers.isEmpty())
         addText(QStringLiteral("✓ ") + answers.join(QStringLiteral("; ")), ansiColourOf(QStringLiteral("ok")), out);
-    if (scene.kind != Answer) // its caption is the question
+    if (scene.kind != Answer || !scene.lead.empty()) // otherwise its caption is the question
         addText(labTextAsLine(scene.caption),
             scene.kind == Takeaway || scene.kind == Summary ? boldColour : plainColour, out);
     addText(labTextAsLine(scene.details), plainColour, out);
-    if (scene.subject == lab::SceneSubject::Chart)
-        addChart(played, out);
-    else if (scene.kind == Opening || (scene.kind == Takeaway && scene.question.id.empty()))
-        addCluster(played, out);
+    addSubject(played, out);
+    if (scene.kind == Takeaway)
+        m_takeaways << labTextAsLine(scene.caption);
     return out;
 }
 
@@ -161,8 +226,11 @@ int printDemo(const lab::SessionOptions& options, bool skipsIdleTime)
     terminal::line(formatText(heading, {exercise.shown(exercise.title)}));
     while (!wasInterrupted() && !terminal::hasOutputFailed() && player.advance()) { }
     const auto& runner = player.session().runner();
-    if (runner.isFinished() && runner.allPassed())
+    if (runner.isFinished() && runner.allPassed()) {
+        for (const auto& warning : player.findMissedScenes())
+            terminal::error("halab run", warning);
         return exitPass;
+    }
     if (!terminal::hasOutputFailed())
         terminal::error("halab run",
             wasInterrupted()               ? "interrupted"

@@ -30,6 +30,9 @@ private:
     void addText(const QString& text, const char* colour, std::vector<std::string>& out);
     void addCluster(const PlayedScene& played, std::vector<std::string>& out);
     void addChart(const PlayedScene& played, std::vector<std::string>& out);
+    void addSubject(const PlayedScene& played, std::vector<std::string>& out);
+    void addStory(const PlayedScene& played, std::vector<std::string>& out);
+    void addFile(const lab::Scene& scene, std::vector<std::string>& out) const;
     std::string colourize(const QString& text, const char* colour) const;
     static Columns arrangeCards(const PlayedScene& played);
 
@@ -37,6 +40,7 @@ private:
     int m_columns = columnsMax;
     QString m_gutter; ///< The left margin of the next line. The first line of a scene has its time there.
     QString m_previousLead;
+    QStringList m_takeaways; ///< Those printed so far. A summary that would only repeat them gets no list.
     Columns m_previousCluster;
     QStringList m_previousLinks;
     lab::StepChart m_previousChart;

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "cli/console/guide_commands.h"
 #include "cli/console/run_history.h"
+#include "common/inline_markdown.h"
 #include "common/terminal.h"
 #include "exercise/code_blocks.h"
 #include "exercise/exercise.h"
@@ -27,20 +28,12 @@ const char* mark(lab::ExerciseVerdict verdict)
 }
 
 /// Markdown's emphasis means nothing on a terminal.
-std::string plain(const std::string& text)
-{
-    std::string out;
-    for (const char c : text) {
-        if (c != '*' && c != '`')
-            out += c;
-    }
-    return out;
-}
+std::string plain(const std::string& text) { return stripInlineMarkdown(QString::fromStdString(text)).toStdString(); }
 
 /// A lab's text must not look like a line of ours.
 bool beginsWithOurSign(const std::string& word)
 {
-    return std::ranges::any_of(std::initializer_list<const char*>{"✔", "✖", "○", "⧗", "▶", "…"},
+    return std::ranges::any_of(std::initializer_list<const char*>{"✔", "✖", "○", "◷", "▶", "…"},
         [&](const char* sign) { return word.starts_with(sign); });
 }
 
@@ -289,14 +282,14 @@ void Progress::rounds(const lab::StepView& step)
 
 void Progress::liveLine(const lab::GuideView& guide)
 {
-    std::string text = "⧗ " + clock();
+    std::string text = "◷ " + clock();
     if (!guide.ready) {
         text += "  waiting until " + guide.waitingFor;
     } else if (guide.currentStep >= 0) {
         const auto& step = guide.steps[static_cast<std::size_t>(guide.currentStep)];
         text += "  " + step.title;
         for (const auto& round : step.rounds)
-            text += " " + std::string(round.running ? "⧗" : progress_detail::mark(round.verdict));
+            text += " " + std::string(round.running ? "◷" : progress_detail::mark(round.verdict));
         for (const auto& check : step.checks) {
             if (!check.round.empty())
                 continue;

@@ -5,12 +5,11 @@
 #include "cli/commands.h"
 #include "cli/console/lab_console.h"
 #include "cli/console/run_history.h"
-#include "cli/demo_printer.h"
+#include "cli/demo_flags.h"
 #include "cli/lab_play.h"
 #include "cli/lesson/lesson_loop.h"
 #include "cli/operate/server_query.h"
 #include "cli/progress.h"
-#include "cli/slides_request.h"
 #include "cli/verify_link.h"
 #include "common/command_line.h"
 #include "common/data_folder.h"
@@ -21,6 +20,7 @@
 #include "common/open_cluster.h"
 #include "common/output_file.h"
 #include "common/recording_file.h"
+#include "common/talk/talk.h"
 #include "common/terminal.h"
 #include "lab/recording/resume_recording.h"
 
@@ -52,7 +52,9 @@ Result<std::string> resolveLabFolder(const std::vector<std::string>& names, cons
         return copyRunningCluster(names, queryOptions, notes);
     auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     const bool isPath = names.size() > 1 || isReadablePath(names.front());
-    return lab || !isPath ? lab : openAsCluster(names, &notes, fileOptions);
+    if (!lab && !isPath)
+        return tl::unexpected(suggestTrack(names.front(), lab.error()));
+    return lab ? lab : openAsCluster(names, &notes, fileOptions);
 }
 
 Status saveSessionRecording(lab::Session& session, const std::string& path)
@@ -158,10 +160,10 @@ int runLab(const Arguments& arguments)
 {
     lab::SessionOptions options;
     options.headless = true;
-    bool solve = false, demo = false;
+    bool solve = false;
     std::string language = "en";
     long long seed = 0;
-    std::string recordingPath, script, slidesPath;
+    std::string recordingPath, script;
     std::vector<std::string> labs;
     Flags flags("halab run",
         "Plays a lab on the command line. On a terminal, it is a lesson with a prompt, which shares its progress with "
@@ -177,13 +179,12 @@ int runLab(const Arguments& arguments)
     flags.integer("seed", seed, 0, lab::seedMax, "Seed for random choices. 0: the lab's own seed.");
     flags.string("timing", options.timing,
         "One of the lab's timings, such as workshop or classroom. Empty: classroom for a lesson on a terminal, "
+        "a track or several labs, "
         "otherwise the lab's first one.");
     flags.choice("language", language, languageCodes(), "Language of the lab's texts and of the events.");
     flags.boolean("solve", solve, "Play the lab's own solution instead of waiting for you.");
-    flags.boolean("demo", demo, "Let the exercise play itself, and narrate its scenes as a projector shows them.");
-    flags.string("slides", slidesPath,
-        "Write the scenes of the demo to this PDF file, one on each page. They come from a run of their own, in "
-        "simulated time.");
+    DemoFlags demoFlags;
+    demoFlags.registerFlags(flags);
     flags.string("script", script,
         "Read the commands from this file (- for standard input), one a line, such as machine.off a, fire DiskFull or "
         "wait 5m. They begin "
@@ -202,7 +203,8 @@ int runLab(const Arguments& arguments)
         "addresses of "
         "running servers, which are copied. Or a recording of a simulated run, which continues where it was saved. Or "
         "a "
-        "link, which is played as it says and compared with its maker's run: exit code 0 the same, 1 different.");
+        "link, which is played as it says and compared with its maker's run: exit code 0 the same, 1 different. "
+        "With --demo, --slides or --present, a track (hour, half-day, two-days) or several labs make one talk.");
     addLabCompletions(flags, labs);
     const double defaultSpeed = std::exchange(options.speed, 0); // the flag cannot be 0
     terminal::enableWrapping();
@@ -225,14 +227,15 @@ int runLab(const Arguments& arguments)
         return reportRunError(recorded.error().toString());
     if (solve && !script.empty())
         return reportRunError("use either --solve or --script; a script can say solve");
-    if ((demo || !slidesPath.empty()) && (solve || !script.empty() || !recordingPath.empty() || *recorded))
+    if (demoFlags.isSet() && (solve || !script.empty() || !recordingPath.empty() || *recorded))
         return reportRunError(
-            "--demo and --slides play a lab from its start, without --solve, --script or a recording");
+            "--demo, --slides and --present play a lab from its start, without --solve, --script or a recording");
     // A continued recording may replace itself, because the new one contains the whole run.
     auto inputs = *recorded ? std::vector<std::string>() : labs;
     inputs.push_back(script);
-    if (const auto status = slidesPath.empty() ? Status{} : checkOutputFile(slidesPath, OutputKind::Pdf, inputs);
-        !status)
+    options.seed = static_cast<std::uint64_t>(seed);
+    accessFlags.applyTo(options);
+    if (const auto status = demoFlags.validate(inputs, options); !status)
         return reportRunError(status.error().toString());
     const auto lines = script.empty() ? Result<CommandReader>() : CommandReader::fromScript(script);
     if (!lines)
@@ -244,6 +247,10 @@ int runLab(const Arguments& arguments)
     options.records = !recordingPath.empty();
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
+    if (demoFlags.isSet() && namesTalk(labs))
+        return demoFlags.run(labs, options, language, !hasSpeed);
+    if (!isReadablePath(labs.front()) && namesTalk(labs))
+        return reportRunError("a track or several labs make a talk; add --present, --slides=FILE or --demo");
     convert::ClusterNotes notes;
     std::optional<QTemporaryDir> extractionFolder; // Created only if needed, because a killed process leaves it behind.
     if (*recorded &&
@@ -257,17 +264,12 @@ int runLab(const Arguments& arguments)
         terminal::line(I18n::tr("What is different here, and which faults are kept:"));
     for (const auto& note : notes)
         terminal::line("- " + note.text);
+    if (demoFlags.isSet())
+        return demoFlags.run({*folder}, options, language, !hasSpeed);
     options.labFolder = *folder;
-    options.seed = static_cast<std::uint64_t>(seed);
     options.solveCounts = solve;
     watchInterrupt();
-    accessFlags.applyTo(options);
     printLabAccessNotice(options);
-    if (const int code = demo ? printDemo(options, !hasSpeed) : exitPass;
-        code != exitPass || (demo && slidesPath.empty()))
-        return code;
-    if (!slidesPath.empty())
-        return requestSlides({.lab = options, .language = language, .path = slidesPath});
     const auto openRun = [&](const lab::SessionOptions& runOptions) {
         return *recorded ? lab::resumeRecordingAt(**recorded, (*recorded)->result.at, runOptions)
                          : lab::journal::open(runOptions);

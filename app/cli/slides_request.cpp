@@ -11,21 +11,24 @@ int requestSlides(const SlidesRequest& request)
     ::setenv("QT_QPA_PLATFORM", "offscreen", 1);
     ::setenv("QT_LOGGING_RULES", "default.warning=false", 0); // Qt warns if a machine has no desktop session
     const auto& lab = request.lab;
-    return openWindow(
-        {"slides", lab.labFolder, lab.runtime, lab.timing, std::to_string(lab.seed), request.language, request.path});
+    Arguments arguments{"slides", request.hasNotes ? "notes" : "", lab.runtime, lab.timing, std::to_string(lab.seed),
+        request.language, request.path};
+    arguments.insert(arguments.end(), request.names.begin(), request.names.end());
+    return openWindow(arguments);
 }
 
 Result<SlidesRequest> parseSlidesArguments(const Arguments& arguments)
 {
-    constexpr std::size_t argumentCount = 6;
-    if (arguments.size() != argumentCount)
+    constexpr int optionCount = 6;
+    if (arguments.size() <= optionCount)
         return fail(ErrorKind::InvalidInput, "use halab run LAB --slides=FILE");
-    return SlidesRequest{.lab = {.labFolder = arguments[0],
-                             .runtime = arguments[1],
-                             .timing = arguments[2],
-                             .seed = QString::fromStdString(arguments[3]).toULongLong()},
+    return SlidesRequest{.names = {arguments.begin() + optionCount, arguments.end()},
+        .lab = {.runtime = arguments[1],
+            .timing = arguments[2],
+            .seed = QString::fromStdString(arguments[3]).toULongLong()},
         .language = arguments[4],
-        .path = arguments[5]};
+        .path = arguments[5],
+        .hasNotes = !arguments[0].empty()};
 }
 
 } // namespace halab::app

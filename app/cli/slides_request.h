@@ -6,12 +6,15 @@
 #include "lab/session.h"
 
 #include <string>
+#include <vector>
 
 namespace halab::app {
 
 struct SlidesRequest {
-    lab::SessionOptions lab; ///< Only the folder, the runtime, the timing and the seed are passed on.
+    std::vector<std::string> names; ///< A track or labs, as planNamedTalk() takes them.
+    lab::SessionOptions lab; ///< Only the runtime, the timing and the seed are passed on.
     std::string language, path;
+    bool hasNotes = false;
 };
 
 /// Replaces this process with halab-window, which writes the slides. Returns an exit code only if that fails.

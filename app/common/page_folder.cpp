@@ -85,7 +85,7 @@ Result<std::string> findWebBuild()
 {
     Status checked = fail(ErrorKind::NotFound,
         WebBuildText::tr("This installation has no web app. In the source folder, the command web/build.sh builds it. "
-                         "A release has it as an archive.")
+                         "Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.")
             .toStdString());
     for (const auto& folder :
         {webFolder(), userSettings().value(QStringLiteral("pageFolder")).toString().toStdString()}) {

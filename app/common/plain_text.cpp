@@ -1,6 +1,7 @@
 #include "common/plain_text.h"
 
 #include "base/display_escape.h"
+#include "common/inline_markdown.h"
 
 #include <QRegularExpression>
 
@@ -13,14 +14,11 @@ QString sanitizeLine(const QString& text) { return sanitizeLine(std::string_view
 
 QString stripLabMarkdown(QString markdown)
 {
-    static const QRegularExpression emphasis(QStringLiteral("\\*\\*([^*]+)\\*\\*|\\*([^*]+)\\*|`([^`]+)`"));
     static const QRegularExpression listMarker(
-        QStringLiteral("^\\s*(?:-|\\d+\\.)\\s+"), QRegularExpression::MultilineOption);
+        QStringLiteral("^\\s*(?:[-*]|\\d+\\.)\\s+"), QRegularExpression::MultilineOption);
     static const QRegularExpression fence(QStringLiteral("^ *```+[^`\\n]*$"), QRegularExpression::MultilineOption);
     markdown.remove(fence);
-    return markdown.replace(emphasis, QStringLiteral("\\1\\2\\3"))
-        .replace(listMarker, QStringLiteral("\n"))
-        .simplified();
+    return stripInlineMarkdown(markdown).replace(listMarker, QStringLiteral("\n")).simplified();
 }
 
 QString labTextAsLine(std::string_view markdown) { return stripLabMarkdown(sanitizeText(markdown)); }

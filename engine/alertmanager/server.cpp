@@ -4,6 +4,7 @@
 #include "alertmanager/gossip/tls_transport.h"
 #include "alertmanager/external_url.h"
 #include "alertmanager/generation.h"
+#include "alertmanager/held_alerts.h"
 #include "alertmanager/log_notice.h"
 #include "alertmanager/notify/templates.h"
 #include "base/ascii.h"
@@ -47,6 +48,12 @@ public:
     Status start() override;
     void stop(std::function<void()> done) override;
     Status reload() override;
+    model::HeldAlerts heldAlerts(Time steadyEpoch, Duration skew) const
+    {
+        if (!m_generation)
+            return {};
+        return readHeldAlerts({m_host.clock(), *m_alerts, *m_silences, *m_log, *m_generation, steadyEpoch, skew});
+    }
 
 private:
     Status startParts();
@@ -511,6 +518,12 @@ void AlertmanagerNode::stop(std::function<void()> done)
 }
 
 } // namespace
+
+std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch, Duration skew)
+{
+    const auto* server = dynamic_cast<const AlertmanagerNode*>(&node);
+    return server ? std::optional(server->heldAlerts(steadyEpoch, skew)) : std::nullopt;
+}
 
 std::unique_ptr<Node> makeServer(Host& host, Options options)
 {

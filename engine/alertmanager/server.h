@@ -5,11 +5,17 @@
 #include "alertmanager/options.h"
 #include "host/host.h"
 #include "host/node.h"
+#include "model/held_alert.h"
 
 #include <memory>
+#include <optional>
 
 namespace halab::alertmanager {
 
 std::unique_ptr<Node> makeServer(Host& host, Options options);
+
+/// Returns the status of the node's alerts without changing it, or std::nullopt if `node` is not from makeServer().
+/// `steadyEpoch` is the lab time at which Clock::elapsed() was zero, and `skew` the offset of the node's clock.
+std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch, Duration skew);
 
 } // namespace halab::alertmanager

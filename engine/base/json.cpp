@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace halab::json {
@@ -96,6 +97,26 @@ std::string Value::text(std::string_view otherwise) const
 }
 
 void appendQuoted(std::string& out, std::string_view text) { appendQuoted(out, text, true); }
+
+char* writeQuotedVerbatim(char* out, std::string_view text, bool& needsEscaping)
+{
+    static constexpr auto isSpecial = [] {
+        std::array<unsigned char, 256> table{};
+        for (std::size_t c = 0; c < table.size(); ++c)
+            table[c] = c < ' ' || c >= 0x80 || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&';
+        return table;
+    }();
+    unsigned char found = 0;
+    *out++ = '"';
+    for (const char c : text) {
+        found |= isSpecial[static_cast<unsigned char>(c)];
+        *out++ = c;
+    }
+    *out++ = '"';
+    if (found != 0)
+        needsEscaping = true;
+    return out;
+}
 
 std::string quote(std::string_view text)
 {

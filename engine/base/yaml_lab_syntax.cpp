@@ -41,6 +41,18 @@ int clampedErrorLine(const YAML::Mark& mark, std::string_view text)
     return std::min(mark.line + 1, static_cast<int>(lines));
 }
 
+/// Returns `error`, or a clearer one if its line is indented with a tab. yaml-cpp names only the consequence.
+Error explainTabIndentation(Error error, std::string_view text)
+{
+    for (int line = 1; line < error.line; ++line)
+        text.remove_prefix(text.find('\n') + 1);
+    const auto indent = text.find_first_not_of(' ');
+    if (error.kind == ErrorKind::InvalidInput && indent != std::string_view::npos && text[indent] == '\t')
+        return failAt(error.line, static_cast<int>(indent) + 1, "yaml: this line is indented with a tab; use spaces")
+            .value();
+    return error;
+}
+
 /// Builds a SyntaxTree from yaml-cpp's events.
 class SyntaxTreeBuilder final : public YAML::EventHandler {
 public:
@@ -169,9 +181,11 @@ Result<SyntaxTree> parseLabSyntax(std::string_view text)
         parser.HandleNextDocument(builder);
         return builder.takeTree();
     } catch (SyntaxException& exception) {
-        return tl::unexpected(std::move(exception.error));
+        return tl::unexpected(explainTabIndentation(std::move(exception.error), utf8Text));
     } catch (const YAML::Exception& exception) {
-        return failAt(clampedErrorLine(exception.mark, utf8Text), exception.mark.column + 1, "yaml: " + exception.msg);
+        const auto error =
+            failAt(clampedErrorLine(exception.mark, utf8Text), exception.mark.column + 1, "yaml: " + exception.msg);
+        return tl::unexpected(explainTabIndentation(error.value(), utf8Text));
     } catch (const std::exception& exception) {
         return fail(ErrorKind::Internal, std::string("yaml: ") + exception.what());
     }

@@ -105,6 +105,8 @@ void writeJson(json::Writer& out, const StudentProgress& progress)
 {
     out.beginObject().field("lab", progress.lab).field("step", progress.step).field("steps", progress.stepCount);
     out.field("points", progress.points).field("passed", progress.checksPassed).field("hints", progress.hintsTaken);
+    if (progress.stepsAhead > 0)
+        out.field("ahead", progress.stepsAhead);
     out.field("waiting", progress.isWaiting).key("answers").beginObject();
     for (const auto& [question, answer] : progress.answers) {
         out.key(question).beginObject().field("value", answer.value).field("right", answer.isRight);
@@ -119,6 +121,7 @@ StudentProgress parseProgress(const json::Value& value)
     out.lab = truncateToLine(value["lab"].text(), idBytesMax);
     out.stepCount = clampedIntOf(value["steps"], 0, stepsMax, 0);
     out.step = clampedIntOf(value["step"], -1, out.stepCount, -1);
+    out.stepsAhead = clampedIntOf(value["ahead"], 0, out.stepCount - out.step, 0);
     out.points = clampedIntOf(value["points"], 0, pointsMax, 0);
     out.checksPassed = clampedIntOf(value["passed"], 0, pointsMax, 0);
     out.hintsTaken = clampedIntOf(value["hints"], 0, pointsMax, 0);

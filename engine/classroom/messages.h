@@ -57,7 +57,10 @@ struct StudentProgress {
     bool isWaiting = false;
     /// The student's answers, by question ID.
     std::map<std::string, StudentAnswer> answers = {};
+    /// The number of passed steps from `step` on. It is above 0 while the student still reads a finished step.
+    int stepsAhead = 0;
 
+    int stepsDone() const { return step < 0 ? 0 : step + stepsAhead; }
     bool isDone() const { return stepCount > 0 && step >= stepCount; }
     /// Returns true if this is less progress than `other` in the same exercise. Compares completion, then the step,
     /// then the points.

@@ -59,8 +59,8 @@ std::string formatResultsCsv(const Roster& roster)
             const auto sent = seat.hintsSent.find(progress.lab);
             const int hintsSent = sent == seat.hintsSent.end() ? 0 : sent->second;
             out += std::to_string(number) + ',' + escapeCsvCell(seat.name) + ',' + escapeCsvCell(progress.lab);
-            for (const int value : {std::max(0, progress.step), progress.stepCount, progress.points, minutes,
-                     progress.hintsTaken, hintsSent})
+            for (const int value :
+                {progress.stepsDone(), progress.stepCount, progress.points, minutes, progress.hintsTaken, hintsSent})
                 out += ',' + std::to_string(value);
             for (const auto& question : questions) {
                 const auto answer = progress.answers.find(question);

@@ -1,5 +1,6 @@
 #include "convert/configuration_edits.h"
 
+#include "cluster/design/forms/yaml_settings.h"
 #include "convert/server_node.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_serializer.h"
@@ -26,7 +27,75 @@ void dropOverriddenMembers(yaml::Node& node)
     std::ranges::for_each(node.items, dropOverriddenMembers);
 }
 
+/// Repeats the changes between two YAML trees in the text of the first.
+class YamlChangeWriter {
+public:
+    explicit YamlChangeWriter(edit::YamlEditor& file)
+        : m_file(file)
+    {
+    }
+
+    /// Returns false if a change cannot be written. Additions are skipped, so the caller must compare the result.
+    bool write(const edit::YamlPath& path, const yaml::Node& before, const yaml::Node& after)
+    {
+        using edit::operator/;
+        if (isSame(before, after))
+            return true;
+        if (--m_stepsLeft < 0 || m_file.at(path) == nullptr)
+            return false;
+        for (const yaml::Member& member : before.members) {
+            const std::string& key = member.key.scalar;
+            const yaml::Node* kept = after.find(key);
+            if (!(kept ? writeMember(path, key, member.value, *kept)
+                       : lab::removeYamlKey(m_file, path, key).has_value()))
+                return false;
+        }
+        std::size_t next = 0, surplus = before.items.size() - std::min(before.items.size(), after.items.size());
+        for (const yaml::Node& item : before.items) {
+            const bool isRemoved = surplus > 0 && (next == after.items.size() || !isSame(item, after.items[next]));
+            if (!(isRemoved ? lab::removeYamlItem(m_file, path, next).has_value()
+                            : write(path / next, item, after.items[next])))
+                return false;
+            surplus -= isRemoved ? 1 : 0;
+            next += isRemoved ? 0 : 1;
+        }
+        return true;
+    }
+
+    static bool isSame(const yaml::Node& a, const yaml::Node& b)
+    {
+        const auto isSameMember = [](const yaml::Member& x, const yaml::Member& y) {
+            return x.key.scalar == y.key.scalar && isSame(x.value, y.value);
+        };
+        return a.kind == b.kind && a.text() == b.text() && std::ranges::equal(a.items, b.items, isSame) &&
+            std::ranges::equal(a.members, b.members, isSameMember);
+    }
+
+private:
+    bool writeMember(
+        const edit::YamlPath& map, const std::string& key, const yaml::Node& before, const yaml::Node& after)
+    {
+        using edit::operator/;
+        if (after.kind != yaml::Node::Kind::Scalar || isSame(before, after))
+            return write(map / key, before, after);
+        return m_file.substitute(map / key, lab::formatFlowYaml(after)).has_value();
+    }
+
+    edit::YamlEditor& m_file;
+    int m_stepsLeft = 100; ///< Limits the time, because each change parses the whole text again.
+};
+
 } // namespace
+
+std::string formatEditedYaml(const std::string& text, const yaml::Node& edited)
+{
+    if (auto file = edit::YamlEditor::openVerbatim(text, {})) {
+        const yaml::Node before = file->root();
+        if (YamlChangeWriter(*file).write({}, before, edited) && YamlChangeWriter::isSame(file->root(), edited))
+            return edit::textOf(file->lines());
+    }
+    return deploy::toBlockYaml(edited);
+}
 
 void setConfiguration(deploy::DeployedServer& server, deploy::SourceDocument document)
 {
@@ -63,7 +132,8 @@ void editConfiguration(deploy::DeployedServer& server, const std::function<void(
     auto root = std::make_shared<yaml::Node>(*file->document.root);
     dropOverriddenMembers(*root);
     change(*root);
-    setConfiguration(server, {.text = deploy::toBlockYaml(*root), .location = file->document.location, .root = root});
+    setConfiguration(server,
+        {.text = formatEditedYaml(file->document.text, *root), .location = file->document.location, .root = root});
 }
 
 } // namespace halab::convert

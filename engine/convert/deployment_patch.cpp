@@ -195,6 +195,10 @@ private:
                     const SourceLocation& location = file->document.location;
                     wanted.try_emplace({location.file, location.line}, Wanted{&file->document, {}})
                         .first->second.texts.insert(std::move(*merged));
+                } else if (isChanged && file) {
+                    omit(I18n::tr("HA Lab had to adapt %1 for the lab, and cannot place your changes in it. Make them "
+                                  "by hand."),
+                        {file->document.location.file});
                 } else if (isChanged) {
                     omit(I18n::tr("%1 of %2 is new or generated, so its changes have no place in your files."),
                         {fileNameOf(path), edit.current->name});

@@ -21,7 +21,8 @@ Result<lab::Exercise> loadLabFromFiles(const std::map<std::string, std::string>&
     for (const auto& [path, text] : files)
         HALAB_TRY(disk.replace(folder + "/" + path, text));
     auto nodes = lab::loadNodes(disk, folder);
-    HALAB_TRY(nodes);
+    if (!nodes) // The location is in a file that the user cannot open.
+        return fail(nodes.error().kind, nodes.error().message);
     auto exercise = lab::loadExercise(disk, folder).value_or(lab::Exercise{});
     exercise.nodes = std::move(*nodes);
     return exercise;

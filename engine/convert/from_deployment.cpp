@@ -15,6 +15,7 @@
 #include "convert/spurious_alerts.h"
 #include "convert/translation.h"
 #include "deploy/secrets.h"
+#include "exercise/lab_files.h"
 #include "redact/messages.h"
 
 #include <algorithm>
@@ -207,7 +208,14 @@ Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, cons
     if (const auto alerts = findAbsenceAlerts(deployment); !alerts.empty())
         silenceSpuriousAlerts(
             *cluster, [&](const std::string& alert, const std::string& /*labels*/) { return alerts.contains(alert); });
-    return toLabFolder(*cluster, title);
+    auto out = toLabFolder(*cluster, title);
+    for (const auto& [path, text] : out.files) // The loader would point to a line of the generated lab.yaml.
+        if (text.size() > lab::LabFiles::fileBytesMax)
+            return fail(ErrorKind::Limit,
+                std::string(fileNameOf(path)) + " is larger than " +
+                    std::to_string(lab::LabFiles::fileBytesMax >> 20U) +
+                    " MiB, the limit for one file of a lab; split it, or leave it out");
+    return out;
 }
 
 } // namespace halab::convert

@@ -7,7 +7,6 @@
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_serializer.h"
 #include "deploy/yaml_values.h"
 #include "drill/texts.h"
 #include "lint/file_rejections.h"
@@ -26,6 +25,11 @@ namespace {
 /// Removes the member `key` whose key or value is at `location`. Returns false if there is none.
 bool eraseMemberAt(yaml::Node& node, const std::string& key, const SourceLocation& location)
 {
+    // An error that names only a line is located at its first node, which may be the list around the member.
+    if (!node.items.empty() && !node.items.front().members.empty() &&
+        deploy::locationOf(node, location.file) == location)
+        return eraseMemberAt(
+            node.items.front(), key, deploy::locationOf(node.items.front().members.front().key, location.file));
     const auto found = std::ranges::find_if(node.members, [&](const yaml::Member& member) {
         return member.key.scalar == key &&
             (deploy::locationOf(member.key, location.file) == location ||
@@ -103,7 +107,7 @@ bool eraseRejectedRule(deploy::DeployedServer& server, const SourceLocation& loc
         if (document.location.file != location.file || deploy::memberOf(document.root.get(), "groups") == nullptr)
             continue;
         if (const auto root = std::make_shared<yaml::Node>(*document.root); eraseRuleAt(*root, location)) {
-            document.text = deploy::toBlockYaml(*root);
+            document.text = formatEditedYaml(document.text, *root);
             document.root = root;
             server.prometheus.reset();
             return true;

@@ -5,6 +5,7 @@
 #include "base/letters.h"
 #include "base/regex.h"
 #include "base/release_flag.h"
+#include "base/text.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/secret_stand_ins.h"
 #include "cluster/design/stand_in_nodes.h"
@@ -397,7 +398,8 @@ Result<lab::NodeSpec> makeServerNode(
         HALAB_TRY(chosen);
         addNodeFile(node, main->path, text, pathInLab(*main, main->path));
         for (const deploy::ServerFile* file : exports::filesReferencedBy(server, *main))
-            if (!isPrometheus || hasRuleGroups(*file) || hasScrapeConfigs(*file) || isTargetFile(*file))
+            if (!isPrometheus || hasRuleGroups(*file) || hasScrapeConfigs(*file) || isTargetFile(*file) ||
+                trimmed(file->document.text, " \t\r\n").empty())
                 addNodeFile(node, file->path, file->document.text, pathInLab(*main, file->path));
         setFlag(node, "config.file", {main->path});
     } else {

@@ -54,6 +54,7 @@ struct Action {
     std::string id, value, comment;
     DrillWish drill;
     std::map<std::string, std::string> when; ///< only if these variables have these values
+    std::string keyword; ///< Its key in lab.yaml, such as "stop" or "alert.post".
 };
 
 } // namespace halab::lab

@@ -4,6 +4,7 @@
 
 #include "base/time.h"
 #include "exercise/node_state.h"
+#include "model/held_alert.h"
 
 #include <cstdint>
 #include <map>
@@ -60,7 +61,7 @@ struct NodeView {
     int notificationsFiring = 0; ///< Number of firing notifications that a receiver got.
     /// Short status for the newest alert, e.g. "sent 1 notification" or "waits 15 s, 9.1 left". May be empty.
     std::string badge;
-    /// The category of the status text in `badge`: "notification", "pending", "alert", "gossip", or empty.
+    /// The category of the status text in `badge`: "notification", "pending", "alert", "gossip", "ok", or empty.
     std::string badgeKind;
     /// The elapsed fraction, from 0 to 1, of the time that this Alertmanager waits for its peers before notifying. -1
     /// if it is not waiting.
@@ -80,11 +81,22 @@ struct NodeView {
     /// The number of active silences in an Alertmanager's snapshot file. Read only for labs that show the disk.
     int silencesOnDisk = unknown;
     bool isInvented = false; ///< See NodeSpec::isInvented. Recordings do not store it.
+    /// The status of each alert of a Prometheus or an Alertmanager. std::nullopt for other nodes, for watched servers,
+    /// and in recordings of release 1.3 and earlier.
+    std::optional<model::HeldAlerts> alerts = {};
+    /// The settings that the lab's `picture` shows on the card, such as "v0.33" or `replica="a"`.
+    std::string settingsText = {};
+    bool mergesReplicas = false; ///< True for a running store whose queries read its servers' series as one.
 
     /// Replaces `name` on the node's card if it is not empty. Set by picture::planDiagram().
     std::string cardTitle = {};
     std::string routeText = {}; ///< LinkView::routeText of the links to a receiver. Set by picture::planDiagram().
 
+    /// Returns true if the node may have active alerts that `alerts` has no room for.
+    bool hasUnlistedAlerts() const
+    {
+        return alerts && alerts->size() >= model::heldAlertsMax && !alerts->back().isResolved;
+    }
     const std::string& shownName() const { return cardTitle.empty() ? name : cardTitle; }
     bool operator==(const NodeView&) const = default;
 };

@@ -12,6 +12,7 @@
 #include "exercise/predicate.h"
 #include "exercise/step_display.h"
 #include "exercise/step_kind.h"
+#include "exercise/storyboard.h"
 #include "exercise/translation.h"
 
 #include <cstdint>
@@ -181,6 +182,13 @@ struct Challenge {
     std::vector<Feedback> ways = {}; ///< The known solutions. The first whose condition holds explains a win.
 };
 
+/// Selects a step's deciding moment. Parsed from the `moment` key of a step.
+struct StepMoment {
+    std::optional<EventPattern> on = {}; ///< std::nullopt selects the last pass of a check that is not a question.
+    Duration after{}; ///< The time from the event `on` to the moment.
+    std::vector<std::string> highlight = {}; ///< Nodes or roles. If empty, the node of the step's anchor.
+};
+
 struct Step {
     std::string id, title, text;
     StepKind kind;
@@ -205,6 +213,8 @@ struct Step {
     std::string tryLook = {}; ///< What to look for in the output of `tryCommand`. May be empty.
     StepStage stage = {};
     StepDemo demo = {};
+    StepMoment moment = {};
+    std::optional<Storyboard> storyboard = {}; ///< std::nullopt selects the default scenes.
 };
 
 struct Narration {
@@ -248,7 +258,7 @@ struct Exercise {
     std::vector<Step> steps;
     TopologyDisplayOptions picture; ///< of the steps that say nothing about it
     std::string finishText;
-    std::string demoIntro, demoSummary; ///< The captions of a demo's first and last scene. May be empty.
+    LabDemo demo;
     std::vector<Fork> forks; ///< offered at the end
     int passPoints = 70;
     std::vector<SourceText> texts; ///< all that a reader sees

@@ -20,6 +20,7 @@
 
 namespace halab::lab {
 
+struct DecidingMoment;
 struct DrillTrials;
 
 /// One phase of a measured latency, such as the time that an alert spends pending before it fires.
@@ -243,6 +244,8 @@ struct StepView {
     /// When the step's clock started, if a prediction counts this step's notifications from then on. Otherwise
     /// zeroTime.
     Time countsFrom = zeroTime;
+    /// What the picture holds while the student reads the finished step. nullptr if there is nothing to hold.
+    std::shared_ptr<const DecidingMoment> moment = {};
 
     /// Returns the last of the checks that observe the cluster and are worth the most points, or nullptr.
     const CheckView* mainCheck() const;

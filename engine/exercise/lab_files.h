@@ -14,6 +14,8 @@ namespace halab::lab {
 /// Reads a lab's files, enforcing the allowed folders and size limits.
 class LabFiles {
 public:
+    static constexpr std::uint64_t fileBytesMax = 4ULL * 1024 * 1024;
+
     /// Creates a reader for the lab whose lab.yaml is in `folder`. The lab may read the files under `folder`. A lab in
     /// "course/labs/NAME" may also read "course/conf". Symlinks are resolved before a path is checked.
     LabFiles(const Disk& disk, std::string folder);
@@ -31,7 +33,6 @@ public:
     const std::map<std::string, std::string>& filesRead() const { return m_filesRead; }
 
 private:
-    static constexpr std::uint64_t fileBytesMax = 4ULL * 1024 * 1024;
     static constexpr std::uint64_t totalBytesMax = 64ULL * 1024 * 1024; ///< Limit for the files of all nodes together.
 
     void allowFolder(const std::string& folder);

@@ -12,6 +12,18 @@
 
 namespace halab::lab {
 
+struct DecidingMoment;
+
+/// One line of an excerpt of files or flags.
+struct SceneLine {
+    enum class Kind { Heading, Context, Marked, Added, Removed };
+
+    Kind kind = Kind::Context;
+    std::string text;
+
+    bool operator==(const SceneLine&) const = default;
+};
+
 struct SceneQuestion {
     struct Choice {
         std::string id, text;
@@ -39,6 +51,7 @@ struct Scene {
         /// The demo cannot go on from this state, and `details` says what will happen instead. No other scene is
         /// followed by a jump in lab time.
         Interruption,
+        Announcement, ///< What is about to be done.
     };
 
     Kind kind = Kind::Narration;
@@ -55,6 +68,12 @@ struct Scene {
     /// The keys of the speaker notes that belong to this scene (lab/demo/note_keys.h). The last one is its own.
     std::vector<std::string> noteKeys = {};
     std::string remark = {}; ///< What a student would read at this point. Only for the presenter.
+    std::string headline = {}; ///< For SceneSubject::Title.
+    std::string notes = {}; ///< The storyboard's speaker notes, in Markdown.
+    std::string nextCaption = {}; ///< The caption that the script has next. Empty if it depends on the run.
+    std::vector<SceneLine> lines = {}; ///< For SceneSubject::File.
+    SceneFocus focus = {};
+    std::shared_ptr<const DecidingMoment> moment = {}; ///< nullptr if the scene shows the present.
 };
 
 using SceneList = std::shared_ptr<const std::vector<Scene>>;

@@ -10,6 +10,7 @@ namespace halab::lab {
 struct ScriptedTrial {
     Step step; ///< The title, anchor and checks of the trial. `solve` holds its actions.
     Duration walReplay{}; ///< Replaces NodeSpec::replay of each Prometheus, unless it is zero.
+    std::map<std::string, std::string> clones; ///< Maps each node that only the trial has to the node that it copies.
 };
 
 } // namespace halab::lab

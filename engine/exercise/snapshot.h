@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -61,5 +62,12 @@ struct Snapshot {
 
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 using EventBatch = std::shared_ptr<const std::vector<Event>>;
+
+/// The cluster at the moment that a finished step's takeaway describes.
+struct DecidingMoment {
+    SnapshotPtr snapshot; ///< Has the nodes, links and machines, but no guide.
+    int step = 0; ///< The zero-based step in which it happened. A quiz shares the moment of the step before it.
+    std::set<std::string> highlightedNodes = {}; ///< The nodes whose cards show the cause.
+};
 
 } // namespace halab::lab

@@ -27,6 +27,10 @@ struct TopologyDisplayOptions {
     bool groupKeys = false; ///< List the notification log by group key instead of by alert.
     bool disk = false; ///< Show the silences in memory beside those in the snapshot on disk.
     bool joins = false; ///< Show the failed attempts of Alertmanagers to join a peer.
+    bool reminders = false; ///< Show the time until a notified alert is due again.
+    bool expiry = false; ///< Show the time until an Alertmanager resolves an alert that nobody sends again.
+    bool releases = false; ///< Show the release that each server runs.
+    bool externalLabels = false; ///< Show the labels that each Prometheus adds to the samples that it sends.
     StepEvidence evidence = StepEvidence::Story;
     /// The node of StepEvidence::Log, or a label value that identifies the alert or the silence.
     std::string evidenceSubject = {};
@@ -65,7 +69,20 @@ struct StepChart {
 };
 
 /// What a scene of a demo shows above its caption.
-enum class SceneSubject { Picture, Samples, Pods, Chart, Lessons };
+enum class SceneSubject { Picture, Samples, Pods, Chart, Lessons, Title, Story, File, Trials };
+
+/// What an Alertmanager's card tells an audience, if it has several things to tell.
+enum class CardTopic { LatestChange, Alerts, Silences, Members };
+
+/// The part of its subject that a scene shows or points at. An empty member selects the default.
+struct SceneFocus {
+    std::vector<std::string> pointedParts = {}; ///< Nodes, machines or zones.
+    std::vector<std::string> pointedLink = {}; ///< The two ends of a link.
+    std::vector<std::string> rows = {}; ///< The nodes whose rows the story has.
+    std::vector<std::string> alerts = {}; ///< Parts of the names or instances of the alerts to show.
+    std::chrono::milliseconds range{}; ///< How far a chart or a timeline reaches back.
+    CardTopic cardTopic = CardTopic::LatestChange;
+};
 
 /// How a step appears in a demo. Parsed from the `demo` key of a step.
 struct StepDemo {

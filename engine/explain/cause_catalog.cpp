@@ -69,6 +69,7 @@ std::span<const CauseInfo> causeCatalog()
         {"retries", "Attempts failed and were repeated. They may have arrived all the same."},
         {"interrupted", "An Alertmanager was stopped or reloaded while it waited for the receiver's answer."},
         {"slept", "An Alertmanager was suspended or overloaded when it should have sent."},
+        {"clocks-differ", "A log entry dated in the future kept an Alertmanager from logging its notifications."},
         {"two-routes", "Two routes lead to the receiver."},
         {"two-integrations", "Two integrations of the receiver send to the same node."},
         {"regrouped", "A new configuration put the alert into another group."},

@@ -1,5 +1,6 @@
 #include "explain/notification_classifier.h"
 
+#include "explain/reload_survivors.h"
 #include "host/vocabulary.h"
 #include "prometheus/rules/heartbeat.h"
 
@@ -53,6 +54,10 @@ std::optional<ClassifiedNotification> NotificationClassifier::onEvent(const Even
         onTargetEvent(event);
     else if (eventKind == kind::nodeStopped || eventKind == kind::nodeKilled)
         onServerStopped(event.node);
+    if (listsReloadSurvivors(event))
+        for (auto& [fingerprint, alert] : m_alerts)
+            if (!survivesReload(event, fingerprint))
+                alert.activeOn.erase(event.node);
     return std::nullopt;
 }
 

@@ -63,8 +63,6 @@ struct PlatformTraits {
     std::string serverNameOf(deploy::ServerKind kind, const std::string& preferred, std::size_t index) const;
     /// Returns the host name by which the other servers reach the server with this name.
     std::string hostNameOf(deploy::ServerKind kind, const std::string& server) const;
-    /// Returns the exported file that holds a server's `file`. The operator's targets embed all of them.
-    std::string containerOfFile(deploy::ServerKind kind, const std::string& file) const;
 };
 
 /// One Prometheus or Alertmanager in the export.

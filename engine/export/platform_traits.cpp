@@ -57,13 +57,6 @@ std::string PlatformTraits::hostNameOf(deploy::ServerKind kind, const std::strin
     return server + "." + (hasOperator ? programName(kind) + "-operated" : statefulSetOf(kind));
 }
 
-std::string PlatformTraits::containerOfFile(deploy::ServerKind kind, const std::string& file) const
-{
-    if (!hasOperator)
-        return file;
-    return isForChart() ? "values.yaml" : programName(kind) + ".yaml";
-}
-
 PlatformTraits platformTraitsOf(const ExportTarget& target, const ExportOptions& options)
 {
     PlatformTraits out;

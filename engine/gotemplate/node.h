@@ -45,9 +45,4 @@ struct Node {
 /// As Go writes the node in errors.
 std::string nodeText(const Node& node);
 
-struct NamedTree {
-    std::string name;
-    NodePtr root;
-};
-
 } // namespace halab::gotemplate

@@ -7,10 +7,31 @@
 
 #include <charconv>
 #include <cmath>
+#include <utility>
 
 namespace halab::prometheus {
 
 namespace {
+
+/// Appends labels that need no escaping, as nearly all do. Otherwise returns false and leaves `out` unchanged.
+bool appendPlainLabels(std::string& out, const model::Labels& labels)
+{
+    constexpr std::size_t punctuationPerLabel = 6; // ,"":""
+    const auto start = out.size();
+    out.resize(start + labels.bytes() + punctuationPerLabel * labels.size() + 1);
+    char* at = out.data() + start;
+    char before = '{';
+    bool needsEscaping = false;
+    for (const auto& [name, value] : labels) {
+        *at = std::exchange(before, ',');
+        at = json::writeQuotedVerbatim(at + 1, name, needsEscaping);
+        *at = ':';
+        at = json::writeQuotedVerbatim(at + 1, value, needsEscaping);
+    }
+    *at++ = '}';
+    out.resize(needsEscaping ? start : static_cast<std::size_t>(at - out.data()));
+    return !needsEscaping;
+}
 
 void appendPoint(std::string& out, std::int64_t t, double v)
 {
@@ -86,6 +107,8 @@ void appendStatistics(std::string& out, const promql::QueryStatistics& statistic
 
 void appendLabels(std::string& out, const model::Labels& labels)
 {
+    if (!labels.empty() && appendPlainLabels(out, labels))
+        return;
     char before = '{';
     for (const auto& [name, value] : labels) {
         out += std::exchange(before, ',');

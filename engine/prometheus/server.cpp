@@ -22,6 +22,7 @@
 #include "prometheus/remote/remote_writer.h"
 #include "prometheus/remote/scraped_metadata.h"
 #include "prometheus/rules/alerting_rule.h"
+#include "prometheus/rules/heartbeat.h"
 #include "prometheus/storage/retention.h"
 #include "prometheus/ticker.h"
 #include "tsdb/replicas.h"
@@ -63,7 +64,18 @@ public:
     Status start() override;
     void stop(std::function<void()> done) override;
     Status reload() override;
+    bool isDiscoveringTargets() const { return m_scrapeDiscovery.hasPendingChanges(); }
     Notifier& notifier() { return m_notifier; }
+    const ScrapeManager& scrapes() const { return m_scrapes; }
+    std::vector<const AlertingRule*> alertingRules() const
+    {
+        std::vector<const AlertingRule*> out;
+        for (const RuleGroup* group : m_rules.groups())
+            for (const auto& rule : group->rules())
+                if (const auto* alerting = dynamic_cast<const AlertingRule*>(rule.get()))
+                    out.push_back(alerting);
+        return out;
+    }
 
 private:
     /// `prefix` goes before what is wrong with the configuration file (not its rule files).
@@ -624,6 +636,50 @@ bool injectAlert(Node& node, const std::map<std::string, std::string>& labels, T
         return false;
     server->notifier().send({{model::Labels::from({labels.begin(), labels.end()}), {}, startsAt, endsAt, {}, isResolved, 0}});
     return true;
+}
+
+std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Duration skew)
+{
+    const auto* server = dynamic_cast<const PrometheusNode*>(&node);
+    if (server == nullptr)
+        return std::nullopt;
+    model::HeldAlerts out;
+    const auto add = [&](const ActiveAlert& alert) {
+        const bool isPending = alert.state == AlertState::Pending, isResolved = alert.state == AlertState::Inactive;
+        out.push_back({.labels = alert.labels,
+            .phase = isPending ? model::AlertPhase::Pending : model::AlertPhase::Firing,
+            .isResolved = isResolved,
+            .since = std::max({alert.activeAt, alert.firedAt, alert.resolvedAt}) - skew});
+    };
+    for (const AlertingRule* rule : server->alertingRules())
+        for (const auto& [hash, alert] : rule->alerts())
+            add(alert);
+    std::stable_partition(out.begin(), out.end(), [](const model::HeldAlert& alert) { return !alert.isResolved; });
+    out.resize(std::min(out.size(), model::heldAlertsMax));
+    return out;
+}
+
+std::optional<TargetCounts> countTargetsOf(const Node& node)
+{
+    const auto* server = dynamic_cast<const PrometheusNode*>(&node);
+    if (server == nullptr)
+        return std::nullopt;
+    TargetCounts out{.isDiscovering = server->isDiscoveringTargets()};
+    for (const auto& [name, pool] : server->scrapes().pools())
+        for (const TargetPtr& target : pool->activeTargets()) {
+            ++out.total;
+            out.scraped += target->health != TargetHealth::Unknown ? 1 : 0;
+            out.up += target->health == TargetHealth::Up ? 1 : 0;
+        }
+    return out;
+}
+
+bool firesOnlyHeartbeats(const Node& node)
+{
+    const auto* server = dynamic_cast<const PrometheusNode*>(&node);
+    return server != nullptr && std::ranges::all_of(server->alertingRules(), [](const AlertingRule* rule) {
+        return rule->state() == AlertState::Inactive || isHeartbeat(promql::parseOfAnyRelease(rule->query()).get());
+    });
 }
 
 std::unique_ptr<Node> makeServer(Host& host, Options options)

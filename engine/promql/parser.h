@@ -114,7 +114,6 @@ private:
 
     Node number();
     Node aggregate(const Item& op);
-    bool aggregateArguments(const Item& op, Aggregate& node, int& height);
     Node call(const Item& name);
     bool arguments(std::vector<ExprPtr>& out, int& height);
     bool takeAsLabelList(const Expr& argument);

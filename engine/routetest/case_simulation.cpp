@@ -246,7 +246,7 @@ private:
                     " and never fires; its rule has “for: " + formatDuration(rule.config().holdDuration) + "”";
             return;
         }
-        alert.annotations.insert(active.annotations.begin(), active.annotations.end());
+        alert.annotations = am::Annotations(active.annotations.begin(), active.annotations.end());
         alert.startsAt = {active.firedAt, 0};
         alert.endsAt = {isZero(active.resolvedAt) ? active.validUntil : active.resolvedAt, 0};
         alert.updatedAt = {m_world->now(), 0};

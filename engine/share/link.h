@@ -1,7 +1,7 @@
 #pragma once
 
 // The content of a share link, which is encoded in a URL fragment: a lab, a seed and the actions performed in it.
-// Replaying it in the simulated world reproduces the same run. docs/links.md describes the format.
+// Replaying it in the simulated world reproduces the same run. docs/runs.md describes this format.
 
 #include "drill/report.h"
 #include "host/trace_digest.h"

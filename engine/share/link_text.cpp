@@ -52,6 +52,20 @@ tl::unexpected<Error> linkTooLargeError(const std::string& reason)
     return fail(ErrorKind::Limit, formatText(I18n::tr("This is too much for a link: %1."), {reason}));
 }
 
+tl::unexpected<Error> linkTooLongError()
+{
+    return linkTooLargeError(formatText(I18n::tr("more than %1 characters"), {std::to_string(linkFileLengthMax)}));
+}
+
+/// Returns the error for a text in which findLinkCandidates() finds no link. It may still have the start of one.
+tl::unexpected<Error> missingLinkError(std::string_view text)
+{
+    const auto start = text.find(std::string(linkPrefix).append(formatVersion) + "-");
+    if (start == std::string_view::npos || text.substr(0, start).ends_with("//")) // a host name
+        return fail(ErrorKind::InvalidInput, I18n::tr("This is not a link of HA Lab. Such a link contains “halab1-”."));
+    return text.size() > linkFileLengthMax ? linkTooLongError() : incompleteLinkError();
+}
+
 /// Finds the possible share links in `input`. Returns for each the text that follows its prefix, starting with the
 /// version number. The results contain only letters, digits, "-" and "#".
 std::vector<std::string> findLinkCandidates(std::string_view input)
@@ -196,7 +210,7 @@ Result<std::string> parseFragment(const std::string& found)
     std::uint64_t length = 0;
     std::from_chars(found.data() + firstDash + 1, found.data() + secondDash, length);
     if (length > linkFileLengthMax)
-        return linkTooLargeError(formatText(I18n::tr("more than %1 characters"), {std::to_string(linkFileLengthMax)}));
+        return linkTooLongError();
     auto encoded = found.substr(secondDash + 1);
     std::erase_if(encoded, [](char c) { return !isLetterOrDigit(c); });
     if (encoded.size() < length)
@@ -279,7 +293,7 @@ Result<std::string> extractFragment(std::string_view text)
 {
     const auto candidates = findLinkCandidates(text);
     if (candidates.empty())
-        return fail(ErrorKind::InvalidInput, I18n::tr("This is not a link of HA Lab. Such a link contains “halab1-”."));
+        return missingLinkError(text);
     // A mail may show a shortened link before the whole one. Only the checksum tells them apart.
     for (const auto& candidate : candidates)
         if (auto fragment = parseFragment(candidate); fragment && unpackFragment(*fragment))

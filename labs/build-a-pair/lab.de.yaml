@@ -27,8 +27,8 @@ texts:
       - Maschine **b** hat prometheus-2 und alertmanager-2.
 
       Jedes Prometheus scrapt die App und sendet Alarme an den Alertmanager auf seiner eigenen Maschine. Beide Alertmanager benachrichtigen denselben Webhook. Gleich fällt die App aus.
-  - en: Notifications about the app
-    de: Benachrichtigungen über die App
+  - en: Firing notifications
+    de: Benachrichtigungen „firing“
   - en: Noted. Let's try it.
     de: Notiert. Probieren wir es aus.
   - en: See what happens today
@@ -135,10 +135,10 @@ texts:
     de: Die letzte Schwachstelle
   - en: Which failure still means that nobody is notified?
     de: Nach welchem Ausfall wird noch immer niemand benachrichtigt?
-  - en: The webhook, or the network to it
-    de: Der Webhook oder das Netz zu ihm
-  - en: Machine a
-    de: Maschine a
+  - en: The network to the webhook
+    de: Das Netz zum Webhook
+  - en: The power of machine a
+    de: Der Strom von Maschine a
   - en: The network between the machines
     de: Das Netz zwischen den Maschinen
   - en: This was the first round. alertmanager-2 sent the notification.
@@ -193,13 +193,97 @@ texts:
     de: Auf zwei Maschinen laufen je ein Prometheus und ein Alertmanager. Die beiden Kopien wissen nichts voneinander.
   - en: Two copies become a pair when they share alerts and gossip, and have been tested with each failure.
     de: Zwei Kopien werden zum Paar, wenn sie Alarme und Gossip teilen und mit jedem Ausfall getestet sind.
-  - en: The app is about to fail.
-    de: Gleich fällt die App aus.
-  - en: We stopped the app for a while, and started it again.
-    de: Wir haben die App eine Weile gestoppt und wieder gestartet.
-  - en: We made each Prometheus alert both Alertmanagers, joined those by gossip, and added rules about the pair.
-    de: Wir lassen jeden Prometheus beide Alertmanager alarmieren, haben diese per Gossip verbunden und Regeln über das Paar ergänzt.
   - en: Any one of the four programs may fail now. But some things still exist only once.
     de: Jetzt darf jedes der vier Programme ausfallen. Manches gibt es aber weiter nur einmal.
   - en: Each line comes from one Alertmanager. `alertmanager_cluster_members 1` means that it does not know the other one.
     de: Jede Zeile kommt von einem Alertmanager. `alertmanager_cluster_members 1` heißt, dass er den anderen nicht kennt.
+  - en: The first of the Alertmanagers
+    de: Der erste der Alertmanager
+  - en: "You copied your monitoring\nto a second machine."
+    de: "Du hast dein Monitoring\nauf eine zweite Maschine kopiert."
+  - en: Is it highly available now?
+    de: Ist es jetzt hochverfügbar?
+  - en: Our goal is one notification, whichever program fails. Many believe that two of everything is enough.
+    de: Unser Ziel ist eine Benachrichtigung, egal welches Programm ausfällt. Viele glauben, alles doppelt zu haben genüge.
+  - en: Follow each path from the app to the webhook. Alertmanagers do not find each other, even in the same network.
+    de: Folge jedem Weg von der App zum Webhook. Alertmanager finden einander nicht von selbst, auch nicht im selben Netz.
+  - en: Ask everybody to repeat these five rounds on their own machines. Once is not enough, because configurations change.
+    de: Bitte alle, diese fünf Runden auf ihren eigenen Maschinen zu wiederholen. Einmal genügt nicht, denn Konfigurationen ändern sich.
+  - en: We will stop the app.
+    de: Wir werden die App stoppen.
+  - en: Take a show of hands. Some say 1, because they expect Alertmanager to remove every duplicate.
+    de: Lass abstimmen. Tour sagen 1, weil sie erwarten, dass Alertmanager jedes Duplikat entfernt.
+  - en: Each machine has sent its own notification. We will start the app again.
+    de: Jede Maschine hat selbst benachrichtigt. Wir werden die App wieder starten.
+  - en: Neither knows what the other has sent. Duplicates are not the only cost, because you also need every silence twice.
+    de: Keine weiß, was die andere gesendet hat. Duplikate sind nicht der einzige Preis, denn du brauchst auch jede Silence doppelt.
+  - en: "“Firing” came twice, and so did “resolved”."
+    de: "„Firing“ kam zweimal, und „resolved“ auch."
+  - en: Ask what has to change. Most people name gossip, which is only one of four changes.
+    de: Frag, was sich ändern muss. Die meisten nennen Gossip, aber das ist nur eine von vier Änderungen.
+  - en: Change 1 of 4
+    de: Änderung 1 von 4
+  - en: We will restart each Alertmanager with the address of its peer.
+    de: Wir werden jeden Alertmanager mit der Adresse seines Peers neu starten.
+  - en: They will share silences and the notification log. People often open port 9094 only for TCP, but gossip needs UDP, too.
+    de: Sie teilen dann Silences und das Benachrichtigungsprotokoll. Port 9094 wird oft nur für TCP geöffnet, aber Gossip braucht auch UDP.
+  - en: Change 2 of 4
+    de: Änderung 2 von 4
+  - en: Each Prometheus will send its alerts to both Alertmanagers.
+    de: Jeder Prometheus wird seine Alarme an beide Alertmanager senden.
+  - en: Somebody will suggest a load balancer. But gossip carries no alerts, so each Alertmanager needs its own copy.
+    de: Jemand wird einen Load Balancer vorschlagen. Aber Gossip überträgt keine Alarme, also braucht jeder Alertmanager seine eigene Kopie.
+  - en: Change 3 of 4
+    de: Änderung 3 von 4
+  - en: Both will drop the label “machine” from their alerts.
+    de: Beide werden das Label „machine“ aus ihren Alarmen entfernen.
+  - en: This external label is a on one server, and b on the other. The same name is not enough, because all labels identify an alert.
+    de: Dieses externe Label ist a auf dem einen Server und b auf dem anderen. Derselbe Name genügt nicht, denn alle Labels bestimmen einen Alarm.
+  - en: Change 4 of 4
+    de: Änderung 4 von 4
+  - en: A new job and a rule report a program that is down. We will reload both servers.
+    de: Ein neuer Job und eine Regel melden ein ausgefallenes Programm. Wir werden beide Server neu laden.
+  - en: The job scrapes all four programs. It seems optional, but without it a pair hides its first failure.
+    de: Der Job scrapt alle vier Programme. Er wirkt optional, aber ohne ihn verbirgt ein Paar seinen ersten Ausfall.
+  - en: The pair is connected.
+    de: Das Paar ist verbunden.
+  - en: We will stop each program in turn, and the app each time. alertmanager-1 is first.
+    de: Wir werden reihum jedes Programm stoppen, und jedes Mal die App. Zuerst kommt alertmanager-1.
+  - en: Everything starts again between the rounds. People stop at a clean linter run, but only a failure tests the pair.
+    de: Zwischen den Runden startet alles wieder. Vielen genügt ein zufriedener Linter, aber erst ein Ausfall testet das Paar.
+  - en: Round 1 of 5
+    de: Runde 1 von 5
+  - en: Without alertmanager-1, its peer sends the notification.
+    de: Ohne alertmanager-1 sendet sein Peer die Benachrichtigung.
+  - en: Nothing was handed over. alertmanager-2 got the alert directly from Prometheus.
+    de: Nichts wurde übergeben. alertmanager-2 bekam den Alarm direkt von Prometheus.
+  - en: Round 2 of 5
+    de: Runde 2 von 5
+  - en: Without prometheus-1, both Alertmanagers still get the alert. Only one notifies.
+    de: Ohne prometheus-1 bekommen beide Alertmanager den Alarm trotzdem. Nur einer benachrichtigt.
+  - en: The alert crosses from machine b to machine a. prometheus-2 is no standby, because it evaluates the rules all the time.
+    de: Der Alarm wechselt von Maschine b zu Maschine a. prometheus-2 ist kein Standby, denn er wertet die Regeln ständig aus.
+  - en: Round 3 of 5
+    de: Runde 3 von 5
+  - en: Without alertmanager-2, there is one notification, too.
+    de: Auch ohne alertmanager-2 kommt eine Benachrichtigung.
+  - en: People skip this round, because it mirrors the first. But a wrong address often affects only one side.
+    de: Viele lassen diese Runde aus, weil sie die erste spiegelt. Aber eine falsche Adresse betrifft oft nur eine Seite.
+  - en: Round 4 of 5
+    de: Runde 4 von 5
+  - en: Without prometheus-2, again one notification. Next, we will cut the network between the machines.
+    de: Ohne prometheus-2 wieder eine Benachrichtigung. Als Nächstes trennen wir das Netz zwischen den Maschinen.
+  - en: Ask how many notifications the cut will cause. After four rounds, many expect exactly one.
+    de: Frag, wie viele Benachrichtigungen bei der Trennung kommen. Nach vier Runden erwarten viele genau eine.
+  - en: Round 5 of 5
+    de: Runde 5 von 5
+  - en: With the network cut, each machine notifies on its own.
+    de: Bei getrenntem Netz benachrichtigt jede Maschine für sich.
+  - en: This is no failed test. Alertmanager prefers a duplicate to a lost notification.
+    de: Das ist kein gescheiterter Test. Alertmanager zieht ein Duplikat einer verlorenen Benachrichtigung vor.
+  - en: Let the room vote. Many choose the power of machine a, but machine b has a complete path.
+    de: Lass abstimmen. Viele wählen den Strom von Maschine a, aber Maschine b hat einen vollständigen Weg.
+  - en: Both paths end at the same webhook.
+    de: Beide Wege enden beim selben Webhook.
+  - en: A third Alertmanager would not help. You need a second receiver, or a heartbeat over the same path.
+    de: Ein dritter Alertmanager würde nicht helfen. Du brauchst einen zweiten Empfänger oder einen Heartbeat über denselben Weg.

@@ -27,8 +27,8 @@ texts:
       - La machine **b** a prometheus-2 et alertmanager-2.
 
       Chaque Prometheus collecte les métriques de l'app et envoie ses alertes à l'Alertmanager de sa propre machine. Les deux Alertmanagers notifient le même webhook. Dans un instant, l'app tombe en panne.
-  - en: Notifications about the app
-    fr: Notifications sur l'app
+  - en: Firing notifications
+    fr: Notifications « firing »
   - en: Noted. Let's try it.
     fr: C'est noté. Essayons.
   - en: See what happens today
@@ -135,10 +135,10 @@ texts:
     fr: Le point unique de panne
   - en: Which failure still means that nobody is notified?
     fr: Après quelle panne personne n'est-il toujours notifié ?
-  - en: The webhook, or the network to it
-    fr: Le webhook, ou le réseau jusqu'à lui
-  - en: Machine a
-    fr: La machine a
+  - en: The network to the webhook
+    fr: Le réseau vers le webhook
+  - en: The power of machine a
+    fr: L'alimentation de la machine a
   - en: The network between the machines
     fr: Le réseau entre les machines
   - en: This was the first round. alertmanager-2 sent the notification.
@@ -193,13 +193,97 @@ texts:
     fr: Deux machines font tourner chacune un Prometheus et un Alertmanager. Les deux copies s'ignorent.
   - en: Two copies become a pair when they share alerts and gossip, and have been tested with each failure.
     fr: Deux copies deviennent une paire quand elles partagent alertes et gossip, et ont été testées avec chaque panne.
-  - en: The app is about to fail.
-    fr: L'application va tomber.
-  - en: We stopped the app for a while, and started it again.
-    fr: Nous avons arrêté l'application un moment, puis l'avons redémarrée.
-  - en: We made each Prometheus alert both Alertmanagers, joined those by gossip, and added rules about the pair.
-    fr: Nous avons fait alerter les deux Alertmanagers par chaque Prometheus, les avons reliés par gossip et avons ajouté des règles sur la paire.
   - en: Any one of the four programs may fail now. But some things still exist only once.
     fr: Chacun des quatre programmes peut maintenant tomber. Mais certaines choses n'existent qu'une fois.
   - en: Each line comes from one Alertmanager. `alertmanager_cluster_members 1` means that it does not know the other one.
     fr: Chaque ligne vient d'un Alertmanager. `alertmanager_cluster_members 1` signifie qu'il ne connaît pas l'autre.
+  - en: The first of the Alertmanagers
+    fr: Le premier des Alertmanagers
+  - en: "You copied your monitoring\nto a second machine."
+    fr: "Vous avez copié votre supervision\nsur une seconde machine."
+  - en: Is it highly available now?
+    fr: Est-elle hautement disponible pour autant ?
+  - en: Our goal is one notification, whichever program fails. Many believe that two of everything is enough.
+    fr: Notre but est une seule notification, quel que soit le programme en panne. Beaucoup croient qu’il suffit de tout doubler.
+  - en: Follow each path from the app to the webhook. Alertmanagers do not find each other, even in the same network.
+    fr: Suivez chaque chemin de l’app au webhook. Les Alertmanagers ne se trouvent pas seuls, même sur un même réseau.
+  - en: Ask everybody to repeat these five rounds on their own machines. Once is not enough, because configurations change.
+    fr: Invitez chacun à refaire ces cinq tours sur ses machines. Une fois ne suffit pas, car les configurations changent.
+  - en: We will stop the app.
+    fr: Nous allons arrêter l’app.
+  - en: Take a show of hands. Some say 1, because they expect Alertmanager to remove every duplicate.
+    fr: Faites voter. Certains disent 1, car ils pensent qu’Alertmanager élimine tous les doublons.
+  - en: Each machine has sent its own notification. We will start the app again.
+    fr: Chaque machine a envoyé sa notification. Nous allons relancer l’app.
+  - en: Neither knows what the other has sent. Duplicates are not the only cost, because you also need every silence twice.
+    fr: Aucune ne sait ce que l’autre a envoyé. Les doublons ne sont pas le seul coût, car il faut aussi créer chaque silence deux fois.
+  - en: "“Firing” came twice, and so did “resolved”."
+    fr: "« Firing » est arrivé deux fois, et « resolved » aussi."
+  - en: Ask what has to change. Most people name gossip, which is only one of four changes.
+    fr: Demandez ce qu’il faut changer. La plupart citent le gossip, qui n’est qu’un changement sur quatre.
+  - en: Change 1 of 4
+    fr: Changement 1 sur 4
+  - en: We will restart each Alertmanager with the address of its peer.
+    fr: Nous allons redémarrer chaque Alertmanager avec l’adresse de son pair.
+  - en: They will share silences and the notification log. People often open port 9094 only for TCP, but gossip needs UDP, too.
+    fr: Ils partageront les silences et le journal des notifications. On n’ouvre souvent le port 9094 qu’en TCP, mais le gossip exige aussi UDP.
+  - en: Change 2 of 4
+    fr: Changement 2 sur 4
+  - en: Each Prometheus will send its alerts to both Alertmanagers.
+    fr: Chaque Prometheus enverra ses alertes aux deux Alertmanagers.
+  - en: Somebody will suggest a load balancer. But gossip carries no alerts, so each Alertmanager needs its own copy.
+    fr: Quelqu’un proposera un répartiteur de charge. Mais le gossip ne transporte pas d’alertes, donc chaque Alertmanager a besoin de sa copie.
+  - en: Change 3 of 4
+    fr: Changement 3 sur 4
+  - en: Both will drop the label “machine” from their alerts.
+    fr: Les deux retireront le label « machine » de leurs alertes.
+  - en: This external label is a on one server, and b on the other. The same name is not enough, because all labels identify an alert.
+    fr: Ce label externe vaut a sur un serveur et b sur l’autre. Le même nom ne suffit pas, car tous les labels identifient une alerte.
+  - en: Change 4 of 4
+    fr: Changement 4 sur 4
+  - en: A new job and a rule report a program that is down. We will reload both servers.
+    fr: Un nouveau job et une règle signalent un programme en panne. Nous allons recharger les deux serveurs.
+  - en: The job scrapes all four programs. It seems optional, but without it a pair hides its first failure.
+    fr: Le job collecte les quatre programmes. Il semble facultatif, mais sans lui une paire cache sa première panne.
+  - en: The pair is connected.
+    fr: La paire est reliée.
+  - en: We will stop each program in turn, and the app each time. alertmanager-1 is first.
+    fr: Nous allons arrêter chaque programme à tour de rôle, et l’app à chaque fois. D’abord alertmanager-1.
+  - en: Everything starts again between the rounds. People stop at a clean linter run, but only a failure tests the pair.
+    fr: Tout redémarre entre les tours. On se contente souvent du linter, mais seule une panne teste la paire.
+  - en: Round 1 of 5
+    fr: Tour 1 sur 5
+  - en: Without alertmanager-1, its peer sends the notification.
+    fr: Sans alertmanager-1, son pair envoie la notification.
+  - en: Nothing was handed over. alertmanager-2 got the alert directly from Prometheus.
+    fr: Il n’y a eu aucun transfert. alertmanager-2 a reçu l’alerte directement de Prometheus.
+  - en: Round 2 of 5
+    fr: Tour 2 sur 5
+  - en: Without prometheus-1, both Alertmanagers still get the alert. Only one notifies.
+    fr: Sans prometheus-1, les deux Alertmanagers reçoivent quand même l’alerte. Un seul notifie.
+  - en: The alert crosses from machine b to machine a. prometheus-2 is no standby, because it evaluates the rules all the time.
+    fr: L’alerte passe de la machine b à la machine a. prometheus-2 n’est pas en veille, car il évalue les règles en permanence.
+  - en: Round 3 of 5
+    fr: Tour 3 sur 5
+  - en: Without alertmanager-2, there is one notification, too.
+    fr: Sans alertmanager-2 aussi, une seule notification arrive.
+  - en: People skip this round, because it mirrors the first. But a wrong address often affects only one side.
+    fr: On saute ce tour, car il reflète le premier. Mais une mauvaise adresse ne touche souvent qu’un côté.
+  - en: Round 4 of 5
+    fr: Tour 4 sur 5
+  - en: Without prometheus-2, again one notification. Next, we will cut the network between the machines.
+    fr: Sans prometheus-2, encore une seule notification. Nous allons ensuite couper le réseau entre les machines.
+  - en: Ask how many notifications the cut will cause. After four rounds, many expect exactly one.
+    fr: Demandez combien de notifications la coupure donnera. Après quatre tours, beaucoup en attendent une seule.
+  - en: Round 5 of 5
+    fr: Tour 5 sur 5
+  - en: With the network cut, each machine notifies on its own.
+    fr: Le réseau coupé, chaque machine notifie de son côté.
+  - en: This is no failed test. Alertmanager prefers a duplicate to a lost notification.
+    fr: Ce test n’est pas un échec. Alertmanager préfère un doublon à une notification perdue.
+  - en: Let the room vote. Many choose the power of machine a, but machine b has a complete path.
+    fr: Faites voter la salle. Beaucoup choisissent l’alimentation de la machine a, mais la machine b a un chemin complet.
+  - en: Both paths end at the same webhook.
+    fr: Les deux chemins mènent au même webhook.
+  - en: A third Alertmanager would not help. You need a second receiver, or a heartbeat over the same path.
+    fr: Un troisième Alertmanager n’aiderait pas. Il faut un second destinataire, ou un signal de vie sur le même chemin.

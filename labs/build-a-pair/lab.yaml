@@ -83,17 +83,29 @@ ready:
     eventually: {within: 40s}
 
 demo:
-  intro: Two machines each run a Prometheus and an Alertmanager. The two copies know nothing of each other.
+  scenes:
+    - id: motive
+      headline: "You copied your monitoring\nto a second machine."
+      say: Is it highly available now?
+      notes: Our goal is one notification, whichever program fails. Many believe that two of everything is enough.
+    - id: setup
+      point: [a, b]
+      say: Two machines each run a Prometheus and an Alertmanager. The two copies know nothing of each other.
+      notes: Follow each path from the app to the webhook. Alertmanagers do not find each other, even in the same network.
   summary: Two copies become a pair when they share alerts and gossip, and have been tested with each failure.
+  remember:
+    - A pair receives the same alerts, shares its notification log and monitors itself.
+    - You know that a pair works only after you have tested each failure.
+    - Even a perfect pair depends on its receiver and the network to it.
+  notes: Ask everybody to repeat these five rounds on their own machines. Once is not enough, because configurations change.
 
 narration:
   - on: {kind: member.joined}
+    when: {any: [{event: {kind: member.joined, at: alertmanager-1, match: {member: alertmanager-2}}}, {event: {kind: member.joined, at: alertmanager-2, match: {member: alertmanager-1}}}]}
     say: The two Alertmanagers are one cluster now. They share silences and the notification log.
-    demo: false
   - on: {kind: round.started, match: {round: network}}
     when: {node: {name: [alertmanager-1, alertmanager-2, prometheus-1, prometheus-2], state: running}}
     say: This is the last round. All four programs are running, but no packet gets from one machine to the other.
-    demo: false
 
 steps:
   - id: predict
@@ -103,20 +115,23 @@ steps:
       - Machine **b** has prometheus-2 and alertmanager-2.
 
       Each Prometheus scrapes the app and sends alerts to the Alertmanager on its own machine. Both Alertmanagers notify the same webhook. In a moment the app fails.
-    demo:
-      lead: The app is about to fail.
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
     checks:
-      - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many “firing” notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
+      - {id: q1, title: Firing notifications, points: 3, answer: {id: messages, ask: "How many “firing” notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
+    demo:
+      scenes:
+        - id: count
+          ask: messages
+          point: [app]
+          lead: We will stop the app.
+          notes: Take a show of hands. Some say 1, because they expect Alertmanager to remove every duplicate.
 
   - id: today
     title: See what happens today
     text: "{{do play today}}. It stops **app** and starts it again. Watch the webhook."
     takeaway: Two separate copies are not a pair. They notify you twice.
-    demo:
-      lead: We stopped the app for a while, and started it again.
     try:
       run: curl -sS http://127.0.0.1:9093/metrics http://127.0.0.1:9094/metrics | grep '^alertmanager_cluster_members'
       look: Each line comes from one Alertmanager. `alertmanager_cluster_members 1` means that it does not know the other one.
@@ -134,6 +149,7 @@ steps:
       - start: {node: app}
       - run_until: {check: c1}
       - run_until: {check: c2}
+    moment: {highlight: [alertmanager-1, alertmanager-2]}
     checks:
       - id: c1
         title: How often “firing” arrives
@@ -157,6 +173,21 @@ steps:
           - when: {node: {name: app, state: stopped}}
             say: The app is still stopped.
           - say: No “resolved” has arrived yet.
+    demo:
+      scenes:
+        - id: twice
+          before: start
+          point: [app]
+          cards: alerts
+          say: Each machine has sent its own notification. We will start the app again.
+          notes: Neither knows what the other has sent. Duplicates are not the only cost, because you also need every silence twice.
+        - id: resolved
+          at: end
+          show: story
+          rows: [app, webhook]
+          range: {workshop: 195s, classroom: 19s}
+          say: "“Firing” came twice, and so did “resolved”."
+          notes: Ask what has to change. Most people name gossip, which is only one of four changes.
 
   - id: build
     title: Make it a pair
@@ -170,8 +201,6 @@ steps:
 
       The linter shows what is still missing. There is more than one good solution.
     takeaway: A pair receives the same alerts, shares its notification log and monitors itself.
-    demo:
-      lead: We made each Prometheus alert both Alertmanagers, joined those by gossip, and added rules about the pair.
     kind: repair
     production: halab check /etc/prometheus
     solve:
@@ -219,6 +248,29 @@ steps:
       - {after: 3m, say: "Each finding of the linter names a node and a place. For the Alertmanagers, ask which address and port each one needs to reach the other."}
       - {after: 6m, say: "Which Alertmanagers do the Prometheus servers send alerts to? And which label makes two different alerts out of one?"}
       - {after: 9m, say: "Both Alertmanagers need `--cluster.peer`. Both Prometheus servers need both addresses under `alerting`, and `alert_relabel_configs` with `action: labeldrop`. They also need a job that scrapes all four programs, and an alert on its `up`."}
+    demo:
+      scenes:
+        - id: peers
+          before: restart
+          file: {name: flags}
+          lead: Change 1 of 4
+          say: We will restart each Alertmanager with the address of its peer.
+          notes: They will share silences and the notification log. People often open port 9094 only for TCP, but gossip needs UDP, too.
+        - id: addresses
+          file: {name: prometheus.yml, lines: ["      - alertmanager-"]}
+          lead: Change 2 of 4
+          say: Each Prometheus will send its alerts to both Alertmanagers.
+          notes: Somebody will suggest a load balancer. But gossip carries no alerts, so each Alertmanager needs its own copy.
+        - id: label
+          file: {name: prometheus.yml, lines: [alert_relabel_configs, "regex:", labeldrop]}
+          lead: Change 3 of 4
+          say: Both will drop the label “machine” from their alerts.
+          notes: This external label is a on one server, and b on the other. The same name is not enough, because all labels identify an alert.
+        - id: rule
+          file: {lines: ["job_name: ha", ProgramDown, "job=\"ha\"", "for: 5m"]}
+          lead: Change 4 of 4
+          say: A new job and a rule report a program that is down. We will reload both servers.
+          notes: The job scrapes all four programs. It seems optional, but without it a pair hides its first failure.
 
   - id: trial
     title: Test the pair
@@ -291,13 +343,59 @@ steps:
           - say: While the machines could not reach each other, nobody was notified. Each machine must be able to notify alone.
     hints:
       - {after: 2 attempts, say: "{{do events}}, and go back to a failed round. Which Alertmanager had the alert, and why did it not notify?"}
+    demo:
+      scenes:
+        - id: plan
+          cards: members
+          point: [alertmanager-1, app]
+          lead: The pair is connected.
+          say: We will stop each program in turn, and the app each time. alertmanager-1 is first.
+          notes: Everything starts again between the rounds. People stop at a clean linter run, but only a failure tests the pair.
+        - id: round-1
+          on: {kind: notification.received, status: firing, match: {alertname: AppDown}}
+          after: 4s
+          alerts: [AppDown]
+          point: [alertmanager-1]
+          lead: Round 1 of 5
+          say: Without alertmanager-1, its peer sends the notification.
+          notes: Nothing was handed over. alertmanager-2 got the alert directly from Prometheus.
+        - id: round-2
+          on: {kind: notification.received, status: firing, match: {alertname: AppDown}}
+          after: {workshop: 20s, classroom: 4s}
+          alerts: [AppDown]
+          point: [prometheus-1]
+          lead: Round 2 of 5
+          say: Without prometheus-1, both Alertmanagers still get the alert. Only one notifies.
+          notes: The alert crosses from machine b to machine a. prometheus-2 is no standby, because it evaluates the rules all the time.
+        - id: round-3
+          on: {kind: notification.received, status: firing, match: {alertname: AppDown}}
+          after: 4s
+          alerts: [AppDown]
+          point: [alertmanager-2]
+          lead: Round 3 of 5
+          say: Without alertmanager-2, there is one notification, too.
+          notes: People skip this round, because it mirrors the first. But a wrong address often affects only one side.
+        - id: round-4
+          on: {kind: notification.received, status: firing, match: {alertname: AppDown}}
+          after: {workshop: 20s, classroom: 4s}
+          alerts: [AppDown]
+          point: [prometheus-2]
+          lead: Round 4 of 5
+          say: Without prometheus-2, again one notification. Next, we will cut the network between the machines.
+          notes: Ask how many notifications the cut will cause. After four rounds, many expect exactly one.
+        - id: network
+          on: {kind: notification.received, status: firing, match: {alertname: AppDown}}
+          after: {workshop: 30s, classroom: 5s}
+          alerts: [AppDown]
+          point: [webhook]
+          lead: Round 5 of 5
+          say: With the network cut, each machine notifies on its own.
+          notes: This is no failed test. Alertmanager prefers a duplicate to a lost notification.
 
   - id: single
     title: What is left?
     text: Now any one of the four programs may fail. But some things still exist only once.
     takeaway: Even a perfect pair depends on its receiver and the network to it.
-    demo:
-      lead: Any one of the four programs may fail now. But some things still exist only once.
     kind: explain
     solve:
       - answer: {id: single, value: webhook}
@@ -309,9 +407,9 @@ steps:
           id: single
           ask: Which failure still means that nobody is notified?
           choices:
-            webhook: The webhook, or the network to it
-            alertmanager-1: alertmanager-1
-            machine-a: Machine a
+            webhook: The network to the webhook
+            alertmanager-1: The first of the Alertmanagers
+            machine-a: The power of machine a
             link: The network between the machines
           is: webhook
           wrong:
@@ -324,6 +422,19 @@ steps:
             machine a: machine-a
             the line between the machines: link
         pass: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
+    demo:
+      scenes:
+        - id: left
+          ask: single
+          headline: What is left?
+          lead: Any one of the four programs may fail now. But some things still exist only once.
+          notes: Let the room vote. Many choose the power of machine a, but machine b has a complete path.
+        - id: receiver
+          answer: single
+          point: [webhook]
+          alerts: [AppDown]
+          say: Both paths end at the same webhook.
+          notes: A third Alertmanager would not help. You need a second receiver, or a heartbeat over the same path.
 
 finish:
   text: |-

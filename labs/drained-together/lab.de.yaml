@@ -169,8 +169,8 @@ texts:
     de: Das Budget allein
   - en: What could then take both replicas down at once?
     de: Was könnte dann beide Replikate zugleich ausfallen lassen?
-  - en: A power failure of one node
-    de: Ein Stromausfall eines Knotens
+  - en: A reboot of a node that has both pods
+    de: Ein Neustart eines Knotens, der beide Pods hat
   - en: A drain of a node that has both pods
     de: Ein Drain eines Knotens, der beide Pods hat
   - en: A rolling update of the StatefulSet
@@ -263,5 +263,17 @@ texts:
     de: Wir haben ein Disruption Budget für das Paar gesetzt und ein zweites Upgrade begonnen.
   - en: A colleague wants to remove the anti-affinity rule, and keep only the budget.
     de: Jemand aus dem Team will die Anti-Affinitäts-Regel entfernen und nur das Budget behalten.
-  - en: It counts the pods for each start time. `2 startTime` means that both started in the same second, so neither covered for the other.
-    de: Der Befehl zählt die Pods je Startzeit. `2 startTime` heißt, dass beide in derselben Sekunde starteten. Keiner hat also den anderen vertreten.
+  - en: Each line has the `startTime` of one pod. They started together, so neither covered for the other.
+    de: Jede Zeile nennt die `startTime` eines Pods. Beide starteten zusammen. Keiner hat also den anderen vertreten.
+  - en: Recall that the first drain left both pods on one node. Many expect a budget to prevent that, too.
+    de: Erinnere daran, dass nach dem ersten Drain beide Pods auf einem Knoten lagen. Viele erwarten, dass ein Budget auch das verhindert.
+  - en: A budget is often taken for a guarantee. It only limits evictions, and cannot prevent a reboot.
+    de: Ein Budget gilt oft als Garantie. Es begrenzt nur Räumungen und kann keinen Neustart verhindern.
+  - en: worker-b is cordoned, but prometheus-1 keeps running there while prometheus-0 starts.
+    de: worker-b ist gesperrt, aber prometheus-1 läuft dort weiter, während prometheus-0 startet.
+  - en: We will require different nodes, instead of preferring them.
+    de: Wir werden verschiedene Nodes verlangen, statt sie nur zu bevorzugen.
+  - en: A preference looks like a guarantee, but the scheduler ignores it when only one node is free.
+    de: Eine Präferenz sieht aus wie eine Garantie, aber der Scheduler übergeht sie, wenn nur ein Node frei ist.
+  - en: The replicas run on different nodes again.
+    de: Die Replikate laufen wieder auf verschiedenen Nodes.

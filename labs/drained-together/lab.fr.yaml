@@ -169,8 +169,8 @@ texts:
     fr: Le budget seul
   - en: What could then take both replicas down at once?
     fr: Qu'est-ce qui pourrait alors faire tomber les deux répliques à la fois ?
-  - en: A power failure of one node
-    fr: Une panne de courant d'un nœud
+  - en: A reboot of a node that has both pods
+    fr: Le redémarrage d'un nœud qui a les deux pods
   - en: A drain of a node that has both pods
     fr: Le drainage d'un nœud qui a les deux pods
   - en: A rolling update of the StatefulSet
@@ -263,5 +263,17 @@ texts:
     fr: Nous avons fixé un budget d'interruption pour la paire et lancé une seconde mise à niveau.
   - en: A colleague wants to remove the anti-affinity rule, and keep only the budget.
     fr: Un collègue veut retirer la règle d'anti-affinité et ne garder que le budget.
-  - en: It counts the pods for each start time. `2 startTime` means that both started in the same second, so neither covered for the other.
-    fr: "La commande compte les pods par heure de démarrage. `2 startTime` signifie qu'ils ont démarré à la même seconde : aucun n'a remplacé l'autre."
+  - en: Each line has the `startTime` of one pod. They started together, so neither covered for the other.
+    fr: "Chaque ligne donne le `startTime` d'un pod. Ils ont démarré ensemble : aucun n'a remplacé l'autre."
+  - en: Recall that the first drain left both pods on one node. Many expect a budget to prevent that, too.
+    fr: Rappelez que le premier drainage a laissé les deux pods sur un seul nœud. Beaucoup pensent qu’un budget l’empêche aussi.
+  - en: A budget is often taken for a guarantee. It only limits evictions, and cannot prevent a reboot.
+    fr: On prend souvent un budget pour une garantie. Il ne limite que les évictions, et n’empêche aucun redémarrage.
+  - en: worker-b is cordoned, but prometheus-1 keeps running there while prometheus-0 starts.
+    fr: worker-b est fermé, mais prometheus-1 continue d’y tourner pendant que prometheus-0 démarre.
+  - en: We will require different nodes, instead of preferring them.
+    fr: Nous allons exiger des nœuds différents, au lieu de les préférer.
+  - en: A preference looks like a guarantee, but the scheduler ignores it when only one node is free.
+    fr: Une préférence ressemble à une garantie, mais l’ordonnanceur l’ignore quand un seul nœud est libre.
+  - en: The replicas run on different nodes again.
+    fr: Les réplicas tournent de nouveau sur des nœuds différents.

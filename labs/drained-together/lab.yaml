@@ -60,7 +60,9 @@ narration:
     say: No node fits this pod. It stays Pending until one does.
   # [disruptions] kubectl drain tries a refused eviction again. [kubectl] evictPods: "will retry after 5s".
   - on: {kind: eviction.refused}
+    when: {newest: {kind: eviction.refused, not_followed_by: machine.uncordoned}}
     say: The budget forbids this eviction for now. The drain tries again every 5 seconds.
+    demo: worker-b is cordoned, but prometheus-1 keeps running there while prometheus-0 starts.
 
 steps:
   - id: first
@@ -130,14 +132,15 @@ steps:
       lead: We drained worker-b, and then uncordoned it.
     kind: do
     try:
-      run: curl -s http://127.0.0.1:9090/api/v1/status/runtimeinfo http://127.0.0.1:9091/api/v1/status/runtimeinfo | grep -oE 'startTime.{22}' | uniq -c
-      look: It counts the pods for each start time. `2 startTime` means that both started in the same second, so neither covered for the other.
+      run: curl -s http://127.0.0.1:9090/api/v1/status/runtimeinfo http://127.0.0.1:9091/api/v1/status/runtimeinfo | grep -oE 'startTime.{22}'
+      look: Each line has the `startTime` of one pod. They started together, so neither covered for the other.
     solve:
       - machine.drain: {machine: worker-b}
       - run_until: {check: c3}
       - wait: 2s
       - machine.uncordon: {machine: worker-b}
       - run_until: {check: c4}
+    moment: {on: {kind: pod.evicted}, highlight: [prometheus-0, prometheus-1]}
     checks:
       - id: c3
         title: The drain evicts the pods of worker-b
@@ -183,9 +186,6 @@ steps:
          ```
       4. {{do apply}}.
     takeaway: Only a strict rule guarantees that the replicas run on different nodes.
-    demo:
-      lead: We added a strict anti-affinity rule to the StatefulSet.
-      show: picture
     kind: repair
     production: >-
       kubectl apply -f statefulset.yaml && kubectl rollout status statefulset/prometheus && kubectl get pods -l app=prometheus -o wide
@@ -229,13 +229,24 @@ steps:
     hints:
       - {after: 60s, say: "`topologyKey` and `labelSelector` keep their values. They become the keys of the list item, so align them with each other."}
       - {after: 120s, cost: 5, say: "Replace `preferred` with `required`. Delete the line with `podAffinityTerm`. Then delete `weight: 100`, but keep its dash."}
+    demo:
+      scenes:
+        - id: rule
+          before: reload
+          file: {}
+          say: We will require different nodes, instead of preferring them.
+          notes: A preference looks like a guarantee, but the scheduler ignores it when only one node is free.
+        - id: apart
+          at: end
+          lead: We added a strict anti-affinity rule to the StatefulSet.
+          point: [worker-a, worker-b]
+          say: The replicas run on different nodes again.
+          notes: Only a strict rule guarantees that the replicas run on different nodes.
 
   - id: predict
     title: Predict
     text: >-
       Upgrades are usually automatic. A tool drains worker-a, upgrades it in 5 seconds and uncordons it. Then it goes on to worker-b at once. A Prometheus needs 10 seconds to get ready.
-    demo:
-      lead: A tool will upgrade both nodes, 5 seconds each. A Prometheus needs 10 seconds to get ready.
     kind: predict
     solve:
       - answer: {id: guess, value: outage}
@@ -253,6 +264,9 @@ steps:
           one_of: [safe, outage, stuck]
           truth: {choice: outage, check: c6}
         pass: Saved. Now try it.
+    demo:
+      lead: A tool will upgrade both nodes, 5 seconds each. A Prometheus needs 10 seconds to get ready.
+      show: picture
 
   - id: upgrade
     title: Upgrade both nodes
@@ -298,8 +312,6 @@ steps:
 
       One Prometheus must work at every moment, and the upgrade must finish.
     takeaway: A correct disruption budget keeps one replica ready throughout a node upgrade.
-    demo:
-      lead: We set a disruption budget for the pair, and began a second upgrade.
     kind: repair
     production: kubectl apply -f budget.yaml && kubectl get pdb
     anchor: *upgrade
@@ -382,13 +394,14 @@ steps:
     hints:
       - {after: 60s, say: "The budget has two mistakes. Which pods does it select, and how many of them does it keep?"}
       - {after: 120s, cost: 5, say: "Select `app: prometheus`, and set `minAvailable: 1`."}
+    demo:
+      lead: We set a disruption budget for the pair, and began a second upgrade.
+      show: pods
 
   - id: both
     title: Do you need both?
     text: A colleague wants to remove the anti-affinity rule, because the budget alone gets the pair through an upgrade.
     takeaway: "You need both: a budget for drains, and anti-affinity for node failures."
-    demo:
-      lead: A colleague wants to remove the anti-affinity rule, and keep only the budget.
     kind: explain
     solve:
       - answer: {id: both, value: power}
@@ -401,7 +414,7 @@ steps:
           id: both
           ask: What could then take both replicas down at once?
           choices:
-            power: A power failure of one node
+            power: A reboot of a node that has both pods
             drain: A drain of a node that has both pods
             update: A rolling update of the StatefulSet
           is: power
@@ -409,6 +422,17 @@ steps:
             drain: The budget lets one pod go, and keeps the other until the first is ready again.
             update: You saw one when you changed the rule. It replaces a pod only when the one before it is ready.
         pass: Right. A budget limits only evictions. After a drain both pods would share a node again, and fail with it.
+    demo:
+      scenes:
+        - id: question
+          ask: both
+          lead: A colleague wants to remove the anti-affinity rule, and keep only the budget.
+          notes: Recall that the first drain left both pods on one node. Many expect a budget to prevent that, too.
+        - id: settings
+          answer: both
+          file: {at: kubernetes, lines: [minAvailable, requiredDuring]}
+          say: "You need both: a budget for drains, and anti-affinity for node failures."
+          notes: A budget is often taken for a guarantee. It only limits evictions, and cannot prevent a reboot.
 
 # [budget] "Healthiness of a Pod": a budget counts the pods that are Ready.
 # "Check the status of the PDB": kubectl shows ALLOWED DISRUPTIONS.

@@ -157,14 +157,14 @@ texts:
     de: Auswege
   - en: Which actions make the store accept the other server?
     de: Durch welche Aktionen nimmt der Speicher den anderen Server an?
-  - en: Stop the elected server
+  - en: Stop the server that is elected
     de: Den gewählten Server stoppen
   - en: Cut the elected server off from the store
     de: Den gewählten Server vom Speicher trennen
-  - en: Halve the failover timeout
-    de: Das Failover-Timeout halbieren
-  - en: Restart the store
-    de: Den Speicher neu starten
+  - en: Halve the timeout for the elected server
+    de: Den Timeout für den gewählten Server halbieren
+  - en: Restart the store to force a new election
+    de: Den Speicher neu starten, um eine Neuwahl zu erzwingen
   - en: The store remembers the election, and the elected server still sends.
     de: Der Speicher merkt sich die Wahl, und der gewählte Server sendet weiter.
   - en: What was different in the step in which a failover came?
@@ -205,3 +205,5 @@ texts:
     de: Die Verbindung lässt sich heute Nacht nicht reparieren, und die Dashboards zeigen eine gesunde App als ausgefallen.
   - en: Each line is what one server says about the app. With `"down"` on one and `"up"` on the other, the app is healthy, whatever the store says.
     de: Jede Zeile zeigt, was ein Server über die App sagt. Bei einmal `"down"` und einmal `"up"` ist die App gesund, was auch immer der Speicher sagt.
+  - en: The store has a gap, although the other server has samples from that time.
+    de: Der Speicher hat eine Lücke, obwohl der andere Server Messwerte aus dieser Zeit hat.

@@ -157,14 +157,14 @@ texts:
     fr: Les issues
   - en: Which actions make the store accept the other server?
     fr: Quelles actions font accepter l'autre serveur au stockage ?
-  - en: Stop the elected server
-    fr: Arrêter le serveur élu
+  - en: Stop the server that is elected
+    fr: Arrêter le serveur qui est élu
   - en: Cut the elected server off from the store
     fr: Couper le serveur élu du stockage
-  - en: Halve the failover timeout
-    fr: Diviser le délai de bascule par deux
-  - en: Restart the store
-    fr: Redémarrer le stockage
+  - en: Halve the timeout for the elected server
+    fr: Réduire de moitié le délai pour le serveur élu
+  - en: Restart the store to force a new election
+    fr: Redémarrer le stockage pour forcer une nouvelle élection
   - en: The store remembers the election, and the elected server still sends.
     fr: Le stockage se souvient de l'élection, et le serveur élu envoie toujours.
   - en: What was different in the step in which a failover came?
@@ -205,3 +205,5 @@ texts:
     fr: La liaison ne peut pas être réparée ce soir, et les tableaux de bord montrent une application saine comme en panne.
   - en: Each line is what one server says about the app. With `"down"` on one and `"up"` on the other, the app is healthy, whatever the store says.
     fr: Chaque ligne est l'avis d'un serveur sur l'app. Avec `"down"` sur l'un et `"up"` sur l'autre, l'app est saine, quoi qu'en dise le stockage.
+  - en: The store has a gap, although the other server has samples from that time.
+    fr: Le stockage a un trou, alors que l’autre serveur a des échantillons de cette période.

@@ -61,9 +61,6 @@ steps:
 
       Find out which server is elected. The store writes each election into its log. {{do log store}}.
     takeaway: The store keeps the samples of only one replica at a time.
-    demo:
-      ask: false
-      show: picture
     kind: observe
     solve:
       - answer: {id: who, value: "{{elected}}"}
@@ -85,12 +82,13 @@ steps:
         pass: Right. The store elects the first server that sends. Neither server knows about the election.
     hints:
       - {after: 45s, say: "The servers do not know, and the series have no replica label. {{do log store}}."}
+    demo:
+      ask: false
+      show: samples
 
   - id: predict
     title: Predict
     text: Soon the elected server will crash. The other server keeps scraping the app, and keeps sending its samples.
-    demo:
-      lead: The elected server will crash. The other one keeps scraping and sending.
     kind: predict
     solve:
       - answer: {id: crash, value: gap}
@@ -108,6 +106,9 @@ steps:
           one_of: [other, late, gap]
           truth: {choice: gap, check: gap}
         pass: Saved. Now try it.
+    demo:
+      lead: The elected server will crash. The other one keeps scraping and sending.
+      show: picture
 
   # [docs]: the leader changes after 30 s without its samples. [tracker] updateKVStoreAll decides that on a timer.
   - id: failover
@@ -165,8 +166,6 @@ steps:
       2. {{do log $survivor}}.
       3. Check whether it logged any remote-write error during the gap.
     takeaway: Prometheus does not resend samples that the store has acknowledged.
-    demo:
-      show: samples
     kind: explain
     charts: [*age]
     solve:
@@ -189,6 +188,9 @@ steps:
         pass: Right. The store answers “202 Accepted” and drops the samples. For Prometheus they are delivered.
     hints:
       - {after: 45s, say: "Prometheus repeats a request only if it has failed. What does a log without errors tell you?"}
+    demo:
+      show: samples
+      lead: The store has a gap, although the other server has samples from that time.
 
   # [tracker] updateKVStoreAll: an elected replica that was seen recently stays elected.
   - id: back
@@ -265,14 +267,14 @@ steps:
     hints:
       - {after: 45s, say: "The store holds a new election only when the elected server is silent. How can a server send, and still be wrong?"}
       - {after: 90s, say: "{{do partition $elected app}}."}
+    demo:
+      show: picture
 
   # [tracker]: the election is kept in a key-value store, and read from there at a start (syncHATrackerStateOnStart).
   - id: cure
     title: Get the true values back
     text: You are on call, and the link cannot be repaired tonight. The dashboards show a healthy app as down.
     takeaway: The store fails over only when the elected replica's samples stop arriving.
-    demo:
-      lead: The link cannot be repaired tonight, and the dashboards show a healthy app as down.
     kind: explain
     charts: [*up]
     solve:
@@ -286,10 +288,10 @@ steps:
           id: cure
           ask: Which actions make the store accept the other server?
           choices:
-            stop: Stop the elected server
+            stop: Stop the server that is elected
             cut: Cut the elected server off from the store
-            timeout: Halve the failover timeout
-            restart: Restart the store
+            timeout: Halve the timeout for the elected server
+            restart: Restart the store to force a new election
           all_of: [stop, cut]
           wrong:
             timeout: The timeout counts the time without samples, and the elected server sends every 2 seconds.
@@ -297,6 +299,9 @@ steps:
         pass: Right. A failover comes only when the elected server stops sending.
     hints:
       - {after: 45s, say: "What was different in the step in which a failover came?"}
+    demo:
+      lead: The link cannot be repaired tonight, and the dashboards show a healthy app as down.
+      show: samples
 
 # [docs]: 30 s by default; with only one of the two labels, samples are accepted and never deduplicated.
 finish:

@@ -145,11 +145,71 @@ texts:
     de: Zwei Server können denselben Alarm senden. Der Alertmanager zählt ihn einmal.
   - en: With two servers, one keeps the alert firing while the other restarts.
     de: Bei zwei Servern hält einer den Alarm aktiv, während der andere neu startet.
-  - en: Only one Prometheus is running. It will be restarted in the middle of an outage.
-    de: Nur ein Prometheus läuft. Er wird mitten in einem Ausfall neu gestartet.
   - en: A restart of the only Prometheus can end an alert falsely. A second server prevents that.
     de: Ein Neustart des einzigen Prometheus kann einen Alarm fälschlich beenden. Ein zweiter Server verhindert das.
   - en: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
     de: prometheus-1 wird neu starten. Seine Regel wartet {{hold}}, und Alertmanager behält einen Alarm {{life}}.
   - en: This counts how often prometheus-1 began the alert's waiting time again. It is `"1"` after one restart, although the app was down all the time.
     de: Das zählt, wie oft prometheus-1 die Wartezeit des Alarms neu begonnen hat. Nach einem Neustart steht dort `"1"`, obwohl die App die ganze Zeit weg war.
+  - en: "Your phone says “resolved”.\nThe shop is still down."
+    de: "Dein Telefon meldet „resolved“.\nDer Shop ist noch ausgefallen."
+  - en: What ended the alert?
+    de: Was hat den Alarm beendet?
+  - en: Ask who would go back to sleep. Most people take “resolved” as proof of a recovery.
+    de: Frag, wer weiterschlafen würde. Die meisten halten „resolved“ für den Beweis, dass alles wieder läuft.
+  - en: This rule fires after the app has been down for {{hold}}.
+    de: Diese Regel feuert, wenn die App {{hold}} lang ausgefallen ist.
+  - en: Until then, the alert is pending. Many think that `for` looks at stored samples, but it is a timer in memory.
+    de: Bis dahin ist der Alarm pending. Viele glauben, `for` schaue auf gespeicherte Messwerte, aber es ist ein Timer im Speicher.
+  - en: An alert that Prometheus stops sending counts as resolved.
+    de: Ein Alarm, den Prometheus nicht mehr sendet, gilt als beendet.
+  - en: The pause between their restarts must exceed the longest “for”.
+    de: Die Pause zwischen ihren Neustarts muss länger sein als das längste „for“.
+  - en: This is not caused by the lab's short times. With the defaults, it affects a `for` of about 3 to 9 minutes.
+    de: Das liegt nicht an den kurzen Zeiten des Labs. Mit den Standardwerten betrifft es ein `for` von etwa 3 bis 9 Minuten.
+  - en: Only one Prometheus is running. We will stop the app.
+    de: Nur ein Prometheus läuft. Wir werden die App stoppen.
+  - en: The app stays down until the end. Two Alertmanagers look safe, but both depend on this one Prometheus.
+    de: Die App bleibt bis zum Ende gestoppt. Zwei Alertmanager wirken sicher, aber beide hängen an diesem einen Prometheus.
+  - en: The alert fires, and the webhook is notified.
+    de: Der Alarm feuert, und der Webhook wird benachrichtigt.
+  - en: Many think that Prometheus sends an alert once. It keeps resending it, and each copy is valid for {{life}}.
+    de: Viele glauben, Prometheus sende einen Alarm nur einmal. Er wiederholt ihn laufend, und jede Kopie gilt {{life}}.
+  - en: What if Prometheus restarts now?
+    de: Was, wenn Prometheus jetzt neu startet?
+  - en: Let the room vote. Most people expect nothing, because the restart is so short.
+    de: Lass abstimmen. Die meisten erwarten nichts, weil der Neustart so kurz ist.
+  - en: We will restart prometheus-1. The app stays down.
+    de: Wir werden prometheus-1 neu starten. Die App bleibt gestoppt.
+  - en: An update or a moved pod does this. A reload is different, because it keeps the state of alerts.
+    de: Das passiert bei einem Update oder einem verschobenen Pod. Neu laden ist etwas anderes, denn dabei bleibt der Zustand der Alarme erhalten.
+  - en: prometheus-1 is back, but its alert is only pending.
+    de: prometheus-1 ist zurück, aber sein Alarm ist nur pending.
+  - en: Prometheus does not send pending alerts. Many expect it to restore the state, but by default that needs a `for` of at least 10 minutes.
+    de: Solange ein Alarm pending ist, sendet Prometheus ihn nicht. Viele erwarten den alten Zustand zurück, aber das braucht standardmäßig ein `for` ab 10 Minuten.
+  - en: The alert has expired in Alertmanager. People suspect that Prometheus sent “resolved”, but it sent nothing.
+    de: Der Alarm ist im Alertmanager abgelaufen. Viele vermuten, Prometheus habe „resolved“ gesendet, aber er hat nichts gesendet.
+  - en: The alert fires again, and “firing” follows “resolved”.
+    de: Der Alarm feuert wieder, und auf „resolved“ folgt „firing“.
+  - en: Return to the vote. On call, this looks like a flapping app, although the app never came back.
+    de: Komm auf die Abstimmung zurück. In der Bereitschaft wirkt das wie eine instabile App, obwohl sie nie zurückkam.
+  - en: The restart made the alert pending again. The false “resolved” came during that wait.
+    de: Nach dem Neustart war der Alarm wieder pending. In dieser Wartezeit kam das falsche „resolved“.
+  - en: The rule waits {{hold}}, but the last copy was valid for only {{life}}. A longer `resolve_timeout` does not help, because Prometheus sets the end time.
+    de: Die Regel wartet {{hold}}, aber die letzte Kopie galt nur {{life}}. Ein längeres `resolve_timeout` hilft nicht, denn Prometheus setzt die Endzeit.
+  - en: As the repair, we will start prometheus-2.
+    de: Zur Reparatur werden wir prometheus-2 starten.
+  - en: It has the same files. It does not protect us at once, because its own alert is pending first.
+    de: Er hat dieselben Dateien. Er schützt uns nicht sofort, denn auch sein Alarm ist zuerst pending.
+  - en: Now the alert fires on both servers. We will restart prometheus-1 again.
+    de: Jetzt feuert der Alarm auf beiden Servern. Wir werden prometheus-1 noch einmal neu starten.
+  - en: People fear a duplicate from the second server. The labels are equal, so Alertmanager sees one alert.
+    de: Viele fürchten ein Duplikat vom zweiten Server. Die Labels sind gleich, also sieht Alertmanager einen Alarm.
+  - en: The alert is pending on prometheus-1, but still firing on prometheus-2.
+    de: Auf prometheus-1 ist der Alarm pending, aber auf prometheus-2 feuert er weiter.
+  - en: Each copy from prometheus-2 extends the alert. This is no failover, because prometheus-2 knows nothing of the restart.
+    de: Jede Kopie von prometheus-2 verlängert den Alarm. Das ist kein Failover, denn prometheus-2 weiß nichts vom Neustart.
+  - en: This time, the webhook receives no “resolved”.
+    de: Diesmal bekommt der Webhook kein „resolved“.
+  - en: Only now may prometheus-2 restart. Many rollouts wait just for readiness, which comes while the alert is still pending.
+    de: Erst jetzt darf prometheus-2 neu starten. Viele Rollouts warten nur, bis der Server bereit ist, aber dann ist der Alarm noch pending.

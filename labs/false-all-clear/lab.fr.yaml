@@ -145,11 +145,71 @@ texts:
     fr: Deux serveurs peuvent envoyer la même alerte. Alertmanager la compte une fois.
   - en: With two servers, one keeps the alert firing while the other restarts.
     fr: Avec deux serveurs, l'un garde l'alerte active pendant que l'autre redémarre.
-  - en: Only one Prometheus is running. It will be restarted in the middle of an outage.
-    fr: Un seul Prometheus tourne. Il va être redémarré au milieu d'une panne.
   - en: A restart of the only Prometheus can end an alert falsely. A second server prevents that.
     fr: Le redémarrage du seul Prometheus peut clore une alerte à tort. Un second serveur l'empêche.
   - en: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
     fr: prometheus-1 va redémarrer. Sa règle attend {{hold}}, et Alertmanager garde une alerte {{life}}.
   - en: This counts how often prometheus-1 began the alert's waiting time again. It is `"1"` after one restart, although the app was down all the time.
     fr: Cela compte combien de fois prometheus-1 a recommencé l'attente de l'alerte. C'est `"1"` après un redémarrage, alors que l'app est restée arrêtée.
+  - en: "Your phone says “resolved”.\nThe shop is still down."
+    fr: "Votre téléphone dit « resolved ».\nLa boutique est toujours en panne."
+  - en: What ended the alert?
+    fr: Qu’est-ce qui a mis fin à l’alerte ?
+  - en: Ask who would go back to sleep. Most people take “resolved” as proof of a recovery.
+    fr: Demandez qui se rendormirait. La plupart voient dans « resolved » la preuve d’un rétablissement.
+  - en: This rule fires after the app has been down for {{hold}}.
+    fr: Cette règle se déclenche après {{hold}} de panne de l’app.
+  - en: Until then, the alert is pending. Many think that `for` looks at stored samples, but it is a timer in memory.
+    fr: D’ici là, l’alerte est pending. Beaucoup croient que `for` lit les échantillons enregistrés, mais c’est un minuteur en mémoire.
+  - en: An alert that Prometheus stops sending counts as resolved.
+    fr: Une alerte que Prometheus n’envoie plus compte comme résolue.
+  - en: The pause between their restarts must exceed the longest “for”.
+    fr: La pause entre leurs redémarrages doit dépasser le plus long « for ».
+  - en: This is not caused by the lab's short times. With the defaults, it affects a `for` of about 3 to 9 minutes.
+    fr: Les durées courtes du lab n’y sont pour rien. Par défaut, cela touche un `for` d’environ 3 à 9 minutes.
+  - en: Only one Prometheus is running. We will stop the app.
+    fr: Un seul Prometheus tourne. Nous allons arrêter l’app.
+  - en: The app stays down until the end. Two Alertmanagers look safe, but both depend on this one Prometheus.
+    fr: L’app reste arrêtée jusqu’à la fin. Deux Alertmanagers rassurent, mais tous deux dépendent de ce seul Prometheus.
+  - en: The alert fires, and the webhook is notified.
+    fr: L’alerte se déclenche, et le webhook est notifié.
+  - en: Many think that Prometheus sends an alert once. It keeps resending it, and each copy is valid for {{life}}.
+    fr: Beaucoup croient que Prometheus n’envoie une alerte qu’une fois. Il la renvoie sans cesse, et chaque copie vaut {{life}}.
+  - en: What if Prometheus restarts now?
+    fr: Et si Prometheus redémarrait maintenant ?
+  - en: Let the room vote. Most people expect nothing, because the restart is so short.
+    fr: Faites voter la salle. La plupart n’attendent rien, car le redémarrage est très bref.
+  - en: We will restart prometheus-1. The app stays down.
+    fr: Nous allons redémarrer prometheus-1. L’app reste arrêtée.
+  - en: An update or a moved pod does this. A reload is different, because it keeps the state of alerts.
+    fr: Une mise à jour ou un pod déplacé suffit. Un rechargement est différent, car il garde l’état des alertes.
+  - en: prometheus-1 is back, but its alert is only pending.
+    fr: prometheus-1 est de retour, mais son alerte n’est que pending.
+  - en: Prometheus does not send pending alerts. Many expect it to restore the state, but by default that needs a `for` of at least 10 minutes.
+    fr: Prometheus n’envoie pas les alertes pending. Beaucoup pensent qu’il restaure l’état, mais il faut par défaut un `for` d’au moins 10 minutes.
+  - en: The alert has expired in Alertmanager. People suspect that Prometheus sent “resolved”, but it sent nothing.
+    fr: L’alerte a expiré dans Alertmanager. On soupçonne Prometheus d’avoir envoyé « resolved », mais il n’a rien envoyé.
+  - en: The alert fires again, and “firing” follows “resolved”.
+    fr: L’alerte se redéclenche, et « firing » suit « resolved ».
+  - en: Return to the vote. On call, this looks like a flapping app, although the app never came back.
+    fr: Revenez au vote. En astreinte, on croit à une app instable, alors qu’elle n’est jamais revenue.
+  - en: The restart made the alert pending again. The false “resolved” came during that wait.
+    fr: Le redémarrage a remis l’alerte en pending. Le faux « resolved » est arrivé pendant cette attente.
+  - en: The rule waits {{hold}}, but the last copy was valid for only {{life}}. A longer `resolve_timeout` does not help, because Prometheus sets the end time.
+    fr: La règle attend {{hold}}, mais la dernière copie ne valait que {{life}}. Allonger `resolve_timeout` n’aide pas, car Prometheus fixe l’heure de fin.
+  - en: As the repair, we will start prometheus-2.
+    fr: Pour réparer, nous allons démarrer prometheus-2.
+  - en: It has the same files. It does not protect us at once, because its own alert is pending first.
+    fr: Il a les mêmes fichiers. Il ne nous protège pas tout de suite, car son alerte est d’abord pending.
+  - en: Now the alert fires on both servers. We will restart prometheus-1 again.
+    fr: L’alerte est firing sur les deux serveurs. Nous allons redémarrer prometheus-1 à nouveau.
+  - en: People fear a duplicate from the second server. The labels are equal, so Alertmanager sees one alert.
+    fr: On craint un doublon du second serveur. Les labels sont identiques, donc Alertmanager voit une seule alerte.
+  - en: The alert is pending on prometheus-1, but still firing on prometheus-2.
+    fr: L’alerte est pending sur prometheus-1, mais toujours firing sur prometheus-2.
+  - en: Each copy from prometheus-2 extends the alert. This is no failover, because prometheus-2 knows nothing of the restart.
+    fr: Chaque copie de prometheus-2 prolonge l’alerte. Ce n’est pas un basculement, car prometheus-2 ignore le redémarrage.
+  - en: This time, the webhook receives no “resolved”.
+    fr: Cette fois, le webhook ne reçoit pas de « resolved ».
+  - en: Only now may prometheus-2 restart. Many rollouts wait just for readiness, which comes while the alert is still pending.
+    fr: C’est seulement maintenant que prometheus-2 peut redémarrer. Beaucoup de déploiements attendent juste que le serveur soit prêt, alors que l’alerte est encore pending.

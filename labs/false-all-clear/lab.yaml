@@ -76,14 +76,26 @@ invariants:
     say: This exercise is about Prometheus. Keep both Alertmanagers running and connected.
 
 demo:
-  intro: Only one Prometheus is running. It will be restarted in the middle of an outage.
+  scenes:
+    - id: motive
+      headline: "Your phone says “resolved”.\nThe shop is still down."
+      say: What ended the alert?
+      notes: Ask who would go back to sleep. Most people take “resolved” as proof of a recovery.
+    - id: rule
+      file: {name: rules.yml, lines: ["alert:", "expr:", "for:"]}
+      say: This rule fires after the app has been down for {{hold}}.
+      notes: Until then, the alert is pending. Many think that `for` looks at stored samples, but it is a timer in memory.
   summary: A restart of the only Prometheus can end an alert falsely. A second server prevents that.
+  remember:
+    - An alert that Prometheus stops sending counts as resolved.
+    - With two servers, one keeps the alert firing while the other restarts.
+    - The pause between their restarts must exceed the longest “for”.
+  notes: This is not caused by the lab's short times. With the defaults, it affects a `for` of about 3 to 9 minutes.
 
 narration:
   - on: {kind: node.started, at: prometheus-1}
     when: {node: {name: app, state: stopped}}
     say: prometheus-1 has started again. Watch its alert and the webhook.
-    demo: false
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: app, state: stopped}}
     say: The webhook receives “resolved”, but the app is still down.
@@ -111,6 +123,18 @@ steps:
           - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: running}}]}
             say: The app is running again. Stop it, and leave it stopped.
           - say: No notification came in time. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app]
+          say: Only one Prometheus is running. We will stop the app.
+          notes: The app stays down until the end. Two Alertmanagers look safe, but both depend on this one Prometheus.
+        - id: firing
+          at: end
+          point: [webhook]
+          say: The alert fires, and the webhook is notified.
+          notes: Many think that Prometheus sends an alert once. It keeps resending it, and each copy is valid for {{life}}.
 
   - id: predict
     title: Predict
@@ -119,8 +143,6 @@ steps:
 
       - The alert fires after the app has been down for {{hold}}.
       - Alertmanager treats an alert as resolved {{life}} after it last received it.
-    demo:
-      lead: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
     kind: predict
     solve:
       - answer: {id: guess, value: both}
@@ -139,6 +161,13 @@ steps:
           truth: {choice: both, check: c3}
           was: {nothing: none, the alarm once more: again, an all-clear and then the alarm again: both}
         pass: Saved. Now try it.
+    demo:
+      scenes:
+        - id: guess
+          ask: guess
+          headline: What if Prometheus restarts now?
+          lead: prometheus-1 will restart. Its rule waits {{hold}}, and Alertmanager keeps an alert for {{life}}.
+          notes: Let the room vote. Most people expect nothing, because the restart is so short.
 
   - id: restart
     title: Restart prometheus-1
@@ -152,6 +181,7 @@ steps:
       - wait: 500ms
       - start: {node: prometheus-1}
       - run_until: {check: c3}
+    moment: {on: {kind: notification.received, status: resolved}}
     checks:
       - id: c2
         title: The webhook, soon after the restart
@@ -179,6 +209,37 @@ steps:
         pass: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
         fail:
           - say: The webhook did not receive “resolved” and then “firing”.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [prometheus-1]
+          cards: alerts
+          say: We will restart prometheus-1. The app stays down.
+          notes: An update or a moved pod does this. A reload is different, because it keeps the state of alerts.
+        - id: pending
+          on: {kind: alert.pending, at: prometheus-1}
+          after: 300ms
+          point: [prometheus-1]
+          cards: alerts
+          say: prometheus-1 is back, but its alert is only pending.
+          notes: Prometheus does not send pending alerts. Many expect it to restore the state, but by default that needs a `for` of at least 10 minutes.
+        - id: resolved
+          on: {kind: notification.received, status: resolved}
+          after: 300ms
+          point: [app, webhook]
+          say: The webhook receives “resolved”, but the app is still down.
+          notes: The alert has expired in Alertmanager. People suspect that Prometheus sent “resolved”, but it sent nothing.
+        - id: firing
+          at: end
+          point: [webhook]
+          say: The alert fires again, and “firing” follows “resolved”.
+          notes: Return to the vote. On call, this looks like a flapping app, although the app never came back.
+        - id: timeline
+          show: story
+          rows: [prometheus-1, alertmanager-1, webhook]
+          say: The restart made the alert pending again. The false “resolved” came during that wait.
+          notes: The rule waits {{hold}}, but the last copy was valid for only {{life}}. A longer `resolve_timeout` does not help, because Prometheus sets the end time.
 
   - id: race
     title: Find the cause
@@ -209,6 +270,8 @@ steps:
         pass: Right. Prometheus does not send pending alerts. If a firing alert is not sent again in time (4 minutes by default), Alertmanager treats it as resolved.
     hints:
       - {after: 60s, say: "Prometheus resends a firing alert every {{resend}}. Alertmanager waits four times as long, which is {{life}}. Compare this with the `for` of the rule: {{hold}}."}
+    demo:
+      scenes: []
 
   - id: second
     title: Start the second server
@@ -236,6 +299,14 @@ steps:
           - when: {node: {name: app, state: running}}
             say: The app is running again. Stop it, wait for the notification, and restart prometheus-2.
           - say: The alert of prometheus-2 is not firing yet.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [prometheus-2]
+          cards: alerts
+          say: As the repair, we will start prometheus-2.
+          notes: It has the same files. It does not protect us at once, because its own alert is pending first.
 
   - id: again
     title: Restart prometheus-1 again
@@ -271,6 +342,27 @@ steps:
           - when: {notification: {receiver: webhook, match: {instance: "app:8080"}}}
             say: A notification arrived. Restart prometheus-1 again while the alert of prometheus-2 is firing.
           - say: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [prometheus-1]
+          cards: alerts
+          say: Now the alert fires on both servers. We will restart prometheus-1 again.
+          notes: People fear a duplicate from the second server. The labels are equal, so Alertmanager sees one alert.
+        - id: covered
+          on: {kind: alert.pending, at: prometheus-1}
+          after: 300ms
+          point: [prometheus-2]
+          cards: alerts
+          say: The alert is pending on prometheus-1, but still firing on prometheus-2.
+          notes: Each copy from prometheus-2 extends the alert. This is no failover, because prometheus-2 knows nothing of the restart.
+        - id: timeline
+          at: end
+          show: story
+          rows: [prometheus-1, prometheus-2, webhook]
+          say: This time, the webhook receives no “resolved”.
+          notes: Only now may prometheus-2 restart. Many rollouts wait just for readiness, which comes while the alert is still pending.
 
 finish:
   text: |-

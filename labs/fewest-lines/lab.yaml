@@ -102,7 +102,8 @@ steps:
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, differs: true}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, path: groups, equals: AppDown}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, path: groups, equals: 'up{job="app"} == 0'}
-          - config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: receivers, equals: "http://webhook:8080/"}
+          # The drill judges whether notifications arrive, but it would accept app as their receiver.
+          - not: &notifiesApp {config: {at: any, file: /etc/alertmanager/config.yml, path: receivers, reaches: "app:8080"}}
         always: {for: 100ms}
         pass: Both servers have the rule, and each has its own replica label.
         fail:
@@ -112,7 +113,7 @@ steps:
             say: Both Prometheus servers need the rule AppDown.
           - when: {not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, path: groups, equals: 'up{job="app"} == 0'}}}
             say: Leave the expression of AppDown as it was.
-          - when: {not: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: receivers, equals: "http://webhook:8080/"}}}
+          - when: *notifiesApp
             say: Both Alertmanagers need the address of the webhook.
       - id: loaded
         title: The servers have loaded their files

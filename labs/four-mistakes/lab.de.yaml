@@ -141,12 +141,12 @@ texts:
     de: Der Weg der Alarme
   - en: One address for alerts is wrong. Where do you see it?
     de: Eine Adresse für Alarme ist falsch. Wo siehst du das?
-  - en: alertmanager-2 has no alerts
-    de: alertmanager-2 hat keine Alarme
+  - en: alertmanager-2 has an empty list of alerts
+    de: alertmanager-2 hat eine leere Alarmliste
   - en: Prometheus lists an Alertmanager as inactive
     de: Prometheus nennt einen Alertmanager inaktiv
-  - en: promtool refuses the file
-    de: promtool lehnt die Datei ab
+  - en: promtool reports an error for the file
+    de: promtool meldet einen Fehler für die Datei
   - en: Prometheus lists both as active. Active means only that the address is in the list.
     de: Prometheus nennt beide aktiv. Aktiv heißt nur, dass die Adresse in der Liste steht.
   - en: For promtool, this is an address like any other. It does not check who answers there.
@@ -157,12 +157,12 @@ texts:
     de: Die Daten
   - en: Two Prometheus servers write to the same directory. Where do you see it?
     de: Zwei Prometheus-Server schreiben in dasselbe Verzeichnis. Wo siehst du das?
-  - en: Both have the same directory in their flags
-    de: Beide haben dasselbe Verzeichnis in ihren Flags
-  - en: The second one does not start
-    de: Der zweite startet nicht
-  - en: One of them has no targets
-    de: Einer von ihnen hat keine Targets
+  - en: In the flags of the two servers
+    de: In den Flags der beiden Server
+  - en: In a start error of the second one
+    de: In einem Startfehler des zweiten
+  - en: In the target list of one server
+    de: In der Zielliste eines Servers
   - en: That would happen with a lock on the directory. These two take none, and both are running.
     de: Das würde mit einer Sperre auf dem Verzeichnis passieren. Diese beiden setzen keine, und beide laufen.
   - en: Both scrape their targets. They damage each other's data on the disk.
@@ -189,8 +189,8 @@ texts:
     de: Die Targets
   - en: Prometheus scrapes a program that nobody has installed. Where do you see it?
     de: Prometheus scrapt ein Programm, das niemand installiert hat. Wo siehst du das?
-  - en: An alert is firing although everything works
-    de: Ein Alarm feuert, obwohl alles funktioniert
+  - en: An alert is firing all the time
+    de: Ein Alarm feuert die ganze Zeit
   - en: The rule is marked as broken
     de: Die Regel ist als kaputt markiert
   - en: Prometheus scrapes nothing
@@ -331,23 +331,95 @@ texts:
     de: Setze bei **prometheus-2** `--storage.tsdb.path=/data-2`. Füge bei **alertmanager-2** `--cluster.peer=alertmanager-1:9094` hinzu. {{do restart prometheus-2 alertmanager-2}}.
   - en: All programs are running again. The mistakes are still there.
     de: Alle Programme laufen wieder. Die Fehler sind noch da.
-  - en: All four programs have accepted their files and are running. Is this pair highly available?
-    de: Alle vier Programme haben ihre Dateien angenommen und laufen. Ist dieses Paar hochverfügbar?
   - en: Valid files do not make a working pair. Only a test with a real failure shows that it works.
     de: Gültige Dateien machen noch kein funktionierendes Paar. Erst ein Test mit einem echten Ausfall zeigt, dass es funktioniert.
   - en: alertmanager-1 will stop, and then the app will fail.
     de: alertmanager-1 wird gestoppt, und dann fällt die App aus.
-  - en: The Prometheus servers share a disk, and nothing listens at port 9100 of the app.
-    de: Die Prometheus-Server teilen eine Platte, und auf Port 9100 der App lauscht nichts.
-  - en: The signs were a missing alert, a cluster of one, equal flags, and an alert without a failure.
-    de: Die Zeichen waren ein fehlender Alarm, ein Cluster aus einem, gleiche Flags und ein Alarm ohne Ausfall.
-  - en: We corrected the port of the Alertmanager, and removed the target that does not exist.
-    de: Wir haben den Port des Alertmanagers korrigiert und das Target entfernt, das es nicht gibt.
-  - en: We gave prometheus-2 its own data directory, and alertmanager-2 its peer.
-    de: Wir haben prometheus-2 ein eigenes Datenverzeichnis und alertmanager-2 seinen Peer gegeben.
   - en: Each `errors_total` line is an address to which prometheus-1 failed to send alerts. Are these the addresses that you expect?
     de: Jede Zeile mit `errors_total` ist eine Adresse, an die prometheus-1 Alarme nicht senden konnte. Sind das die Adressen, die du erwartest?
   - en: In `prometheus.yml`, the lines are the second target under `alerting`, and the target of the job `node`.
     de: In `prometheus.yml` sind es das zweite Target unter `alerting` und das Target des Jobs `node`.
   - en: The flags are `--storage.tsdb.path` of **prometheus-2**, and `--cluster.peer`, which **alertmanager-2** lacks.
     de: Die Flags sind `--storage.tsdb.path` von **prometheus-2** und `--cluster.peer`, das **alertmanager-2** fehlt.
+  - en: "A Prometheus could not deliver an alert after the last reload. Its log names the address and the error."
+    de: "Ein Prometheus konnte nach dem letzten Neuladen einen Alarm nicht zustellen. Sein Log nennt die Adresse und den Fehler."
+  - en: "Both Prometheus servers use the new file. Wait until both have sent their alerts again."
+    de: "Beide Prometheus-Server nutzen die neue Datei. Warte, bis beide ihre Alarme erneut geschickt haben."
+  - en: "Every file is valid.\nEvery server is running."
+    de: "Jede Datei ist gültig.\nJeder Server läuft."
+  - en: Does that mean that your phone will ring?
+    de: Heißt das, dass dein Telefon klingeln wird?
+  - en: Ask who runs `promtool check config` in CI. People take that for a test of the cluster, but it checks one server's files.
+    de: Frag, wer `promtool check config` in der CI ausführt. Viele halten das für einen Test des Clusters, aber es prüft die Dateien eines Servers.
+  - en: We have two servers of each kind, and one notification has already arrived.
+    de: Wir haben zwei Server jeder Art, und eine Benachrichtigung ist schon angekommen.
+  - en: We will return to this alert. It seems to prove that alerting works, but it proves only one path.
+    de: Auf diesen Alarm kommen wir zurück. Er scheint zu beweisen, dass die Alarmierung funktioniert, beweist aber nur einen Weg.
+  - en: Alerts must go to port 9093 of every Alertmanager.
+    de: Alarme müssen an Port 9093 jedes Alertmanagers gehen.
+  - en: "`promtool check config` finds none of the four. `halab check` reads all files together and finds three, but no linter replaces the test."
+    de: "`promtool check config` findet keinen der vier. `halab check` liest alle Dateien zusammen und findet drei, aber kein Linter ersetzt den Test."
+  - en: Take a show of hands for 0, 1 and 2. Most people say 1, because one Alertmanager is left.
+    de: Lass für 0, 1 und 2 abstimmen. Die meisten sagen 1, weil ein Alertmanager übrig bleibt.
+  - en: We will stop alertmanager-1, and then the app.
+    de: Wir werden alertmanager-1 stoppen und dann die App.
+  - en: Many tests only stop a server. Without a new alert, that proves nothing.
+    de: Viele Tests stoppen nur einen Server. Ohne neuen Alarm beweist das nichts.
+  - en: The alert fires, but it never reaches alertmanager-2. Nobody is notified of it.
+    de: Der Alarm feuert, erreicht alertmanager-2 aber nie. Niemand erfährt davon.
+  - en: Each Prometheus lists two active Alertmanagers. People read that as reachable, but it means only that the address is known.
+    de: Jeder Prometheus listet zwei aktive Alertmanager. Viele lesen das als erreichbar, aber es heißt nur, dass die Adresse bekannt ist.
+  - en: We will start both again, and look for four mistakes.
+    de: Wir werden beide wieder starten und vier Fehler suchen.
+  - en: Collect guesses. People suspect alertmanager-2, but it never got an alert to send.
+    de: Sammle Vermutungen. Viele verdächtigen alertmanager-2, aber er hat nie einen Alarm bekommen.
+  - en: Mistake 1
+    de: Fehler 1
+  - en: Both addresses name alertmanager-1. alertmanager-2 is missing.
+    de: Beide Adressen nennen alertmanager-1. alertmanager-2 fehlt.
+  - en: This mistake lost our alert. Port 9094 looks like a second Alertmanager, but it is the gossip port of the first.
+    de: Dieser Fehler hat unseren Alarm gekostet. Port 9094 sieht aus wie ein zweiter Alertmanager, ist aber der Gossip-Port des ersten.
+  - en: "“up” of each target"
+    de: "„up“ jedes Targets"
+  - en: Mistake 2
+    de: Fehler 2
+  - en: The target app:9100 has never answered. Its line stays at 0.
+    de: Das Target app:9100 hat nie geantwortet. Seine Linie bleibt bei 0.
+  - en: Nobody installed node_exporter, which explains the first notification. Such an alert seems harmless, but teaches people to ignore alerts.
+    de: Niemand hat node_exporter installiert, daher die erste Benachrichtigung. So ein Alarm wirkt harmlos, gewöhnt aber daran, Alarme zu ignorieren.
+  - en: Mistake 3, on a shared disk
+    de: Fehler 3, auf einer gemeinsamen Platte
+  - en: Both Prometheus servers write to the same directory.
+    de: Beide Prometheus-Server schreiben in dasselbe Verzeichnis.
+  - en: That gives damaged data, and not a shared history. A lock normally prevents it, but Debian 12's package takes none.
+    de: Das ergibt beschädigte Daten, keinen gemeinsamen Verlauf. Normalerweise verhindert das eine Sperre, aber das Paket von Debian 12 setzt keine.
+  - en: Mistake 4
+    de: Fehler 4
+  - en: Each Alertmanager sees only itself. There is no gossip between them.
+    de: Jeder Alertmanager sieht nur sich selbst. Zwischen ihnen gibt es keinen Gossip.
+  - en: They do not find each other without `--cluster.peer`. If we repaired only the address, every notification would come twice.
+    de: Ohne `--cluster.peer` finden sie einander nicht. Würden wir nur die Adresse reparieren, käme jede Benachrichtigung doppelt.
+  - en: The repair of mistakes 1 and 2
+    de: Die Reparatur der Fehler 1 und 2
+  - en: We will reload both servers with the right address, and without the dead target.
+    de: Wir werden beide Server neu laden, mit der richtigen Adresse und ohne das tote Target.
+  - en: Alerts go to port 9093. People like to exclude a dead target in the rule, but the rule was right.
+    de: Alarme gehen an Port 9093. Viele schließen ein totes Target in der Regel aus, aber die Regel war richtig.
+  - en: The repair of mistakes 3 and 4
+    de: Die Reparatur der Fehler 3 und 4
+  - en: alertmanager-2 gets a peer, and prometheus-2 its own directory. We will restart both.
+    de: alertmanager-2 bekommt einen Peer, prometheus-2 ein eigenes Verzeichnis. Wir werden beide neu starten.
+  - en: Here port 9094 is right. A reload is not enough, because flags are read only at the start.
+    de: Hier ist Port 9094 richtig. Neu laden genügt nicht, denn Flags werden nur beim Start gelesen.
+  - en: Now the Alertmanagers see each other. We will stop alertmanager-1 and the app again.
+    de: Jetzt sehen sich die Alertmanager. Wir werden wieder alertmanager-1 und die App stoppen.
+  - en: It is tempting to stop here. But two members do not prove that alerts reach both.
+    de: Es ist verlockend, hier aufzuhören. Aber zwei Mitglieder beweisen nicht, dass Alarme beide erreichen.
+  - en: This time, the alert reaches alertmanager-2.
+    de: Diesmal erreicht der Alarm alertmanager-2.
+  - en: The corrected address did this. People credit the new cluster, but gossip carries no alerts.
+    de: Das liegt an der korrigierten Adresse. Viele schreiben es dem neuen Cluster zu, aber Gossip überträgt keine Alarme.
+  - en: alertmanager-2 has notified, although alertmanager-1 is stopped.
+    de: alertmanager-2 hat benachrichtigt, obwohl alertmanager-1 gestoppt ist.
+  - en: The same test now passes. It covers only this server, so repeat it for the other three.
+    de: Derselbe Test gelingt jetzt. Er deckt nur diesen Server ab, also wiederhole ihn für die anderen drei.

@@ -141,12 +141,12 @@ texts:
     fr: Le chemin des alertes
   - en: One address for alerts is wrong. Where do you see it?
     fr: Une adresse pour les alertes est fausse. Où le voyez-vous ?
-  - en: alertmanager-2 has no alerts
-    fr: alertmanager-2 n'a pas d'alertes
+  - en: alertmanager-2 has an empty list of alerts
+    fr: alertmanager-2 a une liste d'alertes vide
   - en: Prometheus lists an Alertmanager as inactive
     fr: Prometheus affiche un Alertmanager comme inactif
-  - en: promtool refuses the file
-    fr: promtool refuse le fichier
+  - en: promtool reports an error for the file
+    fr: promtool signale une erreur dans le fichier
   - en: Prometheus lists both as active. Active means only that the address is in the list.
     fr: Prometheus affiche les deux comme actifs. Actif veut seulement dire que l'adresse est dans la liste.
   - en: For promtool, this is an address like any other. It does not check who answers there.
@@ -157,12 +157,12 @@ texts:
     fr: Les données
   - en: Two Prometheus servers write to the same directory. Where do you see it?
     fr: Deux serveurs Prometheus écrivent dans le même répertoire. Où le voyez-vous ?
-  - en: Both have the same directory in their flags
-    fr: Les deux ont le même répertoire dans leurs options
-  - en: The second one does not start
-    fr: Le deuxième ne démarre pas
-  - en: One of them has no targets
-    fr: L'un d'eux n'a pas de cibles
+  - en: In the flags of the two servers
+    fr: Dans les options des deux serveurs
+  - en: In a start error of the second one
+    fr: Dans une erreur de démarrage du second
+  - en: In the target list of one server
+    fr: Dans la liste des cibles d'un serveur
   - en: That would happen with a lock on the directory. These two take none, and both are running.
     fr: Cela arriverait avec un verrou sur le répertoire. Ces deux-là n'en posent pas, et les deux tournent.
   - en: Both scrape their targets. They damage each other's data on the disk.
@@ -189,8 +189,8 @@ texts:
     fr: Les cibles
   - en: Prometheus scrapes a program that nobody has installed. Where do you see it?
     fr: Prometheus collecte un programme que personne n'a installé. Où le voyez-vous ?
-  - en: An alert is firing although everything works
-    fr: Une alerte est firing alors que tout fonctionne
+  - en: An alert is firing all the time
+    fr: Une alerte est active en permanence
   - en: The rule is marked as broken
     fr: La règle est marquée comme cassée
   - en: Prometheus scrapes nothing
@@ -331,23 +331,95 @@ texts:
     fr: Sur **prometheus-2**, mettez `--storage.tsdb.path=/data-2`. Sur **alertmanager-2**, ajoutez `--cluster.peer=alertmanager-1:9094`. {{do restart prometheus-2 alertmanager-2}}.
   - en: All programs are running again. The mistakes are still there.
     fr: Tous les programmes tournent de nouveau. Les erreurs sont toujours là.
-  - en: All four programs have accepted their files and are running. Is this pair highly available?
-    fr: Les quatre programmes ont accepté leurs fichiers et tournent. Cette paire est-elle hautement disponible ?
   - en: Valid files do not make a working pair. Only a test with a real failure shows that it works.
     fr: Des fichiers valides ne font pas une paire qui marche. Seul un test avec une vraie panne le montre.
   - en: alertmanager-1 will stop, and then the app will fail.
     fr: alertmanager-1 va s'arrêter, puis l'application va tomber.
-  - en: The Prometheus servers share a disk, and nothing listens at port 9100 of the app.
-    fr: Les serveurs Prometheus partagent un disque, et rien n'écoute sur le port 9100 de l'application.
-  - en: The signs were a missing alert, a cluster of one, equal flags, and an alert without a failure.
-    fr: "Les signes : une alerte manquante, un cluster d'un seul membre, des options identiques et une alerte sans panne."
-  - en: We corrected the port of the Alertmanager, and removed the target that does not exist.
-    fr: Nous avons corrigé le port de l'Alertmanager et retiré la cible qui n'existe pas.
-  - en: We gave prometheus-2 its own data directory, and alertmanager-2 its peer.
-    fr: Nous avons donné à prometheus-2 son propre répertoire de données, et à alertmanager-2 son pair.
   - en: Each `errors_total` line is an address to which prometheus-1 failed to send alerts. Are these the addresses that you expect?
     fr: Chaque ligne `errors_total` est une adresse à laquelle prometheus-1 n'a pas pu envoyer d'alertes. Est-ce que ce sont les adresses attendues ?
   - en: In `prometheus.yml`, the lines are the second target under `alerting`, and the target of the job `node`.
     fr: Dans `prometheus.yml`, ce sont la deuxième cible sous `alerting` et la cible du job `node`.
   - en: The flags are `--storage.tsdb.path` of **prometheus-2**, and `--cluster.peer`, which **alertmanager-2** lacks.
     fr: Les options sont `--storage.tsdb.path` de **prometheus-2**, et `--cluster.peer`, qui manque à **alertmanager-2**.
+  - en: "A Prometheus could not deliver an alert after the last reload. Its log names the address and the error."
+    fr: "Un Prometheus n'a pas pu livrer une alerte après le dernier rechargement. Son journal indique l'adresse et l'erreur."
+  - en: "Both Prometheus servers use the new file. Wait until both have sent their alerts again."
+    fr: "Les deux serveurs Prometheus utilisent le nouveau fichier. Attendez que les deux aient renvoyé leurs alertes."
+  - en: "Every file is valid.\nEvery server is running."
+    fr: "Chaque fichier est valide.\nChaque serveur tourne."
+  - en: Does that mean that your phone will ring?
+    fr: Votre téléphone sonnera-t-il pour autant ?
+  - en: Ask who runs `promtool check config` in CI. People take that for a test of the cluster, but it checks one server's files.
+    fr: Demandez qui lance `promtool check config` en CI. On y voit un test du cluster, mais il vérifie les fichiers d’un seul serveur.
+  - en: We have two servers of each kind, and one notification has already arrived.
+    fr: Nous avons deux serveurs de chaque type, et une notification est déjà arrivée.
+  - en: We will return to this alert. It seems to prove that alerting works, but it proves only one path.
+    fr: Nous reviendrons sur cette alerte. Elle semble prouver que tout fonctionne, mais ne prouve qu’un seul chemin.
+  - en: Alerts must go to port 9093 of every Alertmanager.
+    fr: Les alertes doivent aller au port 9093 de chaque Alertmanager.
+  - en: "`promtool check config` finds none of the four. `halab check` reads all files together and finds three, but no linter replaces the test."
+    fr: "`promtool check config` n’en trouve aucune. `halab check` lit tous les fichiers ensemble et en trouve trois, mais aucun linter ne remplace le test."
+  - en: Take a show of hands for 0, 1 and 2. Most people say 1, because one Alertmanager is left.
+    fr: Faites voter pour 0, 1 et 2. La plupart disent 1, car il reste un Alertmanager.
+  - en: We will stop alertmanager-1, and then the app.
+    fr: Nous allons arrêter alertmanager-1, puis l’app.
+  - en: Many tests only stop a server. Without a new alert, that proves nothing.
+    fr: Beaucoup de tests se contentent d’arrêter un serveur. Sans nouvelle alerte, cela ne prouve rien.
+  - en: The alert fires, but it never reaches alertmanager-2. Nobody is notified of it.
+    fr: L’alerte est firing, mais n’atteint jamais alertmanager-2. Personne n’en est notifié.
+  - en: Each Prometheus lists two active Alertmanagers. People read that as reachable, but it means only that the address is known.
+    fr: Chaque Prometheus liste deux Alertmanagers actifs. On comprend joignables, mais cela signifie seulement que l’adresse est connue.
+  - en: We will start both again, and look for four mistakes.
+    fr: Nous allons relancer les deux et chercher quatre erreurs.
+  - en: Collect guesses. People suspect alertmanager-2, but it never got an alert to send.
+    fr: Recueillez des hypothèses. On soupçonne alertmanager-2, mais il n’a jamais reçu d’alerte à envoyer.
+  - en: Mistake 1
+    fr: Erreur 1
+  - en: Both addresses name alertmanager-1. alertmanager-2 is missing.
+    fr: Les deux adresses désignent alertmanager-1. Il manque alertmanager-2.
+  - en: This mistake lost our alert. Port 9094 looks like a second Alertmanager, but it is the gossip port of the first.
+    fr: Cette erreur a perdu notre alerte. Le port 9094 ressemble à un second Alertmanager, mais c’est le port de gossip du premier.
+  - en: "“up” of each target"
+    fr: "« up » de chaque cible"
+  - en: Mistake 2
+    fr: Erreur 2
+  - en: The target app:9100 has never answered. Its line stays at 0.
+    fr: La cible app:9100 n’a jamais répondu. Sa ligne reste à 0.
+  - en: Nobody installed node_exporter, which explains the first notification. Such an alert seems harmless, but teaches people to ignore alerts.
+    fr: Personne n’a installé node_exporter, d’où la première notification. Une telle alerte paraît anodine, mais habitue à ignorer les alertes.
+  - en: Mistake 3, on a shared disk
+    fr: Erreur 3, sur un disque partagé
+  - en: Both Prometheus servers write to the same directory.
+    fr: Les deux serveurs Prometheus écrivent dans le même répertoire.
+  - en: That gives damaged data, and not a shared history. A lock normally prevents it, but Debian 12's package takes none.
+    fr: Cela donne des données abîmées, pas un historique commun. Un verrou l’empêche normalement, mais le paquet de Debian 12 n’en pose pas.
+  - en: Mistake 4
+    fr: Erreur 4
+  - en: Each Alertmanager sees only itself. There is no gossip between them.
+    fr: Chaque Alertmanager ne voit que lui-même. Il n’y a pas de gossip entre eux.
+  - en: They do not find each other without `--cluster.peer`. If we repaired only the address, every notification would come twice.
+    fr: Sans `--cluster.peer`, ils ne se trouvent pas. Si nous ne corrigions que l’adresse, chaque notification arriverait deux fois.
+  - en: The repair of mistakes 1 and 2
+    fr: La correction des erreurs 1 et 2
+  - en: We will reload both servers with the right address, and without the dead target.
+    fr: Nous allons recharger les deux serveurs avec la bonne adresse, sans la cible morte.
+  - en: Alerts go to port 9093. People like to exclude a dead target in the rule, but the rule was right.
+    fr: Les alertes vont au port 9093. On exclut volontiers une cible morte dans la règle, mais la règle était juste.
+  - en: The repair of mistakes 3 and 4
+    fr: La correction des erreurs 3 et 4
+  - en: alertmanager-2 gets a peer, and prometheus-2 its own directory. We will restart both.
+    fr: alertmanager-2 reçoit un pair, et prometheus-2 son propre répertoire. Nous allons les redémarrer.
+  - en: Here port 9094 is right. A reload is not enough, because flags are read only at the start.
+    fr: Ici, le port 9094 est le bon. Recharger ne suffit pas, car les options ne sont lues qu’au démarrage.
+  - en: Now the Alertmanagers see each other. We will stop alertmanager-1 and the app again.
+    fr: Les Alertmanagers se voient désormais. Nous allons de nouveau arrêter alertmanager-1 et l’app.
+  - en: It is tempting to stop here. But two members do not prove that alerts reach both.
+    fr: Il est tentant d’en rester là. Mais deux membres ne prouvent pas que les alertes atteignent les deux.
+  - en: This time, the alert reaches alertmanager-2.
+    fr: Cette fois, l’alerte atteint alertmanager-2.
+  - en: The corrected address did this. People credit the new cluster, but gossip carries no alerts.
+    fr: C’est grâce à l’adresse corrigée. On l’attribue au nouveau cluster, mais le gossip ne transporte pas d’alertes.
+  - en: alertmanager-2 has notified, although alertmanager-1 is stopped.
+    fr: alertmanager-2 a notifié, bien que alertmanager-1 soit arrêté.
+  - en: The same test now passes. It covers only this server, so repeat it for the other three.
+    fr: Le même test réussit maintenant. Il ne couvre que ce serveur, répétez-le donc pour les trois autres.

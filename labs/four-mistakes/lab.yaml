@@ -74,13 +74,25 @@ ready:
     eventually: {within: 2m}
 
 demo:
-  intro: All four programs have accepted their files and are running. Is this pair highly available?
+  scenes:
+    - id: motive
+      headline: "Every file is valid.\nEvery server is running."
+      say: Does that mean that your phone will ring?
+      notes: Ask who runs `promtool check config` in CI. People take that for a test of the cluster, but it checks one server's files.
+    - id: setup
+      point: [webhook]
+      say: We have two servers of each kind, and one notification has already arrived.
+      notes: We will return to this alert. It seems to prove that alerting works, but it proves only one path.
   summary: Valid files do not make a working pair. Only a test with a real failure shows that it works.
+  remember:
+    - Alerts must go to port 9093 of every Alertmanager.
+    - A useless alert is best repaired at its cause, not hidden by the rule.
+    - Prometheus servers must share no data directory. Alertmanagers must know each other.
+  notes: "`promtool check config` finds none of the four. `halab check` reads all files together and finds three, but no linter replaces the test."
 
 narration:
   - on: {kind: member.joined, at: alertmanager-2, match: {member: alertmanager-1}}
     say: The two Alertmanagers are one cluster now. Each learns which notifications the other has sent.
-    demo: false
 
 steps:
   - id: predict
@@ -88,13 +100,18 @@ steps:
     text: >-
       Two Prometheus servers and two Alertmanagers are running. No program refused its files, and each Prometheus lists two active Alertmanagers.
       In a moment you stop **alertmanager-1**, and then **app**.
-    demo:
-      lead: alertmanager-1 will stop, and then the app will fail.
     kind: predict
     solve:
       - answer: {id: messages, value: "0"}
     checks:
       - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
+    demo:
+      scenes:
+        - id: count
+          ask: messages
+          headline: Does this pair survive a failure?
+          lead: alertmanager-1 will stop, and then the app will fail.
+          notes: Take a show of hands for 0, 1 and 2. Most people say 1, because one Alertmanager is left.
 
   - id: test
     title: Test the pair
@@ -136,6 +153,19 @@ steps:
           - when: {all: [{node: {name: [alertmanager-2, prometheus-1, prometheus-2], state: running}}, {node: {name: app, state: stopped}}]}
             say: You stopped app first, so alertmanager-1 was still running. {{do again}}, and stop alertmanager-1 first.
           - say: This test needs all programs except alertmanager-1. {{do again}}, and stop only alertmanager-1 and app.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [alertmanager-1, app]
+          say: We will stop alertmanager-1, and then the app.
+          notes: Many tests only stop a server. Without a new alert, that proves nothing.
+        - id: lost
+          at: end
+          point: [alertmanager-2]
+          alerts: [app]
+          say: The alert fires, but it never reaches alertmanager-2. Nobody is notified of it.
+          notes: Each Prometheus lists two active Alertmanagers. People read that as reachable, but it means only that the address is known.
 
   - id: back
     title: Start everything again
@@ -164,6 +194,13 @@ steps:
           - when: {node: {name: app, state: stopped}}
             say: app is still stopped. Start it.
           - say: Not all programs are running and ready yet.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [alertmanager-1, app]
+          say: We will start both again, and look for four mistakes.
+          notes: Collect guesses. People suspect alertmanager-2, but it never got an alert to send.
 
   - id: lines
     page: targets
@@ -181,8 +218,6 @@ steps:
 
       Each wrong choice costs points.
     takeaway: A setting can be valid and still be wrong for your cluster.
-    demo:
-      lead: The Prometheus servers share a disk, and nothing listens at port 9100 of the app.
     kind: diagnose
     solve:
       - answer: {id: lines, value: gossip-port}
@@ -228,6 +263,29 @@ steps:
     hints:
       - {after: 60s, say: "Which address in the log of Prometheus keeps failing, and which one was meant? And which target has never answered?"}
       - {after: 120s, say: "Both Prometheus servers have the same flags. Which flag must be different on one machine? And how does **alertmanager-2** find its peer?"}
+    demo:
+      scenes:
+        - id: address
+          file: {name: prometheus.yml, lines: [alertmanager-1]}
+          lead: Mistake 1
+          say: Both addresses name alertmanager-1. alertmanager-2 is missing.
+          notes: This mistake lost our alert. Port 9094 looks like a second Alertmanager, but it is the gossip port of the first.
+        - id: target
+          chart: {title: "“up” of each target", at: prometheus-1, expr: "max by (instance) (up)"}
+          lead: Mistake 2
+          say: The target app:9100 has never answered. Its line stays at 0.
+          notes: Nobody installed node_exporter, which explains the first notification. Such an alert seems harmless, but teaches people to ignore alerts.
+        - id: directory
+          file: {name: flags, lines: [storage.tsdb.path]}
+          lead: Mistake 3, on a shared disk
+          say: Both Prometheus servers write to the same directory.
+          notes: That gives damaged data, and not a shared history. A lock normally prevents it, but Debian 12's package takes none.
+        - id: peers
+          cards: members
+          point: [alertmanager-1, alertmanager-2]
+          lead: Mistake 4
+          say: Each Alertmanager sees only itself. There is no gossip between them.
+          notes: They do not find each other without `--cluster.peer`. If we repaired only the address, every notification would come twice.
 
   - id: signs
     page: alerts
@@ -237,9 +295,6 @@ steps:
 
       Prometheus normally locks its data directory, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
     takeaway: Each of these mistakes is visible before an outage, if you look.
-    demo:
-      lead: The signs were a missing alert, a cluster of one, equal flags, and an alert without a failure.
-      ask: false
     kind: observe
     solve:
       - answer: {id: port, value: no-alert}
@@ -254,9 +309,9 @@ steps:
           id: port
           ask: One address for alerts is wrong. Where do you see it?
           choices:
-            no-alert: alertmanager-2 has no alerts
+            no-alert: alertmanager-2 has an empty list of alerts
             inactive: Prometheus lists an Alertmanager as inactive
-            promtool: promtool refuses the file
+            promtool: promtool reports an error for the file
           is: no-alert
           wrong:
             inactive: Prometheus lists both as active. Active means only that the address is in the list.
@@ -273,9 +328,9 @@ steps:
           id: folder
           ask: Two Prometheus servers write to the same directory. Where do you see it?
           choices:
-            same-folder: Both have the same directory in their flags
-            no-start: The second one does not start
-            no-targets: One of them has no targets
+            same-folder: In the flags of the two servers
+            no-start: In a start error of the second one
+            no-targets: In the target list of one server
           is: same-folder
           wrong:
             no-start: That would happen with a lock on the directory. These two take none, and both are running.
@@ -311,7 +366,7 @@ steps:
           id: rule
           ask: Prometheus scrapes a program that nobody has installed. Where do you see it?
           choices:
-            fires: An alert is firing although everything works
+            fires: An alert is firing all the time
             broken: The rule is marked as broken
             no-scrape: Prometheus scrapes nothing
           is: fires
@@ -323,6 +378,8 @@ steps:
             the rule is shown as broken: broken
             nothing is scraped: no-scrape
         pass: Yes. People who get used to one useless alert soon overlook a real one.
+    demo:
+      scenes: []
 
   - id: files
     title: Repair the files
@@ -334,8 +391,6 @@ steps:
 
       {{do edit prometheus-1 prometheus.yml}}. After your change, {{do reload prometheus-1}}. Repeat both for **prometheus-2**.
     takeaway: A useless alert is best repaired at its cause, not hidden by the rule.
-    demo:
-      lead: We corrected the port of the Alertmanager, and removed the target that does not exist.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -351,19 +406,39 @@ steps:
         title: Both send alerts to both Alertmanagers
         points: 12
         all:
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
-          - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9094"}}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}
+          - any:
+              - all:
+                  - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+                  - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-2}, not_followed_by: config.reloaded}
+                  - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+                  - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-2}, not_followed_by: config.reloaded}
+              - all: # without an alert, nothing can arrive
+                  - prom.query: {at: [prometheus-1, prometheus-2], expr: 'count(ALERTS) or count(up) * 0', op: "==", value: 0}
+                  - not: &undelivered {newest: {kind: alert.post_failed, not_followed_by: config.reloaded}}
+                  - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
+                  - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
+          - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9094"}}
         eventually: {within: 15m}
         pass: Both Prometheus servers have the web ports of both Alertmanagers.
         fail:
           - when: {any: [{metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}, {metric: {at: prometheus-2, name: prometheus_config_last_reload_successful, op: "==", value: 0}}]}
             say: A Prometheus refused its files and keeps the old configuration. Its log names the line with the mistake.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9094"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9094"}}]}
             say: Port 9094 is for gossip between Alertmanagers. Alerts go to port 9093.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
+          - when:
+              all:
+                - *undelivered
+                - all: &listed
+                    - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093", in_use: true}
+                    - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093", in_use: true}
+            say: A Prometheus could not deliver an alert after the last reload. Its log names the address and the error.
+          - when: {all: *listed}
+            say: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
+            progress: true
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}}
             say: Both files have the new address. Keep the address of alertmanager-1 as well, and {{do reload prometheus-1 prometheus-2}}.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}}]}
             say: Only one Prometheus has the right address. Repair the file of the other one, too.
           - when: {any: [{event: {kind: config.changed, at: prometheus-1}}, {event: {kind: config.changed, at: prometheus-2}}]}
             say: No Prometheus has the right address of alertmanager-2 yet. Compare it with the address that works.
@@ -405,6 +480,14 @@ steps:
     hints:
       - {after: 60s, say: "Under `alerting`, change `alertmanager-1:9094` to `alertmanager-2:9093`. Delete the line `- app:9100`. Do this on both Prometheus servers, then {{do reload prometheus-1 prometheus-2}}."}
       - {after: 90s, cost: 2, shows: line, say: "In `prometheus.yml`, the lines are the second target under `alerting`, and the target of the job `node`."}
+    demo:
+      scenes:
+        - id: lines
+          before: reload
+          file: {name: prometheus.yml}
+          lead: The repair of mistakes 1 and 2
+          say: We will reload both servers with the right address, and without the dead target.
+          notes: Alerts go to port 9093. People like to exclude a dead target in the rule, but the rule was right.
 
   - id: flags
     title: Repair the flags
@@ -416,8 +499,6 @@ steps:
 
       Choose the node to change. {{do flag NODE NAME=VALUE}}. After your change, {{do restart NODE}}.
     takeaway: Prometheus servers must share no data directory. Alertmanagers must know each other.
-    demo:
-      lead: We gave prometheus-2 its own data directory, and alertmanager-2 its peer.
     kind: repair
     production: editor /etc/default/prometheus && systemctl restart prometheus
     anchor: {kind: flags.changed}
@@ -450,10 +531,10 @@ steps:
         fail:
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}]}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
-          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094", in_use: true}}]}
+          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-2:9094", in_use: true}}, {config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-1:9094", in_use: true}}]}
             say: The new flag is in use. Wait until both Alertmanagers are ready.
             progress: true
-          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}}]}
+          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-1:9094"}}]}
             say: The flag is right. Restart this Alertmanager, and wait until it is ready.
             progress: true
           - say: Each Alertmanager still sees only 1 member.
@@ -465,6 +546,14 @@ steps:
     hints:
       - {after: 60s, say: "On **prometheus-2**, set `--storage.tsdb.path=/data-2`. On **alertmanager-2**, add `--cluster.peer=alertmanager-1:9094`. {{do restart prometheus-2 alertmanager-2}}."}
       - {after: 90s, cost: 2, shows: line, say: "The flags are `--storage.tsdb.path` of **prometheus-2**, and `--cluster.peer`, which **alertmanager-2** lacks."}
+    demo:
+      scenes:
+        - id: lines
+          before: restart
+          file: {name: flags}
+          lead: The repair of mistakes 3 and 4
+          say: alertmanager-2 gets a peer, and prometheus-2 its own directory. We will restart both.
+          notes: Here port 9094 is right. A reload is not enough, because flags are read only at the start.
 
   - id: proof
     title: Repeat the test
@@ -489,6 +578,27 @@ steps:
           - when: {all: [{node: {name: alertmanager-1, state: running}}, {node: {name: app, state: stopped}}]}
             say: alertmanager-1 is running, so it may notify first. {{do again}}, and stop alertmanager-1 before you stop app.
           - say: alertmanager-2 sent {{count}} notifications. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          cards: members
+          point: [alertmanager-1, app]
+          say: Now the Alertmanagers see each other. We will stop alertmanager-1 and the app again.
+          notes: It is tempting to stop here. But two members do not prove that alerts reach both.
+        - id: arrives
+          on: {kind: alert.received, at: alertmanager-2, status: firing, match: {instance: "app:8080"}}
+          after: 300ms
+          point: [alertmanager-2]
+          alerts: [app]
+          say: This time, the alert reaches alertmanager-2.
+          notes: The corrected address did this. People credit the new cluster, but gossip carries no alerts.
+        - id: notified
+          at: end
+          point: [webhook]
+          alerts: [app]
+          say: alertmanager-2 has notified, although alertmanager-1 is stopped.
+          notes: The same test now passes. It covers only this server, so repeat it for the other three.
 
 finish:
   text: >-

@@ -61,14 +61,14 @@ texts:
     de: Welcher Alertmanager hat die dritte Benachrichtigung gesendet?
   - en: The one at position 0
     de: Der an Position 0
-  - en: The one at the last position
-    de: Der an der letzten Position
-  - en: All three of them
-    de: Alle drei
+  - en: The one at position 2
+    de: Der an Position 2
+  - en: The one at position 1
+    de: Der an Position 1
   - en: That one had already sent the first “firing” and the first “resolved”.
     de: Der hatte schon das erste „firing“ und das erste „resolved“ gesendet.
-  - en: It is a single notification from a single Alertmanager. Look for the sender's name next to it.
-    de: Es ist eine einzelne Benachrichtigung von einem einzelnen Alertmanager. Sein Name steht daneben.
+  - en: That one had finished waiting before the first “resolved”. Look for the sender's name next to the notification.
+    de: Dessen Wartezeit endete vor dem ersten „resolved“. Suche den Namen des Absenders neben der Benachrichtigung.
   - en: Right. It waits {{last}} after each flush, because two others come before it.
     de: Richtig. Er wartet nach jeder Verarbeitung {{last}}, weil zwei andere vor ihm kommen.
   - en: What it knew
@@ -93,8 +93,8 @@ texts:
     de: Ein „firing“
   - en: The alert was reported once.
     de: Der Alarm wurde einmal gemeldet.
-  - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
-    de: Es wurde nichts gesendet, weil der Alarm vorbei war, bevor die Gruppe verarbeitet wurde. Das passiert kurz nach einem Neustart oder einem anderen Versuch. Warte {{quiet}} und spiele den Alarm dann noch einmal ab.
+  - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart. Wait {{quiet}}, then play the alert again.
+    de: Es wurde nichts gesendet, weil der Alarm vorbei war, bevor die Gruppe verarbeitet wurde. Das passiert kurz nach einem Neustart. Warte {{quiet}} und spiele den Alarm dann noch einmal ab.
   - en: The last notification says “resolved”
     de: Die letzte Benachrichtigung sagt „resolved“
   - en: The webhook knows that the alert is over.
@@ -123,14 +123,14 @@ texts:
     de: Welche Bedingung verhindert den Geist?
   - en: (n − 1) × peer-timeout < group_interval
     de: (n − 1) × peer-timeout < group_interval
-  - en: n × group_wait < group_interval
-    de: n × group_wait < group_interval
-  - en: peer-timeout < group_wait
-    de: peer-timeout < group_wait
+  - en: (n − 1) × group_wait < group_interval
+    de: (n − 1) × group_wait < group_interval
+  - en: (n − 1) × peer-timeout < repeat_interval
+    de: (n − 1) × peer-timeout < repeat_interval
   - en: A longer group_wait delays all notifications by the same time. Their order stays.
     de: Ein längeres group_wait verzögert alle Benachrichtigungen um dieselbe Zeit. Ihre Reihenfolge bleibt.
-  - en: The Alertmanagers wait for each other at every flush, not only at the first one.
-    de: Die Alertmanager warten bei jeder Verarbeitung aufeinander, nicht nur bei der ersten.
+  - en: "That was already true when the ghost came: repeat_interval is 4 hours here."
+    de: "Das galt schon, als der Geist kam: repeat_interval beträgt hier 4 Stunden."
   - en: Right. The last Alertmanager has to be done before the group is flushed again.
     de: Richtig. Der letzte Alertmanager muss fertig sein, bevor die Gruppe wieder verarbeitet wird.
   - en: All three have safe settings
@@ -173,8 +173,6 @@ texts:
     de: Der Geist ist eine Frage der Zeiten. Eine Einstellung kann ihn verhindern.
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
     de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also können alle drei benachrichtigen. Wähle eine längere Zeit. Alertmanager 0.34 verweigert mit 0 s den Start.
-  - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.
-    de: Der Webhook hat „firing“ {{count}}× statt einmal bekommen. Das group_interval muss auf allen drei länger sein als die Wartezeit des letzten Alertmanagers. Wenn deine Einstellungen stimmen, warte {{quiet}} und spiele den Alarm noch einmal ab.
   - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost or a duplicate. Compare all three, then play the alert again.
     de: Als der Alarm abgespielt wurde, hatte mindestens ein Alertmanager Einstellungen, die einen Geist oder ein Duplikat auslösen können. Vergleiche alle drei und spiele den Alarm dann noch einmal ab.
   - en: "Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.\n\nWith the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.\n\nThe rule holds while all flush at the same moments. After a reload or a restart of one, they may not."
@@ -203,3 +201,5 @@ texts:
     de: Ein Cluster hat n Alertmanager. Das verspätete „firing“ heißt Geist.
   - en: Each Alertmanager reports its notifications, then its position. Only one should notify, but others have `"webhook"} 1`.
     de: Jeder Alertmanager meldet seine Benachrichtigungen, dann seine Position. Nur einer sollte benachrichtigen, aber andere haben `"webhook"} 1`.
+  - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. Correct it, and play the alert again.
+    de: Der Webhook hat „firing“ {{count}}× statt einmal bekommen. Das group_interval muss auf allen drei länger sein als die Wartezeit des letzten Alertmanagers. Korrigiere es und spiele den Alarm erneut ab.

@@ -61,14 +61,14 @@ texts:
     fr: Quel Alertmanager a envoyé la troisième notification ?
   - en: The one at position 0
     fr: Celui en position 0
-  - en: The one at the last position
-    fr: Celui en dernière position
-  - en: All three of them
-    fr: Les trois
+  - en: The one at position 2
+    fr: Celui en position 2
+  - en: The one at position 1
+    fr: Celui en position 1
   - en: That one had already sent the first “firing” and the first “resolved”.
     fr: Celui-là avait déjà envoyé le premier « firing » et le premier « resolved ».
-  - en: It is a single notification from a single Alertmanager. Look for the sender's name next to it.
-    fr: C'est une seule notification d'un seul Alertmanager. Son nom figure à côté.
+  - en: That one had finished waiting before the first “resolved”. Look for the sender's name next to the notification.
+    fr: Celui-là avait fini d'attendre avant le premier « resolved ». Cherchez le nom de l'expéditeur à côté de la notification.
   - en: Right. It waits {{last}} after each flush, because two others come before it.
     fr: Exact. Il attend {{last}} après chaque traitement, car deux autres passent avant lui.
   - en: What it knew
@@ -93,8 +93,8 @@ texts:
     fr: Une notification « firing »
   - en: The alert was reported once.
     fr: L'alerte a été notifiée une fois.
-  - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
-    fr: Rien n'a été envoyé, car l'alerte était terminée avant le traitement du groupe. Cela arrive peu après un redémarrage ou un autre essai. Attendez {{quiet}}, puis rejouez l'alerte.
+  - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart. Wait {{quiet}}, then play the alert again.
+    fr: Rien n'a été envoyé, car l'alerte était terminée avant le traitement du groupe. Cela arrive peu après un redémarrage. Attendez {{quiet}}, puis rejouez l'alerte.
   - en: The last notification says “resolved”
     fr: La dernière notification dit « resolved »
   - en: The webhook knows that the alert is over.
@@ -123,14 +123,14 @@ texts:
     fr: Quelle condition évite le fantôme ?
   - en: (n − 1) × peer-timeout < group_interval
     fr: (n − 1) × peer-timeout < group_interval
-  - en: n × group_wait < group_interval
-    fr: n × group_wait < group_interval
-  - en: peer-timeout < group_wait
-    fr: peer-timeout < group_wait
+  - en: (n − 1) × group_wait < group_interval
+    fr: (n − 1) × group_wait < group_interval
+  - en: (n − 1) × peer-timeout < repeat_interval
+    fr: (n − 1) × peer-timeout < repeat_interval
   - en: A longer group_wait delays all notifications by the same time. Their order stays.
     fr: Un group_wait plus long retarde toutes les notifications du même temps. Leur ordre ne change pas.
-  - en: The Alertmanagers wait for each other at every flush, not only at the first one.
-    fr: Les Alertmanagers s'attendent à chaque traitement, pas seulement au premier.
+  - en: "That was already true when the ghost came: repeat_interval is 4 hours here."
+    fr: "C'était déjà vrai quand le fantôme est arrivé : repeat_interval vaut ici 4 heures."
   - en: Right. The last Alertmanager has to be done before the group is flushed again.
     fr: Exact. Le dernier Alertmanager doit avoir fini avant que le groupe soit traité de nouveau.
   - en: All three have safe settings
@@ -173,8 +173,6 @@ texts:
     fr: Le fantôme est une question de délais. Un seul réglage peut l'éviter.
   - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
     fr: "Avec un délai des pairs de 0 s, aucun Alertmanager n'attend les autres : les trois peuvent notifier. Choisissez un temps plus long. Alertmanager 0.34 refuse de démarrer avec 0 s."
-  - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again.
-    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Sur les trois, group_interval doit dépasser l'attente du dernier Alertmanager. Si vos réglages sont bons, attendez {{quiet}} et jouez l'alerte de nouveau.
   - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost or a duplicate. Compare all three, then play the alert again.
     fr: Quand l'alerte a été jouée, les réglages d'au moins un Alertmanager pouvaient causer un fantôme ou un doublon. Comparez les trois, puis jouez l'alerte de nouveau.
   - en: "Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.\n\nWith the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 25 seconds are not.\n\nThe rule holds while all flush at the same moments. After a reload or a restart of one, they may not."
@@ -203,3 +201,5 @@ texts:
     fr: Un cluster a n Alertmanagers. Le « firing » tardif s'appelle un fantôme.
   - en: Each Alertmanager reports its notifications, then its position. Only one should notify, but others have `"webhook"} 1`.
     fr: Chaque Alertmanager indique ses notifications, puis sa position. Un seul devrait notifier, mais d'autres ont `"webhook"} 1`.
+  - en: The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. Correct it, and play the alert again.
+    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Sur les trois, group_interval doit dépasser l'attente du dernier Alertmanager. Corrigez-le, puis rejouez l'alerte.

@@ -94,6 +94,7 @@ steps:
       - alert.post: {at: alertmanager-2, labels: {alertname: Ghost}, lasts: {workshop: 5s, classroom: 2500ms}}
       - alert.post: {at: alertmanager-3, labels: {alertname: Ghost}, lasts: {workshop: 5s, classroom: 2500ms}}
       - run_until: {check: c2}
+    moment: {highlight: [alertmanager-3]}
     checks:
       - id: c1
         title: How often “firing” arrives
@@ -128,8 +129,6 @@ steps:
     try:
       run: curl -sS http://127.0.0.1:9093/metrics http://127.0.0.1:9094/metrics http://127.0.0.1:9095/metrics | grep -E '^alertmanager_(peer_position|notifications_total.*webhook)'
       look: Each Alertmanager reports its notifications, then its position. Only one should notify, but others have `"webhook"} 1`.
-    demo:
-      lead: The webhook got “firing”, “resolved”, “firing” and “resolved”. The third one was out of date.
     kind: explain
     solve:
       - answer: {id: who, value: last}
@@ -143,12 +142,12 @@ steps:
           ask: Which Alertmanager sent the third notification?
           choices:
             first: The one at position 0
-            last: The one at the last position
-            each: All three of them
+            last: The one at position 2
+            each: The one at position 1
           is: last
           wrong:
             first: That one had already sent the first “firing” and the first “resolved”.
-            each: It is a single notification from a single Alertmanager. Look for the sender's name next to it.
+            each: That one had finished waiting before the first “resolved”. Look for the sender's name next to the notification.
           was: {the first in line: first, the last in line: last, each of the three: each}
         pass: Right. It waits {{last}} after each flush, because two others come before it.
       - id: e2
@@ -169,6 +168,9 @@ steps:
         pass: Right. It started to wait while the alert was firing. The notification log then said “resolved”, so it took its old “firing” for news.
     hints:
       - {after: 30s, say: "The webhook lists the sender of each notification. {{do events}} to see when that sender's wait begins."}
+    demo:
+      lead: The webhook got “firing”, “resolved”, “firing” and “resolved”. The third one was out of date.
+      show: story
 
   - id: repair
     title: Fix the settings
@@ -180,16 +182,14 @@ steps:
       3. For a longer `group_interval`, {{do edit NODE}}, and {{do reload NODE}}. Or, for a shorter `--cluster.peer-timeout`, {{do flag NODE cluster.peer-timeout=VALUE}}, and {{do restart NODE}}.
       4. {{do play repair}} to send the alert again.
     takeaway: The ghost is a matter of timing. One setting can prevent it.
-    demo:
-      lead: We raised group_interval to 13s on all three, and sent the short alert again.
     kind: repair
-    anchor: {kind: alert.received, at: alertmanager-1, match: {alertname: SecondGhost}}
+    anchor: {kind: alert.received, at: alertmanager-1, match: {alertname: "SecondGhost{{attempt_suffix}}"}}
     play:
       title: Play the alert
       do:
-        - alert.post: {at: alertmanager-1, labels: {alertname: SecondGhost}, lasts: {workshop: 5s, classroom: 2500ms}}
-        - alert.post: {at: alertmanager-2, labels: {alertname: SecondGhost}, lasts: {workshop: 5s, classroom: 2500ms}}
-        - alert.post: {at: alertmanager-3, labels: {alertname: SecondGhost}, lasts: {workshop: 5s, classroom: 2500ms}}
+        - alert.post: {at: alertmanager-1, labels: {alertname: "SecondGhost{{attempt_suffix}}"}, lasts: {workshop: 5s, classroom: 2500ms}}
+        - alert.post: {at: alertmanager-2, labels: {alertname: "SecondGhost{{attempt_suffix}}"}, lasts: {workshop: 5s, classroom: 2500ms}}
+        - alert.post: {at: alertmanager-3, labels: {alertname: "SecondGhost{{attempt_suffix}}"}, lasts: {workshop: 5s, classroom: 2500ms}}
     solve:
       - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_interval, value: 13s}
       - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_interval, value: 13s}
@@ -197,25 +197,26 @@ steps:
       - reload: {node: alertmanager-1}
       - reload: {node: alertmanager-2}
       - reload: {node: alertmanager-3}
-      - alert.post: {at: alertmanager-1, labels: {alertname: SecondGhost}, lasts: {workshop: 5s, classroom: 2500ms}}
-      - alert.post: {at: alertmanager-2, labels: {alertname: SecondGhost}, lasts: {workshop: 5s, classroom: 2500ms}}
-      - alert.post: {at: alertmanager-3, labels: {alertname: SecondGhost}, lasts: {workshop: 5s, classroom: 2500ms}}
+      - alert.post: {at: alertmanager-1, labels: {alertname: "SecondGhost{{attempt_suffix}}"}, lasts: {workshop: 5s, classroom: 2500ms}}
+      - alert.post: {at: alertmanager-2, labels: {alertname: "SecondGhost{{attempt_suffix}}"}, lasts: {workshop: 5s, classroom: 2500ms}}
+      - alert.post: {at: alertmanager-3, labels: {alertname: "SecondGhost{{attempt_suffix}}"}, lasts: {workshop: 5s, classroom: 2500ms}}
       - run_until: {check: c4}
+    moment: {highlight: [alertmanager-3]}
     checks:
       # The ghost comes when the last Alertmanager has waited: after 15 s, or 6 s.
       - id: c3
         title: One “firing” notification
         points: 20
-        notification: {receiver: webhook, status: firing, match: {alertname: SecondGhost}}
+        notification: {receiver: webhook, status: firing, match: {alertname: "SecondGhost{{attempt_suffix}}"}}
         count: {min: 1, max: 1, window: {workshop: [0s, 18s], classroom: [0s, 9s]}}
         tolerance: 500ms
         pass: The alert was reported once.
         fail:
-          - when: {all: [{event: {kind: decision, reason: nothing_to_send, match: {alertname: SecondGhost}}}, {not: {notification: {receiver: webhook, match: {alertname: SecondGhost}}}}]}
-            say: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
+          - when: {all: [{event: {kind: decision, reason: nothing_to_send, match: {alertname: "SecondGhost{{attempt_suffix}}"}}}, {not: {notification: {receiver: webhook, match: {alertname: "SecondGhost{{attempt_suffix}}"}}}}]}
+            say: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart. Wait {{quiet}}, then play the alert again.
           - when: {config: {at: any, flag: cluster.peer-timeout, has: "=0s"}}
             say: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three may notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
-          - say: "The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. If your settings are right, wait {{quiet}} and play the alert again."
+          - say: "The webhook received “firing” {{count}}× instead of once. The group_interval must be longer than the wait of the last Alertmanager, on all three. Correct it, and play the alert again."
       # Says soon why c4 cannot pass with this alert. c4 itself would be silent for ten minutes.
       # The linter's rule stands in an “any”, because its advice would be the answer.
       - id: c3b
@@ -235,10 +236,9 @@ steps:
         title: The last notification says “resolved”
         points: 20
         all:
-          - notification: {receiver: webhook, status: resolved, match: {alertname: SecondGhost}}
-          # A reload can flush the “resolved” of an earlier attempt, so it must follow a new “firing”.
-          - notification: {receiver: webhook, status: firing, match: {alertname: SecondGhost}}
-          - newest: {kind: notification.received, at: webhook, match: {alertname: SecondGhost}, is: {status: resolved}}
+          - notification: {receiver: webhook, status: resolved, match: {alertname: "SecondGhost{{attempt_suffix}}"}}
+          - notification: {receiver: webhook, status: firing, match: {alertname: "SecondGhost{{attempt_suffix}}"}}
+          - newest: {kind: notification.received, at: webhook, match: {alertname: "SecondGhost{{attempt_suffix}}"}, is: {status: resolved}}
           - any: [{lint: {rules: [flush-before-last-in-line], in_use: true}}]
           - am.cluster: {at: [alertmanager-1, alertmanager-2, alertmanager-3], members: 3}
           - not: {event: {kind: config.reloaded}}
@@ -297,13 +297,14 @@ steps:
       do:
         - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: Ghost}, lasts: {workshop: 5s, classroom: 2500ms}}
       for: {workshop: 45s, classroom: 20s}
+    demo:
+      lead: We raised group_interval to 13s on all three, and sent the short alert again.
+      show: picture
 
   - id: rule
     title: The rule
     text: Now find a rule that holds for any number n of Alertmanagers.
     takeaway: The wait of the last Alertmanager must be shorter than group_interval.
-    demo:
-      lead: A cluster has n Alertmanagers. The late “firing” is called a ghost.
     kind: explain
     solve:
       - answer: {id: rule, value: turns}
@@ -316,12 +317,12 @@ steps:
           ask: Which condition prevents the ghost?
           choices:
             turns: (n − 1) × peer-timeout < group_interval
-            wait: n × group_wait < group_interval
-            short: peer-timeout < group_wait
+            wait: (n − 1) × group_wait < group_interval
+            short: (n − 1) × peer-timeout < repeat_interval
           is: turns
           wrong:
             wait: A longer group_wait delays all notifications by the same time. Their order stays.
-            short: The Alertmanagers wait for each other at every flush, not only at the first one.
+            short: "That was already true when the ghost came: repeat_interval is 4 hours here."
           was:
             "(n − 1) × peer-timeout < group_interval": turns
             "n × group_wait < group_interval": wait
@@ -329,6 +330,9 @@ steps:
         pass: Right. The last Alertmanager has to be done before the group is flushed again.
     hints:
       - {after: 30s, say: "With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?"}
+    demo:
+      lead: A cluster has n Alertmanagers. The late “firing” is called a ghost.
+      show: story
 
 finish:
   text: |-

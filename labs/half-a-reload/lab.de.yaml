@@ -107,8 +107,8 @@ texts:
     de: alertmanager-1 hat keinen Alarm. {{do again}}.
   - en: What will alertmanager-1 do after the restart?
     de: Was tut alertmanager-1 nach dem Neustart?
-  - en: It will not start
-    de: Er startet nicht
+  - en: It will exit with an error about its configuration
+    de: Er beendet sich mit einem Fehler zu seiner Konfiguration
   - en: It will start with the last good configuration
     de: Er startet mit der letzten guten Konfiguration
   - en: It will get the configuration from its peer
@@ -119,8 +119,8 @@ texts:
     de: Per Gossip teilen Alertmanager Silences und gesendete Benachrichtigungen, aber nicht ihre Konfiguration.
   - en: Yes. A refused reload becomes an outage at the next restart.
     de: Ja. Aus einem abgelehnten Neuladen wird beim nächsten Neustart ein Ausfall.
-  - en: A longer group_wait
-    de: Ein längeres group_wait
+  - en: A longer time for group_wait
+    de: Eine längere Zeit für group_wait
   - en: A new name for the receiver
     de: Ein neuer Name für den Empfänger
   - en: One more label in group_by
@@ -170,18 +170,6 @@ texts:
       ```
 
       Dann stell dir vor, dass dich jemand unterbricht: Lass **alertmanager-1**, wie er ist.
-  - en: |-
-      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
-
-      1. {{do stop app}}, and watch the webhook.
-      2. {{do decisions alertmanager-1}}. Do the same for **alertmanager-2**.
-      3. Compare the labels of their groups.
-    de: |-
-      Alertmanager erkennt eine Gruppe an ihrem Gruppenschlüssel: der Route und den Werten der Labels aus `group_by`.
-
-      1. {{do stop app}} und beobachte den Webhook.
-      2. {{do decisions alertmanager-1}}. Mach dasselbe bei **alertmanager-2**.
-      3. Vergleiche die Labels ihrer Gruppen.
   - en: The group keys
     de: Die Gruppenschlüssel
   - en: The notification log has one entry for each group key. Only the key of alertmanager-2 contains job="app", so neither could use the entry of the other.
@@ -195,7 +183,7 @@ texts:
       2. Make the same change to `group_by`.
       3. {{do reload alertmanager-1}}.
 
-      The step passes if no notification arrives for {{quiet}}.
+      The two files must be identical, and no notification may arrive for {{quiet}}.
     de: |-
       Gib beiden Alertmanagern dieselbe Datei.
 
@@ -203,7 +191,7 @@ texts:
       2. Ändere `group_by` ebenso.
       3. {{do reload alertmanager-1}}.
 
-      In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+      Die beiden Dateien müssen identisch sein. In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
   - en: alertmanager-1 uses the new group key now. In the notification log it found the entry of alertmanager-2.
     de: alertmanager-1 benutzt jetzt den neuen Gruppenschlüssel. Im Benachrichtigungsprotokoll fand er den Eintrag von alertmanager-2.
   - en: |-
@@ -270,3 +258,19 @@ texts:
     de: Das vergleicht die Konfigurationen, die beide geladen haben. `> - job` ist eine Zeile, die nur alertmanager-2 hat.
   - en: '`last_reload_successful 0` means that alertmanager-1 has refused the file on its disk.'
     de: '`last_reload_successful 0` heißt, dass alertmanager-1 die Datei auf seiner Platte abgelehnt hat.'
+  - en: Both use the same file. prometheus-1 sees it at the next scrape.
+    de: Beide nutzen dieselbe Datei. prometheus-1 sieht das beim nächsten Scrape.
+  - en: |-
+      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
+
+      {{do stop app}}. Watch the webhook, and the group keys of the two Alertmanagers. For details, {{do decisions NODE}}.
+    de: |-
+      Alertmanager erkennt eine Gruppe an ihrem Gruppenschlüssel: der Route und den Werten der Labels aus `group_by`.
+
+      {{do stop app}}. Beobachte den Webhook und die Gruppenschlüssel der beiden Alertmanager. Für Einzelheiten: {{do decisions NODE}}.
+  - en: Number of different configuration hashes
+    de: Anzahl verschiedener Konfigurations-Hashes
+  - en: Its route names a receiver that does not exist, so the next start would fail.
+    de: Ihre Route nennt einen Empfänger, den es nicht gibt. Der nächste Start würde also scheitern.
+  - en: Many expect a start with the last good configuration, but that exists only in memory. Alert on `alertmanager_config_last_reload_successful`.
+    de: Viele erwarten einen Start mit der letzten guten Konfiguration, aber die liegt nur im Arbeitsspeicher. Alarmiere auf `alertmanager_config_last_reload_successful`.

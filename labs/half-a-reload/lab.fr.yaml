@@ -107,8 +107,8 @@ texts:
     fr: alertmanager-1 n'a pas d'alerte. {{do again}}.
   - en: What will alertmanager-1 do after the restart?
     fr: Que fera alertmanager-1 après le redémarrage ?
-  - en: It will not start
-    fr: Il ne démarrera pas
+  - en: It will exit with an error about its configuration
+    fr: Il s'arrêtera sur une erreur de configuration
   - en: It will start with the last good configuration
     fr: Il démarrera avec la dernière bonne configuration
   - en: It will get the configuration from its peer
@@ -119,8 +119,8 @@ texts:
     fr: Par gossip, les Alertmanagers partagent les silences et les notifications envoyées, mais pas leur configuration.
   - en: Yes. A refused reload becomes an outage at the next restart.
     fr: Oui. Un rechargement refusé devient une panne au prochain redémarrage.
-  - en: A longer group_wait
-    fr: Un group_wait plus long
+  - en: A longer time for group_wait
+    fr: Une durée plus longue pour group_wait
   - en: A new name for the receiver
     fr: Un nouveau nom pour le destinataire
   - en: One more label in group_by
@@ -170,18 +170,6 @@ texts:
       ```
 
       Imaginez ensuite qu'on vous interrompe : laissez **alertmanager-1** tel quel.
-  - en: |-
-      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
-
-      1. {{do stop app}}, and watch the webhook.
-      2. {{do decisions alertmanager-1}}. Do the same for **alertmanager-2**.
-      3. Compare the labels of their groups.
-    fr: |-
-      Alertmanager identifie un groupe par sa clé de groupe : la route et les valeurs des labels de `group_by`.
-
-      1. {{do stop app}} et observez le webhook.
-      2. {{do decisions alertmanager-1}}. Faites de même pour **alertmanager-2**.
-      3. Comparez les labels de leurs groupes.
   - en: The group keys
     fr: Les clés de groupe
   - en: The notification log has one entry for each group key. Only the key of alertmanager-2 contains job="app", so neither could use the entry of the other.
@@ -195,7 +183,7 @@ texts:
       2. Make the same change to `group_by`.
       3. {{do reload alertmanager-1}}.
 
-      The step passes if no notification arrives for {{quiet}}.
+      The two files must be identical, and no notification may arrive for {{quiet}}.
     fr: |-
       Donnez le même fichier aux deux Alertmanagers.
 
@@ -203,7 +191,7 @@ texts:
       2. Faites le même changement dans `group_by`.
       3. {{do reload alertmanager-1}}.
 
-      Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+      Les deux fichiers doivent être identiques. Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
   - en: alertmanager-1 uses the new group key now. In the notification log it found the entry of alertmanager-2.
     fr: alertmanager-1 utilise maintenant la nouvelle clé de groupe. Dans le journal des notifications, il a trouvé l'entrée d'alertmanager-2.
   - en: |-
@@ -270,3 +258,19 @@ texts:
     fr: Cela compare les configurations que les deux ont chargées. `> - job` est une ligne que seul alertmanager-2 possède.
   - en: '`last_reload_successful 0` means that alertmanager-1 has refused the file on its disk.'
     fr: '`last_reload_successful 0` signifie qu''alertmanager-1 a refusé le fichier de son disque.'
+  - en: Both use the same file. prometheus-1 sees it at the next scrape.
+    fr: Les deux utilisent le même fichier. prometheus-1 le verra à la prochaine collecte.
+  - en: |-
+      Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
+
+      {{do stop app}}. Watch the webhook, and the group keys of the two Alertmanagers. For details, {{do decisions NODE}}.
+    fr: |-
+      Alertmanager identifie un groupe par sa clé de groupe : la route et les valeurs des labels de `group_by`.
+
+      {{do stop app}}. Observez le webhook et les clés de groupe des deux Alertmanagers. Pour les détails, {{do decisions NODE}}.
+  - en: Number of different configuration hashes
+    fr: Nombre d’empreintes de configuration différentes
+  - en: Its route names a receiver that does not exist, so the next start would fail.
+    fr: Sa route nomme un destinataire qui n’existe pas, donc le prochain démarrage échouerait.
+  - en: Many expect a start with the last good configuration, but that exists only in memory. Alert on `alertmanager_config_last_reload_successful`.
+    fr: Beaucoup s’attendent à un démarrage avec la dernière bonne configuration, mais elle n’existe qu’en mémoire. Surveillez `alertmanager_config_last_reload_successful`.

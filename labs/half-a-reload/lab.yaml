@@ -74,6 +74,7 @@ narration:
     when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
     once: false
     say: alertmanager-2 uses the new file. alertmanager-1 does not know about it, because configuration is not gossiped.
+    demo: false
   - on: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
     when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
     once: false
@@ -83,6 +84,7 @@ narration:
     once: false
     when: {node: {name: alertmanager-1, state: running}}
     say: alertmanager-1 refused the new file and keeps the configuration that it had.
+    demo: false
 
 steps:
   - id: half
@@ -101,8 +103,6 @@ steps:
 
       Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
     takeaway: A reload changes one Alertmanager, not the whole cluster.
-    demo:
-      lead: We changed group_by on alertmanager-2 only, and reloaded it.
     kind: do
     production: amtool check-config alertmanager.yml && curl -sS --fail-with-body -X POST http://alertmanager-2:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
@@ -142,11 +142,18 @@ steps:
             say: A restart reads the file, too, but the alerts are lost until Prometheus sends them again. {{do reload alertmanager-2}} this time.
           - when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
             say: alertmanager-2 uses the new file. prometheus-1 sees it at the next scrape.
+            progress: true
           - when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
             say: You changed the file, but alertmanager-2 has not read it yet. {{do reload alertmanager-2}}.
           - say: Both Alertmanagers have the same configuration. Add job to group_by of alertmanager-2.
     hints:
       - {after: 60s, say: "The whole line is `group_by: [alertname, job]`, with two spaces before it."}
+    demo:
+      lead: We changed group_by on alertmanager-2 only, and reloaded it.
+      charts:
+        - title: Number of different configuration hashes
+          at: prometheus-1
+          expr: count(count_values("hash", alertmanager_config_hash))
 
   - id: predict
     title: What will the webhook receive?
@@ -166,9 +173,7 @@ steps:
     text: |-
       Alertmanager identifies a group by its group key: the route, and the values of the `group_by` labels.
 
-      1. {{do stop app}}, and watch the webhook.
-      2. {{do decisions alertmanager-1}}. Do the same for **alertmanager-2**.
-      3. Compare the labels of their groups.
+      {{do stop app}}. Watch the webhook, and the group keys of the two Alertmanagers. For details, {{do decisions NODE}}.
     takeaway: With different group keys, each Alertmanager sends its own notification.
     try:
       run: diff <(amtool --alertmanager.url=http://127.0.0.1:9093 config show) <(amtool --alertmanager.url=http://127.0.0.1:9094 config show) || true
@@ -180,6 +185,7 @@ steps:
       - stop: {node: app}
       - run_until: {check: c3}
       - run_until: {check: c2}
+    moment: {highlight: [alertmanager-1, alertmanager-2]}
     checks:
       - id: c2
         title: What the webhook receives
@@ -223,10 +229,8 @@ steps:
       2. Make the same change to `group_by`.
       3. {{do reload alertmanager-1}}.
 
-      The step passes if no notification arrives for {{quiet}}.
+      The two files must be identical, and no notification may arrive for {{quiet}}.
     takeaway: A change is finished when all Alertmanagers report the same configuration hash.
-    demo:
-      lead: We made the same change on alertmanager-1.
     kind: repair
     production: curl -sS --fail-with-body -X POST http://alertmanager-1:9093/-/reload
     anchor: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
@@ -248,6 +252,12 @@ steps:
         fail:
           - when: {metric: {at: alertmanager-1, name: alertmanager_config_last_reload_successful, op: "==", value: 0}}
             say: alertmanager-1 refused the file and keeps its old configuration. Its log names the line with the mistake.
+          - when:
+              all:
+                - config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}
+                - not: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, differs: true}}
+            say: Both use the same file. prometheus-1 sees it at the next scrape.
+            progress: true
           - when: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
             say: Both group by job. If the hashes still differ after the next scrape, compare the files. Even a space or a comment counts.
           - when: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
@@ -279,6 +289,12 @@ steps:
         points: 0
         drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
         pass: Each alert arrived once, whichever Alertmanager was killed.
+    demo:
+      lead: We made the same change on alertmanager-1.
+      charts:
+        - title: Number of different configuration hashes
+          at: prometheus-1
+          expr: count(count_values("hash", alertmanager_config_hash))
 
   - id: broken
     title: Make a mistake in the file
@@ -289,8 +305,6 @@ steps:
       2. Change `receiver: webhook` to `receiver: pager`.
       3. {{do reload alertmanager-1}}.
     takeaway: A refused reload does not stop a running Alertmanager.
-    demo:
-      lead: We named a receiver that does not exist in the file of alertmanager-1, and reloaded it.
     try:
       run: curl -sS http://127.0.0.1:9093/metrics | grep '^alertmanager_config_last_reload_successful'
       look: >-
@@ -326,6 +340,9 @@ steps:
           - when: {node: {name: app, state: running}}
             say: The app is running again, so there is no alert. Stop app, wait for the alert, and {{do reload alertmanager-1}} again.
           - say: alertmanager-1 has no alert. {{do again}}.
+    demo:
+      lead: We named a receiver that does not exist in the file of alertmanager-1, and reloaded it.
+      show: story
 
   - id: tonight
     title: Two questions about changes
@@ -334,9 +351,6 @@ steps:
 
       The second is about the duplicate. It came because alertmanager-2 did not find its peer's entry in the notification log. Not every change has this effect.
     takeaway: A broken file prevents the next start. Different group keys cause duplicates.
-    demo:
-      lead: The broken file is still on the disk of alertmanager-1.
-      ask: false
     kind: explain
     solve:
       - answer: {id: tonight, value: no-start}
@@ -349,7 +363,7 @@ steps:
           id: tonight
           ask: What will alertmanager-1 do after the restart?
           choices:
-            no-start: It will not start
+            no-start: It will exit with an error about its configuration
             last-good: It will start with the last good configuration
             from-peer: It will get the configuration from its peer
           is: no-start
@@ -368,7 +382,7 @@ steps:
           id: harmless
           ask: You change only one Alertmanager. After which change does it still find its peer's entries?
           choices:
-            group-wait: A longer group_wait
+            group-wait: A longer time for group_wait
             receiver: A new name for the receiver
             group-by: One more label in group_by
           is: group-wait
@@ -380,6 +394,14 @@ steps:
             a new name for the receiver: receiver
             one more label to group by: group-by
         pass: Yes. group_wait changes neither the group key nor the receiver. It can still cause a duplicate, if it makes both send at the same moment.
+    demo:
+      scenes:
+        - id: broken-file
+          at: end
+          file: {at: alertmanager-1, name: config.yml, lines: ["receiver:", "name: webhook"]}
+          lead: The broken file is still on the disk of alertmanager-1.
+          say: Its route names a receiver that does not exist, so the next start would fail.
+          notes: Many expect a start with the last good configuration, but that exists only in memory. Alert on `alertmanager_config_last_reload_successful`.
 
 finish:
   text: >-

@@ -119,8 +119,8 @@ texts:
     de: Die Alertmanager länger warten lassen
   - en: Both Alertmanagers wait long enough
     de: Beide Alertmanager warten lang genug
-  - en: Both Alertmanagers wait long enough, and are connected again.
-    de: Beide Alertmanager warten lange genug und sind wieder verbunden.
+  - en: Position 1 now waits longer than the webhook takes to answer.
+    de: Position 1 wartet jetzt länger, als der Webhook für seine Antwort braucht.
   - en: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
     de: Im Betrieb kannst du einen Empfänger oft nicht schneller machen. Setz answer.delay des Webhooks auf {{slow}} und ändere stattdessen die Alertmanager.
   - en: A reload reads files, but no flags. A changed flag needs a restart.
@@ -167,12 +167,12 @@ texts:
     de: Der Nachteil
   - en: What is the disadvantage?
     de: Was ist der Nachteil?
-  - en: If the first Alertmanager crashes, its notification arrives a minute late
-    de: Stürzt der erste Alertmanager ab, kommt seine Benachrichtigung eine Minute zu spät
-  - en: Every notification arrives a minute late
-    de: Jede Benachrichtigung kommt eine Minute zu spät
-  - en: A new silence needs a minute to reach the other Alertmanager
-    de: Eine neue Silence braucht eine Minute bis zum anderen Alertmanager
+  - en: A notification is late if position 0 crashes
+    de: Eine Benachrichtigung kommt spät, wenn Position 0 abstürzt
+  - en: A notification is late if position 1 crashes
+    de: Eine Benachrichtigung kommt spät, wenn Position 1 abstürzt
+  - en: A silence is late if it is created on position 1
+    de: Eine Silence kommt spät, wenn sie auf Position 1 entsteht
   - en: Position 0 does not wait at all. Which position does, and when do you notice it?
     de: Position 0 wartet überhaupt nicht. Welche Position wartet, und wann merkst du es?
   - en: Gossip does not depend on the peer timeout. Which position waits for it, and when do you notice it?
@@ -201,12 +201,12 @@ texts:
     de: Ein früherer Eintrag
   - en: What could go wrong then?
     de: Was könnte dann schiefgehen?
-  - en: If the sender never gets through, nobody is notified
-    de: Kommt der Absender nie durch, wird niemand benachrichtigt
-  - en: Gossip could no longer copy the entry
-    de: Gossip könnte den Eintrag nicht mehr kopieren
-  - en: Every notification would arrive later
-    de: Jede Benachrichtigung käme später an
+  - en: A failed notification could be lost
+    de: Eine gescheiterte Benachrichtigung könnte verloren gehen
+  - en: The peer could miss the early entry
+    de: Der Peer könnte den frühen Eintrag verpassen
+  - en: Each notification could arrive later
+    de: Jede Benachrichtigung könnte später ankommen
   - en: Gossip copies an entry whenever it is written. What does the peer do when it finds one?
     de: Gossip kopiert einen Eintrag, wann immer er geschrieben wird. Was tut der Peer, wenn er einen findet?
   - en: Writing an entry takes almost no time. What does the peer do when it finds one?
@@ -217,18 +217,6 @@ texts:
     de: Stell dir vor, alertmanager-1 schreibt den Eintrag und stürzt ab, bevor er etwas gesendet hat.
   - en: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
     de: Der Webhook hat die erste Benachrichtigung, aber noch nicht geantwortet. Das Protokoll hat noch keinen Eintrag zu app-2, also schickt alertmanager-2 eine zweite.
-  - en: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. To test values first, {{do slider VALUE}}.
-
-      1. Set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too: {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
-      2. {{do restart alertmanager-1}}.
-      3. When it is ready again, do the same on **alertmanager-2**.
-    de: |-
-      Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert. Um Werte erst zu testen, {{do slider VALUE}}.
-
-      1. Setz `--cluster.peer-timeout` auf deutlich mehr als {{slow}}, damit auch der Gossip Zeit hat. {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
-      2. {{do restart alertmanager-1}}.
-      3. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
   - en: The peer timeout must be longer than the receiver takes to answer.
     de: Der Peer-Timeout muss länger sein, als der Empfänger für die Antwort braucht.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and {{do restart alertmanager-1}}.
@@ -241,12 +229,8 @@ texts:
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
   - en: "Alertmanager promises at least one notification, not exactly one.\n\nA longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`."
     de: "Alertmanager verspricht mindestens eine Benachrichtigung, nicht genau eine.\n\nEin längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder viel kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`."
-  - en: "Both Alertmanagers are healthy. This time the receiver is the problem: first it is down, then it is slow."
-    de: "Beide Alertmanager sind gesund. Diesmal ist der Empfänger das Problem: Erst ist er ausgefallen, dann langsam."
   - en: A receiver that is down, or slower than the peer timeout, can get each notification twice.
     de: Ein Empfänger, der ausfällt oder langsamer als der Peer-Timeout ist, kann jede Benachrichtigung doppelt erhalten.
-  - en: The webhook will be down when an alert is due, and start again soon after. How many will it get?
-    de: Der Webhook wird ausgefallen sein, wenn ein Alarm fällig ist, und bald darauf starten. Wie viele erhält er?
   - en: Suppose that an Alertmanager wrote its log entry before the delivery.
     de: Angenommen, ein Alertmanager schriebe seinen Protokolleintrag vor der Zustellung.
   - en: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
@@ -259,3 +243,41 @@ texts:
     de: Jemand aus dem Team schlägt einen Peer-Timeout von einer ganzen Minute vor.
   - en: An Alertmanager gets a line with `requests_failed_total` if it could not deliver. Two lines mean that both have tried.
     de: "Ein Alertmanager bekommt eine Zeile mit `requests_failed_total`, wenn er nicht zustellen konnte. Zwei Zeilen heißen: Beide haben es versucht."
+  - en: |-
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. In production, a restart can swap the positions, so both need the new value. To test values first, {{do slider VALUE}}.
+
+      1. Set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too: {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
+      2. {{do restart alertmanager-1}}.
+      3. When it is ready again, do the same on **alertmanager-2**.
+    de: |-
+      Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Im echten Betrieb kann ein Neustart die Positionen tauschen, also brauchen beide den neuen Wert. Um Werte erst zu testen, {{do slider VALUE}}.
+
+      1. Setz `--cluster.peer-timeout` auf deutlich mehr als {{slow}}, damit auch der Gossip Zeit hat. {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
+      2. {{do restart alertmanager-1}}.
+      3. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
+  - en: Two healthy Alertmanagers notify one webhook. What if the webhook is down, or slow?
+    de: Zwei gesunde Alertmanager benachrichtigen einen Webhook. Was, wenn er ausfällt oder langsam ist?
+  - en: The webhook will be down when an alert is due, and start again soon after.
+    de: Der Webhook wird ausgefallen sein, wenn ein Alarm fällig ist, und kurz danach wieder starten.
+  - en: How many notifications about this alert will it receive?
+    de: Wie viele Benachrichtigungen zu diesem Alarm wird er bekommen?
+  - en: Take a show of hands for 0, 1 and 2. Many say 0, because they do not expect Alertmanager to retry.
+    de: Lass für 0, 1 und 2 abstimmen. Viele sagen 0, weil sie keinen weiteren Versuch erwarten.
+  - en: We will restart both Alertmanagers with a longer peer timeout.
+    de: Wir werden beide Alertmanager mit einem längeren Peer-Timeout neu starten.
+  - en: Many would change only the one that waits. But a restart can swap the positions.
+    de: Viele würden nur den ändern, der wartet. Ein Neustart kann aber die Positionen tauschen.
+  - en: Equal values are not enough. After the answer, the log entry still has to reach the peer.
+    de: Gleiche Werte genügen nicht. Nach der Antwort muss der Protokolleintrag noch den Peer erreichen.
+  - en: Point at the failed attempts. An early entry looks like a free cure for the duplicate, so ask what the peer would have done.
+    de: Zeig auf die gescheiterten Versuche. Ein früher Eintrag scheint das Duplikat ohne Nachteil zu verhindern. Frag also, was der Peer getan hätte.
+  - en: The failed attempt left no log entry, so the peer tried, too.
+    de: Der gescheiterte Versuch hinterließ keinen Protokolleintrag, also versuchte es auch der Peer.
+  - en: The entry is a receipt, and not the lock that many take it for. After an early entry and a crash, the peer would stay quiet.
+    de: Der Eintrag ist eine Quittung und keine Sperre, wie viele glauben. Nach einem frühen Eintrag und einem Absturz bliebe der Peer still.
+  - en: Many fear that every notification gets slower. But position 0 never waits for a peer.
+    de: Viele fürchten, dass jede Benachrichtigung langsamer wird. Position 0 wartet aber nie auf einen Peer.
+  - en: alertmanager-2 waits the whole peer timeout before it decides.
+    de: alertmanager-2 wartet das ganze Peer-Timeout ab, bevor er entscheidet.
+  - en: Had alertmanager-1 crashed, the notification would have left at the end of this wait. People expect a crash to shorten a running wait, but it does not.
+    de: Wäre alertmanager-1 abgestürzt, käme die Benachrichtigung am Ende dieser Wartezeit. Anders als oft erwartet, verkürzt ein Absturz keine laufende Wartezeit.

@@ -119,8 +119,8 @@ texts:
     fr: Faire attendre les Alertmanagers plus longtemps
   - en: Both Alertmanagers wait long enough
     fr: Les deux Alertmanagers attendent assez longtemps
-  - en: Both Alertmanagers wait long enough, and are connected again.
-    fr: Les deux Alertmanagers attendent assez longtemps et sont de nouveau reliés.
+  - en: Position 1 now waits longer than the webhook takes to answer.
+    fr: La position 1 attend maintenant plus longtemps que le webhook ne met à répondre.
   - en: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
     fr: En production, il est souvent impossible d'accélérer un destinataire. Mettez answer.delay du webhook à {{slow}}, et modifiez plutôt les Alertmanagers.
   - en: A reload reads files, but no flags. A changed flag needs a restart.
@@ -167,12 +167,12 @@ texts:
     fr: L'inconvénient
   - en: What is the disadvantage?
     fr: Quel est l'inconvénient ?
-  - en: If the first Alertmanager crashes, its notification arrives a minute late
-    fr: Si le premier Alertmanager plante, sa notification arrive avec une minute de retard
-  - en: Every notification arrives a minute late
-    fr: Chaque notification arrive avec une minute de retard
-  - en: A new silence needs a minute to reach the other Alertmanager
-    fr: Un nouveau silence met une minute à atteindre l'autre Alertmanager
+  - en: A notification is late if position 0 crashes
+    fr: Une notification tarde si la position 0 plante
+  - en: A notification is late if position 1 crashes
+    fr: Une notification tarde si la position 1 plante
+  - en: A silence is late if it is created on position 1
+    fr: Un silence tarde s'il est créé sur la position 1
   - en: Position 0 does not wait at all. Which position does, and when do you notice it?
     fr: La position 0 n'attend pas du tout. Quelle position attend, et quand le remarquez-vous ?
   - en: Gossip does not depend on the peer timeout. Which position waits for it, and when do you notice it?
@@ -201,12 +201,12 @@ texts:
     fr: Une entrée plus tôt
   - en: What could go wrong then?
     fr: Qu'est-ce qui pourrait alors mal tourner ?
-  - en: If the sender never gets through, nobody is notified
-    fr: Si l'expéditeur n'aboutit jamais, personne n'est notifié
-  - en: Gossip could no longer copy the entry
-    fr: Le gossip ne pourrait plus copier l'entrée
-  - en: Every notification would arrive later
-    fr: Chaque notification arriverait plus tard
+  - en: A failed notification could be lost
+    fr: Une notification en échec pourrait être perdue
+  - en: The peer could miss the early entry
+    fr: Le pair pourrait manquer l'entrée anticipée
+  - en: Each notification could arrive later
+    fr: Chaque notification pourrait arriver plus tard
   - en: Gossip copies an entry whenever it is written. What does the peer do when it finds one?
     fr: Le gossip copie une entrée dès qu'elle est écrite. Que fait le pair quand il en trouve une ?
   - en: Writing an entry takes almost no time. What does the peer do when it finds one?
@@ -217,18 +217,6 @@ texts:
     fr: Imaginez qu'alertmanager-1 écrive l'entrée, et plante avant d'avoir rien envoyé.
   - en: webhook has the first notification, but has not answered yet. The log has no entry about app-2 yet, so alertmanager-2 sends a second one.
     fr: Le webhook a la première notification, mais n'a pas encore répondu. Le journal n'a pas encore d'entrée sur app-2, alertmanager-2 envoie donc une seconde notification.
-  - en: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. To test values first, {{do slider VALUE}}.
-
-      1. Set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too: {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
-      2. {{do restart alertmanager-1}}.
-      3. When it is ready again, do the same on **alertmanager-2**.
-    fr: |-
-      Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur. Pour tester d'abord des valeurs, {{do slider VALUE}}.
-
-      1. Mettez `--cluster.peer-timeout` à nettement plus de {{slow}}, pour laisser aussi du temps au gossip : {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
-      2. {{do restart alertmanager-1}}.
-      3. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
   - en: The peer timeout must be longer than the receiver takes to answer.
     fr: Le « peer timeout » doit dépasser le temps de réponse du destinataire.
   - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Leave time for gossip, too. Try {{enough}}, and {{do restart alertmanager-1}}.
@@ -241,12 +229,8 @@ texts:
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
   - en: "Alertmanager promises at least one notification, not exactly one.\n\nA longer peer timeout avoids duplicates when a receiver is slow, or down for much less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`."
     fr: "Alertmanager promet au moins une notification, et non exactement une.\n\nUn « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne bien moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`."
-  - en: "Both Alertmanagers are healthy. This time the receiver is the problem: first it is down, then it is slow."
-    fr: "Les deux Alertmanagers vont bien. Cette fois, le problème est le destinataire : d'abord en panne, puis lent."
   - en: A receiver that is down, or slower than the peer timeout, can get each notification twice.
     fr: Un destinataire en panne, ou plus lent que le délai entre pairs, peut recevoir chaque notification deux fois.
-  - en: The webhook will be down when an alert is due, and start again soon after. How many will it get?
-    fr: Le webhook sera en panne quand une alerte sera due, puis redémarrera. Combien en recevra-t-il ?
   - en: Suppose that an Alertmanager wrote its log entry before the delivery.
     fr: Supposons qu'un Alertmanager écrive son entrée de journal avant la livraison.
   - en: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
@@ -259,3 +243,41 @@ texts:
     fr: Un collègue propose un délai entre pairs d'une minute entière.
   - en: An Alertmanager gets a line with `requests_failed_total` if it could not deliver. Two lines mean that both have tried.
     fr: Un Alertmanager a une ligne avec `requests_failed_total` s'il n'a pas pu livrer. Deux lignes signifient que les deux ont essayé.
+  - en: |-
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. In production, a restart can swap the positions, so both need the new value. To test values first, {{do slider VALUE}}.
+
+      1. Set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too: {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
+      2. {{do restart alertmanager-1}}.
+      3. When it is ready again, do the same on **alertmanager-2**.
+    fr: |-
+      Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. En production, un redémarrage peut échanger les positions, les deux ont donc besoin de la nouvelle valeur. Pour tester d'abord des valeurs, {{do slider VALUE}}.
+
+      1. Mettez `--cluster.peer-timeout` à nettement plus de {{slow}}, pour laisser aussi du temps au gossip : {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
+      2. {{do restart alertmanager-1}}.
+      3. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
+  - en: Two healthy Alertmanagers notify one webhook. What if the webhook is down, or slow?
+    fr: Deux Alertmanagers sains notifient un webhook. Et s’il est en panne, ou lent ?
+  - en: The webhook will be down when an alert is due, and start again soon after.
+    fr: Le webhook sera en panne au moment d’une alerte, et redémarrera peu après.
+  - en: How many notifications about this alert will it receive?
+    fr: Combien de notifications recevra-t-il pour cette alerte ?
+  - en: Take a show of hands for 0, 1 and 2. Many say 0, because they do not expect Alertmanager to retry.
+    fr: Faites voter pour 0, 1 et 2. Beaucoup disent 0, car ils ne s’attendent pas à une nouvelle tentative.
+  - en: We will restart both Alertmanagers with a longer peer timeout.
+    fr: Nous allons redémarrer les deux Alertmanagers avec un délai de pair plus long.
+  - en: Many would change only the one that waits. But a restart can swap the positions.
+    fr: Beaucoup ne changeraient que celui qui attend. Mais un redémarrage peut échanger les positions.
+  - en: Equal values are not enough. After the answer, the log entry still has to reach the peer.
+    fr: Des valeurs égales ne suffisent pas. Après la réponse, l’entrée du journal doit encore atteindre le pair.
+  - en: Point at the failed attempts. An early entry looks like a free cure for the duplicate, so ask what the peer would have done.
+    fr: Montrez les tentatives échouées. Une entrée précoce semble éviter le doublon sans risque. Demandez donc ce que le pair aurait fait.
+  - en: The failed attempt left no log entry, so the peer tried, too.
+    fr: La tentative échouée n’a laissé aucune entrée de journal, donc le pair a essayé aussi.
+  - en: The entry is a receipt, and not the lock that many take it for. After an early entry and a crash, the peer would stay quiet.
+    fr: L’entrée est un reçu, et non un verrou comme on le croit souvent. Après une entrée précoce et un plantage, le pair se tairait.
+  - en: Many fear that every notification gets slower. But position 0 never waits for a peer.
+    fr: Beaucoup craignent que chaque notification soit retardée. Mais la position 0 n’attend jamais de pair.
+  - en: alertmanager-2 waits the whole peer timeout before it decides.
+    fr: alertmanager-2 attend tout le délai de pair avant de décider.
+  - en: Had alertmanager-1 crashed, the notification would have left at the end of this wait. People expect a crash to shorten a running wait, but it does not.
+    fr: Si alertmanager-1 avait planté, la notification serait partie à la fin de cette attente. Contrairement à ce qu’on croit, un plantage n’abrège pas une attente en cours.

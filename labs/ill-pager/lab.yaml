@@ -65,13 +65,18 @@ ready:
     eventually: {within: 60s}
 
 demo:
-  intro: "Both Alertmanagers are healthy. This time the receiver is the problem: first it is down, then it is slow."
+  intro: Two healthy Alertmanagers notify one webhook. What if the webhook is down, or slow?
   summary: A receiver that is down, or slower than the peer timeout, can get each notification twice.
 
 narration:
   - on: {kind: notification.failed, at: alertmanager-1}
+    when: {node: {name: webhook, state: away}}
     say: webhook does not answer. alertmanager-1 will try again.
   - on: {kind: notification.failed, at: alertmanager-2}
+    when:
+      all:
+        - event: {kind: notification.failed, at: alertmanager-1}
+        - not: {event: {kind: notification.sent}}
     say: alertmanager-2 has found no entry in the notification log, so it tries, too.
     demo: false
   - on: {kind: flags.changed}
@@ -85,13 +90,19 @@ steps:
       **webhook** receives all notifications. Soon it will be down when an alert is due, and start again a few seconds later. Both Alertmanagers are running and connected.
 
       How many notifications about this alert will it receive?
-    demo:
-      lead: The webhook will be down when an alert is due, and start again soon after. How many will it get?
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
     checks:
       - {id: q1, title: Number of notifications, points: 5, answer: {id: messages, ask: Notifications about the alert, range: [0, 5], truth: {count: [c2, c2b]}}, pass: Noted.}
+    demo:
+      scenes:
+        - id: count
+          ask: messages
+          point: [webhook]
+          lead: The webhook will be down when an alert is due, and start again soon after.
+          say: How many notifications about this alert will it receive?
+          notes: Take a show of hands for 0, 1 and 2. Many say 0, because they do not expect Alertmanager to retry.
 
   - id: down
     title: A receiver that is down
@@ -110,6 +121,7 @@ steps:
       - stop: {node: webhook}
       - stop: {node: app-1}
       - run_until: {check: c1}
+    moment: {highlight: [webhook]}
     checks:
       - id: c1
         title: Both Alertmanagers have tried
@@ -182,8 +194,6 @@ steps:
 
       A colleague suggests writing the entry before sending. That would have prevented the duplicate.
     takeaway: Alertmanager logs a notification only after delivery, so its peer can take over.
-    demo:
-      lead: Suppose that an Alertmanager wrote its log entry before the delivery.
     kind: explain
     solve:
       - answer: {id: why, value: unconfirmed}
@@ -195,9 +205,9 @@ steps:
           id: why
           ask: What could go wrong then?
           choices:
-            unconfirmed: If the sender never gets through, nobody is notified
-            gossip: Gossip could no longer copy the entry
-            request: Every notification would arrive later
+            unconfirmed: A failed notification could be lost
+            gossip: The peer could miss the early entry
+            request: Each notification could arrive later
           is: unconfirmed
           wrong:
             gossip: Gossip copies an entry whenever it is written. What does the peer do when it finds one?
@@ -206,6 +216,22 @@ steps:
         pass: Yes. The peer would find the entry and stay quiet. Alertmanager prefers a duplicate to a lost notification.
     hints:
       - {after: 30s, say: "Imagine that alertmanager-1 writes the entry, and crashes before it has sent anything."}
+    demo:
+      scenes:
+        - id: question
+          ask: why
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          range: {workshop: 30s, classroom: 5s}
+          lead: Suppose that an Alertmanager wrote its log entry before the delivery.
+          notes: Point at the failed attempts. An early entry looks like a free cure for the duplicate, so ask what the peer would have done.
+        - id: takeover
+          answer: why
+          show: story
+          rows: [alertmanager-1, alertmanager-2]
+          range: {workshop: 30s, classroom: 5s}
+          say: The failed attempt left no log entry, so the peer tried, too.
+          notes: The entry is a receipt, and not the lock that many take it for. After an early entry and a crash, the peer would stay quiet.
 
   - id: slow
     title: A receiver that is slow
@@ -216,8 +242,6 @@ steps:
       2. {{do restart webhook}}.
       3. {{do stop app-2}}.
     takeaway: A receiver that takes longer than the peer timeout gets a duplicate.
-    demo:
-      lead: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
     kind: do
     evidence: {alert: app-2}
     anchor: {kind: node.stopped, at: app-2}
@@ -227,6 +251,7 @@ steps:
       - wait: 3s
       - stop: {node: app-2}
       - run_until: {check: c3}
+    moment: {highlight: [webhook]}
     checks:
       - id: c3
         title: What the webhook receives
@@ -246,18 +271,19 @@ steps:
         demo: The webhook has not answered the first notification yet, so alertmanager-2 sends a second one.
     hints:
       - {after: 45s, say: "A receiver has no files, only flags. It reads them when it starts."}
+    demo:
+      lead: We made the webhook take {{slow_time}} to answer, and stopped app-2. The peer timeout is {{turn_time}}.
+      show: story
 
   - id: repair
     title: Let the Alertmanagers wait longer
     text: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value. To test values first, {{do slider VALUE}}.
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. In production, a restart can swap the positions, so both need the new value. To test values first, {{do slider VALUE}}.
 
       1. Set `--cluster.peer-timeout` to clearly more than {{slow}}, so that gossip has time, too: {{do flag alertmanager-1 cluster.peer-timeout=VALUE}}.
       2. {{do restart alertmanager-1}}.
       3. When it is ready again, do the same on **alertmanager-2**.
     takeaway: The peer timeout must be longer than the receiver takes to answer.
-    demo:
-      lead: We restarted both Alertmanagers with --cluster.peer-timeout={{enough}}.
     kind: repair
     production: editor /etc/default/prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, node_kind: alertmanager}
@@ -281,7 +307,7 @@ steps:
           - config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}}
           - am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2, status: ready}
         eventually: {within: 30m}
-        pass: Both Alertmanagers wait long enough, and are connected again.
+        pass: Position 1 now waits longer than the webhook takes to answer.
         fail:
           - when: {not: {config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}}}}
             say: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
@@ -320,6 +346,19 @@ steps:
       values: {workshop: [5s, 10s, 15s, 25s, 30s, 45s], classroom: [500ms, 1s, 1500ms, 2500ms, 3s, 5s]}
       do: [{args.set: {node: webhook, args: {answer.delay: "{{slow}}"}}}, {restart: webhook}, {stop: app-1}]
       for: {workshop: 2m, classroom: 12s}
+    demo:
+      scenes:
+        - id: plan
+          before: args.set
+          point: [alertmanager-1, alertmanager-2]
+          say: We will restart both Alertmanagers with a longer peer timeout.
+          notes: Many would change only the one that waits. But a restart can swap the positions.
+        - id: flags
+          at: end
+          file: {name: flags, lines: [peer-timeout, answer.delay]}
+          lead: We restarted both Alertmanagers with --cluster.peer-timeout={{enough}}.
+          say: The peer timeout must be longer than the receiver takes to answer.
+          notes: Equal values are not enough. After the answer, the log entry still has to reach the peer.
 
   - id: third
     title: Try it
@@ -333,6 +372,7 @@ steps:
       - stop: {node: app-3}
       - run_until: {check: c5}
       - run_until: {check: c6}
+    moment: {highlight: [alertmanager-2]}
     checks:
       - id: c5
         title: What the webhook receives
@@ -365,8 +405,6 @@ steps:
     text: |-
       A colleague suggests a peer timeout of a whole minute, to be safe.
     takeaway: A longer peer timeout means fewer duplicates, but more delay after a crash.
-    demo:
-      lead: A colleague suggests a peer timeout of a whole minute.
     kind: explain
     solve:
       - answer: {id: cost, value: crash}
@@ -378,9 +416,9 @@ steps:
           id: cost
           ask: What is the disadvantage?
           choices:
-            crash: If the first Alertmanager crashes, its notification arrives a minute late
-            always: Every notification arrives a minute late
-            silence: A new silence needs a minute to reach the other Alertmanager
+            crash: A notification is late if position 0 crashes
+            always: A notification is late if position 1 crashes
+            silence: A silence is late if it is created on position 1
           is: crash
           wrong:
             always: Position 0 does not wait at all. Which position does, and when do you notice it?
@@ -389,6 +427,20 @@ steps:
         pass: Yes. So choose no more than your receiver needs. The default is 15 seconds.
     hints:
       - {after: 30s, say: "The peer timeout is how long position 1 waits for position 0. When does that wait matter?"}
+    demo:
+      scenes:
+        - id: question
+          ask: cost
+          file: {name: flags, lines: [peer-timeout]}
+          lead: A colleague suggests a peer timeout of a whole minute.
+          notes: Many fear that every notification gets slower. But position 0 never waits for a peer.
+        - id: wait
+          answer: cost
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          alerts: [app-3]
+          say: alertmanager-2 waits the whole peer timeout before it decides.
+          notes: Had alertmanager-1 crashed, the notification would have left at the end of this wait. People expect a crash to shorten a running wait, but it does not.
 
 finish:
   text: |-

@@ -69,8 +69,8 @@ texts:
     de: Die livenessProbe schlägt fehl
   - en: The readinessProbe fails
     de: Die readinessProbe schlägt fehl
-  - en: terminationGracePeriodSeconds has passed
-    de: terminationGracePeriodSeconds ist abgelaufen
+  - en: The grace period ends
+    de: Die Grace Period endet
   - en: That one fails, too, but it never stops a container. It only keeps the traffic of a Service away.
     de: Die schlägt auch fehl, aber sie stoppt nie einen Container. Sie hält nur den Verkehr eines Service fern.
   - en: That time begins when Kubernetes has decided to stop the container. Look for the decision in its log.
@@ -143,12 +143,12 @@ texts:
     de: Ein sehr großes WAL
   - en: One day the WAL replay takes 20 minutes. What happens?
     de: Eines Tages dauert das WAL-Replay 20 Minuten. Was passiert?
-  - en: The startupProbe causes the same crash loop
-    de: Die startupProbe verursacht dieselbe Absturzschleife
-  - en: Nothing bad, because /-/healthy answers
-    de: Nichts Schlimmes, denn /-/healthy antwortet
-  - en: The second start is faster, because it continues the WAL replay
-    de: Der zweite Start ist schneller, weil er das WAL-Replay fortsetzt
+  - en: It is restarted every 15 minutes, and never gets ready
+    de: Er wird alle 15 Minuten neu gestartet und nie bereit
+  - en: It is never restarted, and gets ready after 20 minutes
+    de: Er wird nie neu gestartet und ist nach 20 Minuten bereit
+  - en: It is restarted once, and gets ready 5 minutes later
+    de: Er wird einmal neu gestartet und ist 5 Minuten später bereit
   - en: The livenessProbe does not even run before the startupProbe has passed. And a failed startupProbe restarts the container.
     de: Die livenessProbe läuft gar nicht, bevor die startupProbe bestanden ist. Und eine fehlgeschlagene startupProbe startet den Container neu.
   - en: You saw in the log of prometheus-1 where each start begins.
@@ -223,3 +223,9 @@ texts:
     de: "Der Befehl wartet auf den nächsten Start von prometheus-1. Er ist sofort `Healthy`, aber seine zweite Antwort ist `Service Unavailable`: Er ist nicht bereit."
   - en: The line is the `httpGet` of the `livenessProbe`, near the end of `statefulset.yaml`.
     de: Die Zeile ist das `httpGet` der `livenessProbe`, gegen Ende von `statefulset.yaml`.
+  - en: Both pods have a large WAL, so its replay takes a while.
+    de: Beide Pods haben ein großes WAL, daher dauert das Einspielen eine Weile.
+  - en: The liveness probe gives up after 3 failures, 3 seconds apart. Many overlook that `/-/ready` fails during the replay.
+    de: Die Liveness-Probe gibt nach 3 Fehlschlägen im Abstand von 3 Sekunden auf. Viele übersehen, dass `/-/ready` beim Einspielen fehlschlägt.
+  - en: We froze prometheus-0. Its liveness probe has failed three times, so a restart follows.
+    de: Wir haben prometheus-0 eingefroren. Seine Liveness-Probe ist dreimal gescheitert, also folgt ein Neustart.

@@ -69,8 +69,8 @@ texts:
     fr: La livenessProbe échoue
   - en: The readinessProbe fails
     fr: La readinessProbe échoue
-  - en: terminationGracePeriodSeconds has passed
-    fr: terminationGracePeriodSeconds est écoulé
+  - en: The grace period ends
+    fr: Le délai de grâce expire
   - en: That one fails, too, but it never stops a container. It only keeps the traffic of a Service away.
     fr: Elle échoue aussi, mais elle n'arrête jamais un conteneur. Elle ne fait qu'écarter le trafic d'un Service.
   - en: That time begins when Kubernetes has decided to stop the container. Look for the decision in its log.
@@ -143,12 +143,12 @@ texts:
     fr: Un très gros WAL
   - en: One day the WAL replay takes 20 minutes. What happens?
     fr: Un jour, la relecture du WAL prend 20 minutes. Que se passe-t-il ?
-  - en: The startupProbe causes the same crash loop
-    fr: La startupProbe provoque la même boucle de plantages
-  - en: Nothing bad, because /-/healthy answers
-    fr: Rien de grave, car /-/healthy répond
-  - en: The second start is faster, because it continues the WAL replay
-    fr: Le deuxième démarrage est plus rapide, car il poursuit la relecture du WAL
+  - en: It is restarted every 15 minutes, and never gets ready
+    fr: Il est redémarré toutes les 15 minutes, sans jamais être prêt
+  - en: It is never restarted, and gets ready after 20 minutes
+    fr: Il n'est jamais redémarré, et il est prêt après 20 minutes
+  - en: It is restarted once, and gets ready 5 minutes later
+    fr: Il est redémarré une fois, et il est prêt 5 minutes plus tard
   - en: The livenessProbe does not even run before the startupProbe has passed. And a failed startupProbe restarts the container.
     fr: La livenessProbe ne tourne même pas avant que la startupProbe ait réussi. Et une startupProbe qui échoue redémarre le conteneur.
   - en: You saw in the log of prometheus-1 where each start begins.
@@ -223,3 +223,9 @@ texts:
     fr: "La commande attend le prochain démarrage de prometheus-1. Il est aussitôt `Healthy`, mais sa seconde réponse est `Service Unavailable` : il n'est pas prêt."
   - en: The line is the `httpGet` of the `livenessProbe`, near the end of `statefulset.yaml`.
     fr: La ligne est le `httpGet` de la `livenessProbe`, vers la fin de `statefulset.yaml`.
+  - en: Both pods have a large WAL, so its replay takes a while.
+    fr: Les deux pods ont un gros WAL, dont la relecture prend du temps.
+  - en: The liveness probe gives up after 3 failures, 3 seconds apart. Many overlook that `/-/ready` fails during the replay.
+    fr: La livenessProbe abandonne après 3 échecs espacés de 3 secondes. Beaucoup oublient que `/-/ready` échoue pendant la relecture.
+  - en: We froze prometheus-0. Its liveness probe has failed three times, so a restart follows.
+    fr: Nous avons figé prometheus-0. Sa livenessProbe a échoué trois fois, donc un redémarrage va suivre.

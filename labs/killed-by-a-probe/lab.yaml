@@ -56,10 +56,12 @@ narration:
   # [lifecycle] "How Pods handle problems with containers": the first restart is immediate.
   # "Container restarts": then 10s, 20s, 40s … up to 5 minutes.
   - on: {kind: container.back_off}
+    when: {newest: {kind: container.back_off, not_followed_by: pod.replaced}}
     say: The container has ended again. Kubernetes now waits longer before each start, up to 5 minutes.
     demo: false
   # [sets] From the largest ordinal to the smallest, each when the one before is ready.
   - on: {kind: pod.replaced, at: prometheus-1}
+    when: {not: {newest: {kind: pod.replaced, at: prometheus-0, not_followed_by: config.reloaded}}}
     say: Kubernetes replaces prometheus-1 first. prometheus-0 follows when the new pod is ready.
 
 steps:
@@ -87,6 +89,13 @@ steps:
           one_of: [back, moves, loop]
           truth: {choice: loop, check: c1}
         pass: Saved. Now try it.
+    demo:
+      scenes:
+        - id: probes
+          ask: guess
+          file: {at: kubernetes, name: statefulset.yaml, lines: ["/-/ready"]}
+          lead: Both pods have a large WAL, so its replay takes a while.
+          notes: The liveness probe gives up after 3 failures, 3 seconds apart. Many overlook that `/-/ready` fails during the replay.
 
   - id: crash
     title: Crash a Prometheus
@@ -147,7 +156,7 @@ steps:
           choices:
             liveness: The livenessProbe fails
             readiness: The readinessProbe fails
-            grace: terminationGracePeriodSeconds has passed
+            grace: The grace period ends
           is: liveness
           wrong:
             readiness: That one fails, too, but it never stops a container. It only keeps the traffic of a Service away.
@@ -186,8 +195,6 @@ steps:
     # [probes] "Protect slow starting containers with startup probes"
     # [lifecycle] "Types of probe": all other probes are disabled until the startup probe succeeds.
     takeaway: Good probes allow a slow start and still catch a hang.
-    demo:
-      lead: We changed the probes, so that they allow for the WAL replay.
     kind: repair
     production: kubectl apply -f statefulset.yaml && kubectl rollout status statefulset/prometheus
     solve:
@@ -215,6 +222,7 @@ steps:
             say: Keep the readinessProbe on /-/ready. Without it, a pod counts as ready during its WAL replay, and an update takes both at once.
           - when: {newest: {kind: pod.replaced, at: prometheus-1, not_followed_by: container.killing}}
             say: Kubernetes is replacing the pods. If one stays unready, the log of kubernetes says why.
+            progress: true
           - when: {newest: {kind: pod.replaced, at: prometheus-1}}
             say: Kubernetes has stopped a new pod, too. The log of kubernetes names the probe that failed, and why.
           - say: Kubernetes still has the old probes.
@@ -247,6 +255,9 @@ steps:
       - {after: 60s, say: "A probe gives up after `periodSeconds` times `failureThreshold`. Either let a `startupProbe` wait more than a minute, or let the `livenessProbe` ask something that answers during the WAL replay."}
       - {after: 120s, cost: 5, say: "In the `livenessProbe`, replace `/-/ready` with `/-/healthy`. Then {{do apply}}."}
       - {after: 120s, cost: 2, shows: line, say: "The line is the `httpGet` of the `livenessProbe`, near the end of `statefulset.yaml`."}
+    demo:
+      lead: We changed the probes, so that they allow for the WAL replay.
+      show: trials
 
   - id: hang
     title: Test it with a hang
@@ -271,11 +282,14 @@ steps:
         fail:
           - when: {node: {name: prometheus-0, state: paused}}
             say: prometheus-0 still hangs. Kubernetes ends it after periodSeconds times failureThreshold, plus the grace period. If that is over 40 seconds, resume the pod and shorten the livenessProbe. Pause it again when both pods are ready.
+            progress: true
           - when: {event: {kind: node.paused, at: prometheus-0}}
             say: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
           - say: Pause prometheus-0.
     hints:
       - {after: 60s, say: "If this takes long, your `livenessProbe` is too patient. A `startupProbe` can wait for the start without slowing it down."}
+    demo:
+      lead: We froze prometheus-0. Its liveness probe has failed three times, so a restart follows.
 
   - id: operator
     title: With the operator
@@ -298,9 +312,9 @@ steps:
           id: operator
           ask: One day the WAL replay takes 20 minutes. What happens?
           choices:
-            startup: The startupProbe causes the same crash loop
-            healthy: Nothing bad, because /-/healthy answers
-            second: The second start is faster, because it continues the WAL replay
+            startup: It is restarted every 15 minutes, and never gets ready
+            healthy: It is never restarted, and gets ready after 20 minutes
+            second: It is restarted once, and gets ready 5 minutes later
           is: startup
           wrong:
             healthy: The livenessProbe does not even run before the startupProbe has passed. And a failed startupProbe restarts the container.

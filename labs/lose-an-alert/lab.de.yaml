@@ -26,13 +26,13 @@ texts:
   - en: Look at the label `replica` and at the routes. Then compare the receivers of the two Alertmanagers, digit by digit.
     de: Sieh dir das Label `replica` und die Routen an. Vergleiche dann die Empfänger der beiden Alertmanager, Ziffer für Ziffer.
   - en: |-
-      This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
+      An outage of the app gives exactly one “firing” notification here. But somebody has edited the servers' files. Make an outage pass without any notification.
 
       You have **one action**: set the clock of one server, or block one port between two servers (Prometheus or Alertmanager). {{do faults}} to find these faults. Programs and files stay as they are.
 
       To read a server's files, {{do show NODE}}. {{do play goal}} to test your idea. Neither costs an action.
     de: |-
-      Dieses Paar sieht gesund aus, und ein Ausfall ergibt genau eine Benachrichtigung. Aber jemand hat seine Dateien bearbeitet. Lass einen Ausfall ohne jede Benachrichtigung vergehen.
+      Ein Ausfall der App ergibt hier genau eine Benachrichtigung „firing“. Aber jemand hat die Dateien der Server bearbeitet. Lass einen Ausfall ohne jede Benachrichtigung vergehen.
 
       Du hast **eine Aktion**: Verstell die Uhr eines Servers, oder sperre einen Port zwischen zwei Servern (Prometheus oder Alertmanager). {{do faults}}, um diese Störungen zu finden. Programme und Dateien bleiben, wie sie sind.
 

@@ -26,13 +26,13 @@ texts:
   - en: Look at the label `replica` and at the routes. Then compare the receivers of the two Alertmanagers, digit by digit.
     fr: Regardez le label `replica` et les routes. Comparez ensuite les destinataires des deux Alertmanager, chiffre par chiffre.
   - en: |-
-      This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
+      An outage of the app gives exactly one “firing” notification here. But somebody has edited the servers' files. Make an outage pass without any notification.
 
       You have **one action**: set the clock of one server, or block one port between two servers (Prometheus or Alertmanager). {{do faults}} to find these faults. Programs and files stay as they are.
 
       To read a server's files, {{do show NODE}}. {{do play goal}} to test your idea. Neither costs an action.
     fr: |-
-      Cette paire semble saine, et une panne donne exactement une notification. Mais quelqu'un a modifié ses fichiers. Faites passer une panne sans aucune notification.
+      Ici, une panne de l'application donne exactement une notification « firing ». Mais quelqu'un a modifié les fichiers des serveurs. Faites passer une panne sans aucune notification.
 
       Vous avez **une action** : réglez l'horloge d'un serveur, ou bloquez un port entre deux serveurs (Prometheus ou Alertmanager). {{do faults}} pour trouver ces pannes. Programmes et fichiers restent tels quels.
 

@@ -72,7 +72,7 @@ steps:
   - id: goal
     title: Make this pair lose an alert
     text: |-
-      This pair looks healthy, and an outage gives exactly one notification. But somebody has edited its files. Make an outage pass without any notification.
+      An outage of the app gives exactly one “firing” notification here. But somebody has edited the servers' files. Make an outage pass without any notification.
 
       You have **one action**: set the clock of one server, or block one port between two servers (Prometheus or Alertmanager). {{do faults}} to find these faults. Programs and files stay as they are.
 

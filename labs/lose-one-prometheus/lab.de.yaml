@@ -29,18 +29,6 @@ texts:
     de: "{{not-sender}} schickt nichts."
   - en: Predict
     de: Vorhersagen
-  - en: |-
-      Two Prometheus servers watch each other. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
-
-      - Prometheus scrapes every {{scrape}} and evaluates its rules every {{evaluation}}.
-      - The alert fires when the server has been down for {{hold}}.
-      - Alertmanager waits {{group_wait}} before it notifies.
-    de: |-
-      Zwei Prometheus-Server überwachen einander. Beide schicken ihre Alarme an beide Alertmanager. Gleich stoppst du einen Prometheus. Was bekommt der Webhook?
-
-      - Prometheus scrapt alle {{scrape}} und wertet seine Regeln alle {{evaluation}} aus.
-      - Der Alarm wird firing, wenn der Server {{hold}} lang weg ist.
-      - Alertmanager wartet {{group_wait}}, bevor er benachrichtigt.
   - en: Number of notifications
     de: Anzahl der Benachrichtigungen
   - en: How many notifications about the stopped server will arrive?
@@ -201,17 +189,71 @@ texts:
     de: "Ein Log-Eintrag per Gossip hält den zweiten Alertmanager still."
   - en: "The alert resolves by itself once a scrape succeeds again."
     de: "Der Alarm endet von selbst, sobald ein Scrape wieder gelingt."
-  - en: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.
-    de: Zwei Prometheus-Server scrapen dieselben Targets, also jedes Target doppelt. Beide alarmieren beide Alertmanager.
-  - en: Prometheus servers share nothing. Alertmanagers share a log, so only one of them notifies.
-    de: Prometheus-Server teilen nichts. Alertmanager teilen ein Protokoll, darum benachrichtigt nur einer.
-  - en: "One server will stop. Scrapes: every {{scrape}}, rules: every {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
-    de: "Ein Server wird gestoppt. Scrapes: alle {{scrape}}, Regeln: alle {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
-  - en: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
-    de: "{{from}} benachrichtigt den Webhook. Wird sein Peer auch eine Benachrichtigung senden?"
-  - en: The quiet Alertmanager found an entry in its notification log, although it had sent nothing.
-    de: Der stille Alertmanager fand einen Eintrag in seinem Protokoll, obwohl er nichts gesendet hatte.
   - en: Once the alert fires, each Alertmanager lists `InstanceDown`. Prometheus sends it to both.
     de: Sobald der Alarm feuert, listet jeder Alertmanager `InstanceDown` auf. Prometheus schickt ihn an beide.
   - en: Each line counts the notifications of one Alertmanager. The sender has `"webhook"} 1`, and the quiet one has `"webhook"} 0`.
     de: Jede Zeile zählt die Benachrichtigungen eines Alertmanagers. Der Absender hat `"webhook"} 1`, der stille hat `"webhook"} 0`.
+  - en: |-
+      Two Prometheus servers watch the same targets and each other, so each target is scraped twice. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
+
+      - Prometheus scrapes every {{scrape}} and evaluates its rules every {{evaluation}}.
+      - The alert fires when the server has been down for {{hold}}.
+      - Alertmanager waits {{group_wait}} before it notifies.
+    de: |-
+      Zwei Prometheus-Server überwachen dieselben Ziele und einander, also wird jedes Ziel zweimal gescrapt. Beide schicken ihre Alarme an beide Alertmanager. Gleich stoppst du einen Prometheus. Was bekommt der Webhook?
+
+      - Prometheus scrapt alle {{scrape}} und wertet seine Regeln alle {{evaluation}} aus.
+      - Der Alarm wird firing, wenn der Server {{hold}} lang weg ist.
+      - Alertmanager wartet {{group_wait}}, bevor er benachrichtigt.
+  - en: "Prometheus watches everything.\nThen it fails."
+    de: "Prometheus überwacht alles.\nDann fällt er aus."
+  - en: Who tells you that your monitoring is down?
+    de: Wer sagt dir, dass dein Monitoring ausgefallen ist?
+  - en: A stopped Prometheus cannot report its own failure. People take a quiet phone for good news.
+    de: Ein gestoppter Prometheus kann seinen eigenen Ausfall nicht melden. Viele halten ein stilles Telefon für ein gutes Zeichen.
+  - en: With two Prometheus servers, each target is scraped twice.
+    de: Mit zwei Prometheus-Servern wird jedes Target doppelt gescrapt.
+  - en: Both do the same work, and they also scrape each other. Many take the second for a standby, but they share nothing.
+    de: Beide tun dieselbe Arbeit und scrapen sich auch gegenseitig. Viele halten den zweiten für einen Standby, aber sie teilen nichts.
+  - en: One Prometheus is enough to alert. One Alertmanager notifies.
+    de: Ein Prometheus genügt für den Alarm. Ein Alertmanager benachrichtigt.
+  - en: Prometheus servers share nothing. Each one can raise the alert.
+    de: Prometheus-Server teilen nichts. Jeder kann den Alarm auslösen.
+  - en: Let somebody explain why only one notification arrived. Do not promise exactly one. If the log entry is lost, both Alertmanagers notify.
+    de: Lass jemanden erklären, warum nur eine Benachrichtigung kam. Versprich nicht genau eine. Geht der Log-Eintrag verloren, benachrichtigen beide Alertmanager.
+  - en: One server will stop. Both have this rule.
+    de: Ein Server wird stoppen. Beide haben diese Regel.
+  - en: Ask for a show of hands for each number, and write the counts down. Most people say two, because there are two Alertmanagers.
+    de: Lass für jede Zahl abstimmen und schreib die Stimmen auf. Die meisten sagen zwei, weil es zwei Alertmanager gibt.
+  - en: We will stop {{victim}}.
+    de: Wir werden {{victim}} stoppen.
+  - en: Let the room guess how long the notification will take. Most count only `for`, and forget the scrape, the evaluation and `group_wait`.
+    de: Lass schätzen, wie lange die Benachrichtigung braucht. Die meisten zählen nur `for` und vergessen Scrape, Auswertung und `group_wait`.
+  - en: A scrape has failed. There is no alert yet.
+    de: Ein Scrape ist fehlgeschlagen. Noch gibt es keinen Alarm.
+  - en: Point at the server that is still running. People expect a failover signal, but nobody told it. It scraped, got no answer, and set `up` to 0.
+    de: Zeig auf den Server, der noch läuft. Viele erwarten ein Failover-Signal, aber niemand hat ihm Bescheid gesagt. Er hat gescrapt, keine Antwort bekommen und `up` auf 0 gesetzt.
+  - en: The alert is pending. No Alertmanager has it yet.
+    de: Der Alarm ist pending. Noch hat ihn kein Alertmanager.
+  - en: It fires if the target stays down for {{hold}}. People look for pending alerts in Alertmanager, but Prometheus does not send them.
+    de: Er feuert, wenn das Target {{hold}} lang weg bleibt. Viele suchen solche Alarme im Alertmanager, aber Prometheus sendet sie nicht.
+  - en: The alert is firing. Prometheus sends it to both Alertmanagers.
+    de: Der Alarm ist firing. Prometheus sendet ihn an beide Alertmanager.
+  - en: Ask whether one or both will notify. Somebody will suggest a load balancer. But Alertmanagers do not pass alerts on, so each needs its own copy to take over.
+    de: Frag, ob einer oder beide benachrichtigen. Jemand wird einen Load Balancer vorschlagen. Aber Alertmanager geben Alarme nicht weiter, also braucht jeder zum Einspringen seine Kopie.
+  - en: "{{sender}} has notified the webhook. Will its peer notify, too?"
+    de: "{{sender}} hat den Webhook benachrichtigt. Tut sein Peer das auch?"
+  - en: The peer waits {{position_wait}} for its turn. Count the seconds aloud. Many take the sender for a leader, but it only has the shorter wait.
+    de: Der Peer wartet {{position_wait}}, bis er dran ist. Zähl die Sekunden laut mit. Viele halten den Sender für einen Leader, aber er wartet nur kürzer.
+  - en: Compare the result with the votes. People credit the webhook with dropping a duplicate, but none was sent.
+    de: Vergleiche das Ergebnis mit der Abstimmung. Viele glauben, der Webhook habe ein Duplikat verworfen, aber es wurde keines gesendet.
+  - en: The entry arrives while the second one waits. Many think that it asks its peer, but it only reads its own notification log.
+    de: Der Eintrag kommt an, während der zweite wartet. Viele glauben, dass er seinen Peer fragt, aber er liest nur sein eigenes Benachrichtigungsprotokoll.
+  - en: We will start {{stopped}} again.
+    de: Wir werden {{stopped}} wieder starten.
+  - en: Ask who has to close the alert. Many expect a manual step, but a successful scrape and the next evaluation are enough.
+    de: Frag, wer den Alarm schließen muss. Viele erwarten Handarbeit, aber ein gelungener Scrape und die nächste Auswertung genügen.
+  - en: The alert has resolved, and the webhook is notified of that.
+    de: Der Alarm ist beendet, und der Webhook erfährt davon.
+  - en: This notification waits up to {{group_interval}} for the next flush. People expect the server to catch up from the other one, but the gap in its samples stays.
+    de: Diese Benachrichtigung wartet bis zu {{group_interval}} auf den nächsten Flush. Viele erwarten, dass der Server Daten vom anderen nachholt, aber seine Lücke bleibt.

@@ -29,18 +29,6 @@ texts:
     fr: "{{not-sender}} ne notifie pas."
   - en: Predict
     fr: Prédire
-  - en: |-
-      Two Prometheus servers watch each other. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
-
-      - Prometheus scrapes every {{scrape}} and evaluates its rules every {{evaluation}}.
-      - The alert fires when the server has been down for {{hold}}.
-      - Alertmanager waits {{group_wait}} before it notifies.
-    fr: |-
-      Deux serveurs Prometheus se surveillent l'un l'autre. Les deux envoient leurs alertes aux deux Alertmanagers. Vous allez bientôt arrêter un Prometheus. Que recevra le webhook ?
-
-      - Prometheus collecte toutes les {{scrape}} et évalue ses règles toutes les {{evaluation}}.
-      - L'alerte devient firing quand le serveur est absent depuis {{hold}}.
-      - Alertmanager attend {{group_wait}} avant de notifier.
   - en: Number of notifications
     fr: Nombre de notifications
   - en: How many notifications about the stopped server will arrive?
@@ -201,17 +189,71 @@ texts:
     fr: "Une entrée de journal reçue par gossip fait taire le second Alertmanager."
   - en: "The alert resolves by itself once a scrape succeeds again."
     fr: "L'alerte se résout d'elle-même dès qu'une collecte réussit de nouveau."
-  - en: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.
-    fr: Deux serveurs Prometheus collectent les mêmes cibles, donc chacune deux fois. Tous deux alertent les deux Alertmanagers.
-  - en: Prometheus servers share nothing. Alertmanagers share a log, so only one of them notifies.
-    fr: Les serveurs Prometheus ne partagent rien. Les Alertmanagers partagent un journal, donc un seul notifie.
-  - en: "One server will stop. Scrapes: every {{scrape}}, rules: every {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
-    fr: "Un serveur va s'arrêter. Collecte : {{scrape}}, règles : {{evaluation}}, for : {{hold}}, group_wait : {{group_wait}}."
-  - en: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
-    fr: "{{from}} notifie le webhook. Son pair va-t-il aussi envoyer une notification ?"
-  - en: The quiet Alertmanager found an entry in its notification log, although it had sent nothing.
-    fr: L'Alertmanager resté muet a trouvé une entrée dans son journal, sans avoir rien envoyé.
   - en: Once the alert fires, each Alertmanager lists `InstanceDown`. Prometheus sends it to both.
     fr: Dès que l'alerte est active, chaque Alertmanager liste `InstanceDown`. Prometheus l'envoie aux deux.
   - en: Each line counts the notifications of one Alertmanager. The sender has `"webhook"} 1`, and the quiet one has `"webhook"} 0`.
     fr: Chaque ligne compte les notifications d'un Alertmanager. L'expéditeur a `"webhook"} 1`, et celui resté muet `"webhook"} 0`.
+  - en: |-
+      Two Prometheus servers watch the same targets and each other, so each target is scraped twice. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
+
+      - Prometheus scrapes every {{scrape}} and evaluates its rules every {{evaluation}}.
+      - The alert fires when the server has been down for {{hold}}.
+      - Alertmanager waits {{group_wait}} before it notifies.
+    fr: |-
+      Deux serveurs Prometheus surveillent les mêmes cibles, dont eux-mêmes. Chaque cible est donc collectée deux fois. Les deux envoient leurs alertes aux deux Alertmanagers. Vous allez bientôt arrêter un Prometheus. Que recevra le webhook ?
+
+      - Prometheus collecte toutes les {{scrape}} et évalue ses règles toutes les {{evaluation}}.
+      - L'alerte devient firing quand le serveur est absent depuis {{hold}}.
+      - Alertmanager attend {{group_wait}} avant de notifier.
+  - en: "Prometheus watches everything.\nThen it fails."
+    fr: "Prometheus surveille tout.\nPuis il tombe en panne."
+  - en: Who tells you that your monitoring is down?
+    fr: Qui vous prévient que votre supervision est en panne ?
+  - en: A stopped Prometheus cannot report its own failure. People take a quiet phone for good news.
+    fr: Un Prometheus arrêté ne peut pas signaler sa propre panne. On prend souvent un téléphone muet pour une bonne nouvelle.
+  - en: With two Prometheus servers, each target is scraped twice.
+    fr: Avec deux serveurs Prometheus, chaque cible est collectée deux fois.
+  - en: Both do the same work, and they also scrape each other. Many take the second for a standby, but they share nothing.
+    fr: Les deux font le même travail et se collectent aussi l’un l’autre. Beaucoup prennent le second pour un secours, mais ils ne partagent rien.
+  - en: One Prometheus is enough to alert. One Alertmanager notifies.
+    fr: Un Prometheus suffit pour alerter. Un seul Alertmanager notifie.
+  - en: Prometheus servers share nothing. Each one can raise the alert.
+    fr: Les serveurs Prometheus ne partagent rien. Chacun peut déclencher l’alerte.
+  - en: Let somebody explain why only one notification arrived. Do not promise exactly one. If the log entry is lost, both Alertmanagers notify.
+    fr: Faites expliquer pourquoi une seule notification est arrivée. N’en promettez pas exactement une. Si l’entrée de journal se perd, les deux Alertmanagers notifient.
+  - en: One server will stop. Both have this rule.
+    fr: Un serveur va s’arrêter. Les deux ont cette règle.
+  - en: Ask for a show of hands for each number, and write the counts down. Most people say two, because there are two Alertmanagers.
+    fr: Faites voter à main levée pour chaque nombre, et notez les voix. La plupart disent deux, car il y a deux Alertmanagers.
+  - en: We will stop {{victim}}.
+    fr: Nous allons arrêter {{victim}}.
+  - en: Let the room guess how long the notification will take. Most count only `for`, and forget the scrape, the evaluation and `group_wait`.
+    fr: Faites estimer le délai de la notification. La plupart ne comptent que `for`, et oublient la collecte, l’évaluation et `group_wait`.
+  - en: A scrape has failed. There is no alert yet.
+    fr: Une collecte a échoué. Il n’y a pas encore d’alerte.
+  - en: Point at the server that is still running. People expect a failover signal, but nobody told it. It scraped, got no answer, and set `up` to 0.
+    fr: Montrez le serveur qui tourne encore. On s’attend à un signal de bascule, mais personne ne l’a prévenu. Sa collecte est restée sans réponse, et il a mis `up` à 0.
+  - en: The alert is pending. No Alertmanager has it yet.
+    fr: L’alerte est pending. Aucun Alertmanager ne l’a encore.
+  - en: It fires if the target stays down for {{hold}}. People look for pending alerts in Alertmanager, but Prometheus does not send them.
+    fr: Elle se déclenche si la cible reste absente pendant {{hold}}. On cherche souvent ces alertes dans Alertmanager, mais Prometheus ne les envoie pas.
+  - en: The alert is firing. Prometheus sends it to both Alertmanagers.
+    fr: L’alerte est firing. Prometheus l’envoie aux deux Alertmanagers.
+  - en: Ask whether one or both will notify. Somebody will suggest a load balancer. But Alertmanagers do not pass alerts on, so each needs its own copy to take over.
+    fr: Demandez si un seul ou les deux vont notifier. Quelqu’un proposera un répartiteur de charge. Mais les Alertmanagers ne se transmettent pas les alertes, donc chacun a besoin de sa copie.
+  - en: "{{sender}} has notified the webhook. Will its peer notify, too?"
+    fr: "{{sender}} a notifié le webhook. Son pair va-t-il le faire aussi ?"
+  - en: The peer waits {{position_wait}} for its turn. Count the seconds aloud. Many take the sender for a leader, but it only has the shorter wait.
+    fr: Le pair attend son tour pendant {{position_wait}}. Comptez les secondes à voix haute. Beaucoup prennent l’expéditeur pour un leader, mais il attend seulement moins longtemps.
+  - en: Compare the result with the votes. People credit the webhook with dropping a duplicate, but none was sent.
+    fr: Comparez le résultat aux votes. On croit souvent que le webhook a écarté un doublon, mais aucun n’a été envoyé.
+  - en: The entry arrives while the second one waits. Many think that it asks its peer, but it only reads its own notification log.
+    fr: L’entrée arrive pendant que le second attend. Beaucoup pensent qu’il interroge son pair, mais il ne lit que son propre journal des notifications.
+  - en: We will start {{stopped}} again.
+    fr: Nous allons redémarrer {{stopped}}.
+  - en: Ask who has to close the alert. Many expect a manual step, but a successful scrape and the next evaluation are enough.
+    fr: Demandez qui doit fermer l’alerte. Beaucoup attendent une action manuelle, mais une collecte réussie et l’évaluation suivante suffisent.
+  - en: The alert has resolved, and the webhook is notified of that.
+    fr: L’alerte est résolue, et le webhook en est notifié.
+  - en: This notification waits up to {{group_interval}} for the next flush. People expect the server to catch up from the other one, but the gap in its samples stays.
+    fr: Cette notification attend le prochain flush jusqu’à {{group_interval}}. On s’attend à ce que le serveur récupère les données de l’autre, mais son trou demeure.

@@ -87,39 +87,50 @@ invariants:
     say: This exercise needs both Alertmanagers and the link between them. Start any that is stopped, and restore the link if it is cut.
 
 demo:
-  intro: Two Prometheus servers scrape the same targets, so each target is scraped twice. Both alert both Alertmanagers.
-  summary: Prometheus servers share nothing. Alertmanagers share a log, so only one of them notifies.
+  scenes:
+    - id: motive
+      headline: "Prometheus watches everything.\nThen it fails."
+      say: Who tells you that your monitoring is down?
+      notes: A stopped Prometheus cannot report its own failure. People take a quiet phone for good news.
+    - id: setup
+      say: With two Prometheus servers, each target is scraped twice.
+      notes: Both do the same work, and they also scrape each other. Many take the second for a standby, but they share nothing.
+  summary: One Prometheus is enough to alert. One Alertmanager notifies.
+  remember:
+    - Prometheus servers share nothing. Each one can raise the alert.
+    - A gossiped log entry keeps the second Alertmanager quiet.
+    - The alert resolves by itself once a scrape succeeds again.
+  notes: Let somebody explain why only one notification arrived. Do not promise exactly one. If the log entry is lost, both Alertmanagers notify.
 
 narration:
   - on: {kind: target.down}
+    when: {not: {event: {kind: alert.firing}}}
     say: A scrape has failed, so Prometheus sets “up” to 0. It has not sent an alert yet.
   - on: {kind: alert.pending}
+    when: {not: {event: {kind: config.changed}}}
     say: The alert is pending. It fires if the target stays down for {{hold}}.
   - on: {kind: alert.post, match: {resolved: "0"}}
+    when: {not: {event: {kind: config.changed}}}
     say: The alert is firing. Prometheus sends it to every running Alertmanager.
   - on: {kind: notification.received, match: {status: firing}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     once: false
     say: "{{from}} has notified the webhook. Watch the other Alertmanager."
-    demo: false
   - on: {kind: decision, at: not-sender, reason: deduplicated}
     once: false
     when: {node: {name: not-sender, state: running}}
     say: "{{not-sender}} sends nothing."
-    demo: false
 
 steps:
   - id: predict
     evidence: samples
     title: Predict
     text: |-
-      Two Prometheus servers watch each other. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
+      Two Prometheus servers watch the same targets and each other, so each target is scraped twice. Both send their alerts to both Alertmanagers. In a moment you will stop one Prometheus. What will the webhook receive?
 
       - Prometheus scrapes every {{scrape}} and evaluates its rules every {{evaluation}}.
       - The alert fires when the server has been down for {{hold}}.
       - Alertmanager waits {{group_wait}} before it notifies.
-    demo:
-      lead: "One server will stop. Scrapes: every {{scrape}}, rules: every {{evaluation}}, for: {{hold}}, group_wait: {{group_wait}}."
     kind: predict
     solve:
       - answer: {id: notifications, value: "1"}
@@ -135,6 +146,13 @@ steps:
         points: 5
         answer: {id: seconds, ask: "How many seconds after the stop will the first one arrive?", range: [0, 600], truth: {time: c5}}
         pass: Noted. You will see.
+    demo:
+      scenes:
+        - id: count
+          ask: notifications
+          lead: One server will stop. Both have this rule.
+          file: {at: [prometheus-1, prometheus-2], name: "/etc/prometheus/rules.yml", lines: ["expr:", "for:"]}
+          notes: Ask for a show of hands for each number, and write the counts down. Most people say two, because there are two Alertmanagers.
 
   - id: stop
     title: Stop one Prometheus
@@ -152,6 +170,7 @@ steps:
     solve:
       - stop: {node: "{{victim}}"}
       - run_until: {check: c5}
+    moment: {highlight: [not-sender]}
     checks:
       - id: c1
         title: The other Prometheus notices
@@ -210,10 +229,38 @@ steps:
       - on: {kind: notification.send, status: firing}
         when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
         say: "{{from}} is notifying the webhook. Will the other Alertmanager send a notification, too?"
-        demo: "{{from}} is notifying the webhook. Will its peer send a notification, too?"
     hints:
       - {after: 60s, say: "Either Prometheus will do. {{do stop $victim}}."}
       - {after: 90s, say: "Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager."}
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: ["{{victim}}"]
+          say: We will stop {{victim}}.
+          notes: Let the room guess how long the notification will take. Most count only `for`, and forget the scrape, the evaluation and `group_wait`.
+        - id: scrape-failed
+          on: {kind: target.down}
+          say: A scrape has failed. There is no alert yet.
+          notes: Point at the server that is still running. People expect a failover signal, but nobody told it. It scraped, got no answer, and set `up` to 0.
+        - id: pending
+          on: {kind: alert.pending}
+          say: The alert is pending. No Alertmanager has it yet.
+          notes: It fires if the target stays down for {{hold}}. People look for pending alerts in Alertmanager, but Prometheus does not send them.
+        - id: firing
+          on: {kind: alert.post, match: {resolved: 0}}
+          say: The alert is firing. Prometheus sends it to both Alertmanagers.
+          notes: Ask whether one or both will notify. Somebody will suggest a load balancer. But Alertmanagers do not pass alerts on, so each needs its own copy to take over.
+        - id: notified
+          on: {kind: notification.received, match: {status: firing}}
+          after: 500ms
+          say: "{{sender}} has notified the webhook. Will its peer notify, too?"
+          notes: The peer waits {{position_wait}} for its turn. Count the seconds aloud. Many take the sender for a leader, but it only has the shorter wait.
+        - id: only-one
+          at: end
+          point: [not-sender]
+          say: Both Alertmanagers had the alert. Only one sent it.
+          notes: Compare the result with the votes. People credit the webhook with dropping a duplicate, but none was sent.
 
   - id: one
     page: groups
@@ -230,8 +277,6 @@ steps:
     try:
       run: curl -sS http://127.0.0.1:9093/metrics http://127.0.0.1:9094/metrics | grep 'notifications_total.*webhook'
       look: Each line counts the notifications of one Alertmanager. The sender has `"webhook"} 1`, and the quiet one has `"webhook"} 0`.
-    demo:
-      lead: The quiet Alertmanager found an entry in its notification log, although it had sent nothing.
     kind: explain
     production: >-
       for a in alertmanager-1:9093 alertmanager-2:9093; do echo $a; curl -fsS http://$a/metrics | grep '^alertmanager_notifications_total{.*webhook'; done
@@ -239,6 +284,7 @@ steps:
     solve:
       - run_until: {check: c7}
       - answer: {id: why, value: log}
+    moment: {highlight: [not-sender]}
     checks:
       - id: c6a
         title: The other Alertmanager decides not to send
@@ -290,6 +336,15 @@ steps:
           - say: The webhook received a second notification about the same alert.
     hints:
       - {after: 45s, say: "**{{not-sender}}** is the one that did not send. The reason is in its last decision."}
+    demo:
+      scenes:
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2]
+          range: {workshop: 110s, classroom: 11s}
+          say: A gossiped log entry keeps the second Alertmanager quiet.
+          notes: The entry arrives while the second one waits. Many think that it asks its peer, but it only reads its own notification log.
 
   - id: back
     evidence: samples
@@ -315,6 +370,18 @@ steps:
         pass: The webhook received “resolved” {{elapsed}} after the start.
         fail:
           - say: The webhook received no “resolved” notification about {{stopped}}. {{do again}}, start {{stopped}}, and stop nothing else.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [stopped]
+          say: We will start {{stopped}} again.
+          notes: Ask who has to close the alert. Many expect a manual step, but a successful scrape and the next evaluation are enough.
+        - id: resolved
+          check: c8
+          point: [webhook]
+          say: The alert has resolved, and the webhook is notified of that.
+          notes: This notification waits up to {{group_interval}} for the next flush. People expect the server to catch up from the other one, but the gap in its samples stays.
 
 finish:
   text: |-

@@ -135,10 +135,10 @@ texts:
     de: Warum war die Silence auf keiner der zwei Platten?
   - en: It had not been saved yet
     de: Sie war noch nicht gespeichert
-  - en: The crash damaged the file
-    de: Der Absturz hat die Datei beschädigt
-  - en: Alertmanager never saves silences to disk
-    de: Alertmanager speichert Silences nie auf der Platte
+  - en: It was deleted at the start
+    de: Sie wurde beim Start gelöscht
+  - en: Silences are never saved
+    de: Silences werden nie gespeichert
   - en: Alertmanager does save silences to disk, but not at once.
     de: Alertmanager speichert Silences auf der Platte, aber nicht sofort.
   - en: No Alertmanager is running, so nobody can notify. {{do again}}.
@@ -177,8 +177,8 @@ texts:
     de: Bevor Schlimmeres passiert, speichere die Silences in einer eigenen Datei. {{do silences.save alertmanager-1}}.
   - en: Get the silence back from your file. Both Alertmanagers must have it, and each of them exactly once. To import the file into an Alertmanager, {{do silences.import NODE}}.
     de: "Hol die Silence aus deiner Datei zurück. Beide Alertmanager müssen sie haben, und jeder genau einmal. So importierst du die Datei in einen Alertmanager: {{do silences.import NODE}}."
-  - en: Alertmanager replaces its snapshot atomically, so a crash leaves the previous one intact.
-    de: Alertmanager ersetzt seinen Snapshot atomar, also lässt ein Absturz den vorigen unversehrt.
+  - en: A starting Alertmanager loads every silence of its snapshot. When is that snapshot written?
+    de: Ein startender Alertmanager lädt jede Silence seines Snapshots. Wann wird dieser Snapshot geschrieben?
   - en: Yes. Alertmanager writes a snapshot when it is stopped properly, and once per --data.maintenance-interval. The default is 15 minutes, and this lab sets 4 hours.
     de: Ja. Alertmanager schreibt einen Snapshot, wenn er richtig gestoppt wird, und einmal je --data.maintenance-interval. Der Standard ist 15 Minuten, dieses Lab setzt 4 Stunden.
   - en: A silence created on one Alertmanager reaches the other by gossip.
@@ -213,13 +213,31 @@ texts:
       - Alle Alertmanager gehen samt ihren Platten verloren: Du verlierst jede Silence.
 
       Betreibe deine Alertmanager an verschiedenen Orten, und bewahre lange Silences auch in einer Datei auf.
-  - en: An Alertmanager keeps its silences in memory, gossips them to its peers, and saves a snapshot now and then.
-    de: Ein Alertmanager hält seine Silences im Speicher, gibt sie per Gossip weiter und sichert ab und zu einen Snapshot.
   - en: A new silence survives a lost disk, but not a crash of all Alertmanagers before their next snapshot.
     de: Eine neue Silence übersteht eine verlorene Platte, aber keinen Absturz aller Alertmanager vor ihrem nächsten Snapshot.
-  - en: We exported the silences to a file.
-    de: Wir haben die Silences in eine Datei exportiert.
   - en: We imported the file on alertmanager-1.
     de: Wir haben die Datei auf alertmanager-1 importiert.
   - en: Each line counts the active silences of one Alertmanager. `{state="active"} 0` means that it found none on its disk, and got none from its peer.
     de: Jede Zeile zählt die aktiven Silences eines Alertmanagers. `{state="active"} 0` heißt, dass er keine auf seiner Platte fand und keine von seinem Peer bekam.
+  - en: app-old was switched off on purpose, but its alert is firing and has reached the webhook.
+    de: app-old wurde absichtlich abgeschaltet, aber sein Alarm feuert und hat den Webhook erreicht.
+  - en: The silence is on neither disk. We will export it from alertmanager-1 to a file.
+    de: Die Silence liegt auf keiner Platte. Wir werden sie von alertmanager-1 in eine Datei exportieren.
+  - en: The command is `amtool silence query -o json`. Many rely on a backup of the disk, which would lack this silence.
+    de: Der Befehl ist `amtool silence query -o json`. Viele verlassen sich auf ein Backup der Platte, in dem diese Silence fehlen würde.
+  - en: We will start both Alertmanagers again.
+    de: Wir werden beide Alertmanager wieder starten.
+  - en: Ask where the silence could come from now. Many say gossip, but no peer has a copy.
+    de: Frag, woher die Silence jetzt kommen könnte. Viele sagen Gossip, aber kein Peer hat eine Kopie.
+  - en: The silence is lost on both, and the webhook is notified again.
+    de: Die Silence ist auf beiden verloren, und der Webhook wird erneut benachrichtigt.
+  - en: People assume that a silence is saved at once. By default, Alertmanager writes a snapshot every 15 minutes, and at a normal stop.
+    de: Viele nehmen an, dass eine Silence sofort gespeichert wird. Standardmäßig schreibt Alertmanager alle 15 Minuten und beim normalen Stopp einen Snapshot.
+  - en: The crash damaged neither disk, but we had to import the silence again.
+    de: Der Absturz hat keine Platte beschädigt, aber wir mussten die Silence neu importieren.
+  - en: We will start alertmanager-2 with its empty disk.
+    de: Wir werden alertmanager-2 mit seiner leeren Platte starten.
+  - en: Ask whether it will notify. Many expect that, because it has lost its silence.
+    de: Frag, ob er benachrichtigen wird. Viele erwarten das, weil er seine Silence verloren hat.
+  - en: Peers exchange their whole state when one joins. No shared disk is needed.
+    de: Beim Beitritt tauschen die Peers ihren ganzen Zustand aus. Eine gemeinsame Platte ist nicht nötig.

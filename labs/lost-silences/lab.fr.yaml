@@ -135,10 +135,10 @@ texts:
     fr: Pourquoi le silence n'était-il sur aucun des disques ?
   - en: It had not been saved yet
     fr: Il n'avait pas encore été enregistré
-  - en: The crash damaged the file
-    fr: Le plantage a abîmé le fichier
-  - en: Alertmanager never saves silences to disk
-    fr: Alertmanager n'enregistre jamais les silences sur disque
+  - en: It was deleted at the start
+    fr: Il a été supprimé au démarrage
+  - en: Silences are never saved
+    fr: Les silences ne sont jamais enregistrés
   - en: Alertmanager does save silences to disk, but not at once.
     fr: Alertmanager enregistre bien les silences sur disque, mais pas tout de suite.
   - en: No Alertmanager is running, so nobody can notify. {{do again}}.
@@ -177,8 +177,8 @@ texts:
     fr: Avant que le pire n'arrive, enregistrez les silences dans un fichier à vous. {{do silences.save alertmanager-1}}.
   - en: Get the silence back from your file. Both Alertmanagers must have it, and each of them exactly once. To import the file into an Alertmanager, {{do silences.import NODE}}.
     fr: Récupérez le silence depuis votre fichier. Les deux Alertmanagers doivent l'avoir, chacun exactement une fois. Pour importer le fichier dans un Alertmanager, {{do silences.import NODE}}.
-  - en: Alertmanager replaces its snapshot atomically, so a crash leaves the previous one intact.
-    fr: Alertmanager remplace son instantané de façon atomique, un plantage laisse donc le précédent intact.
+  - en: A starting Alertmanager loads every silence of its snapshot. When is that snapshot written?
+    fr: Au démarrage, Alertmanager charge tous les silences de son instantané. Quand celui-ci est-il écrit ?
   - en: Yes. Alertmanager writes a snapshot when it is stopped properly, and once per --data.maintenance-interval. The default is 15 minutes, and this lab sets 4 hours.
     fr: Oui. Alertmanager écrit un instantané quand on l'arrête proprement, et une fois par --data.maintenance-interval. Celui-ci vaut 15 minutes par défaut, et 4 heures dans ce lab.
   - en: A silence created on one Alertmanager reaches the other by gossip.
@@ -213,13 +213,31 @@ texts:
       - Tous les Alertmanagers sont perdus avec leurs disques : vous perdez tous les silences.
 
       Faites tourner vos Alertmanagers à des endroits différents, et gardez une copie des longs silences dans un fichier.
-  - en: An Alertmanager keeps its silences in memory, gossips them to its peers, and saves a snapshot now and then.
-    fr: Un Alertmanager garde ses silences en mémoire, les transmet par gossip et enregistre un instantané de temps en temps.
   - en: A new silence survives a lost disk, but not a crash of all Alertmanagers before their next snapshot.
     fr: Un nouveau silence survit à la perte d'un disque, mais pas au plantage de tous les Alertmanagers avant leur prochain instantané.
-  - en: We exported the silences to a file.
-    fr: Nous avons exporté les silences dans un fichier.
   - en: We imported the file on alertmanager-1.
     fr: Nous avons importé le fichier sur alertmanager-1.
   - en: Each line counts the active silences of one Alertmanager. `{state="active"} 0` means that it found none on its disk, and got none from its peer.
     fr: Chaque ligne compte les silences actifs d'un Alertmanager. `{state="active"} 0` signifie qu'il n'en a trouvé aucun sur son disque, ni reçu aucun de son pair.
+  - en: app-old was switched off on purpose, but its alert is firing and has reached the webhook.
+    fr: app-old a été éteinte exprès, mais son alerte est active et a atteint le webhook.
+  - en: The silence is on neither disk. We will export it from alertmanager-1 to a file.
+    fr: Le silence n’est sur aucun disque. Nous allons l’exporter de alertmanager-1 vers un fichier.
+  - en: The command is `amtool silence query -o json`. Many rely on a backup of the disk, which would lack this silence.
+    fr: La commande est `amtool silence query -o json`. Beaucoup comptent sur une sauvegarde du disque, où ce silence manquerait.
+  - en: We will start both Alertmanagers again.
+    fr: Nous allons relancer les deux Alertmanagers.
+  - en: Ask where the silence could come from now. Many say gossip, but no peer has a copy.
+    fr: Demandez d’où le silence pourrait venir. Beaucoup répondent le gossip, mais aucun pair n’en a de copie.
+  - en: The silence is lost on both, and the webhook is notified again.
+    fr: Le silence est perdu sur les deux, et le webhook est de nouveau notifié.
+  - en: People assume that a silence is saved at once. By default, Alertmanager writes a snapshot every 15 minutes, and at a normal stop.
+    fr: On suppose qu’un silence est enregistré aussitôt. Par défaut, Alertmanager écrit un instantané toutes les 15 minutes, et lors d’un arrêt normal.
+  - en: The crash damaged neither disk, but we had to import the silence again.
+    fr: Le plantage n’a abîmé aucun disque, mais nous avons dû réimporter le silence.
+  - en: We will start alertmanager-2 with its empty disk.
+    fr: Nous allons démarrer alertmanager-2 avec son disque vide.
+  - en: Ask whether it will notify. Many expect that, because it has lost its silence.
+    fr: Demandez s’il va notifier. Beaucoup s’y attendent, car il a perdu son silence.
+  - en: Peers exchange their whole state when one joins. No shared disk is needed.
+    fr: Les pairs échangent tout leur état quand l’un d’eux arrive. Aucun disque partagé n’est nécessaire.

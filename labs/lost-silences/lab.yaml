@@ -62,12 +62,18 @@ ready:
     eventually: {within: 2m}
 
 demo:
-  intro: An Alertmanager keeps its silences in memory, gossips them to its peers, and saves a snapshot now and then.
+  intro: app-old was switched off on purpose, but its alert is firing and has reached the webhook.
   summary: A new silence survives a lost disk, but not a crash of all Alertmanagers before their next snapshot.
 
 narration:
   - on: {kind: node.wiped, at: alertmanager-2}
-    when: {node: {name: alertmanager-1, state: running}}
+    when:
+      all:
+        - node: {name: alertmanager-1, state: running}
+        - newest: {kind: silence.created, not_followed_by: silence.expired}
+        - not: {event: {kind: link.changed}}
+        - not: {event: {kind: node.killed, at: alertmanager-1}}
+        - not: {event: {kind: node.wiped, at: alertmanager-1}}
     say: The disk of alertmanager-2 is empty now. alertmanager-1 still has the silence in memory.
     demo: false
   - on: {kind: node.started, at: alertmanager-2}
@@ -76,6 +82,10 @@ narration:
         - event: {kind: node.wiped, at: alertmanager-2}
         - node: {name: alertmanager-1, state: running}
         - not: {event: {kind: node.stopped, at: alertmanager-1}}
+        - newest: {kind: silence.created, not_followed_by: silence.expired}
+        - not: {event: {kind: link.changed}}
+        - not: {event: {kind: node.killed, at: alertmanager-1}}
+        - not: {event: {kind: node.wiped, at: alertmanager-1}}
     say: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
     demo: false
   - on: {kind: node.killed, node_kind: alertmanager}
@@ -207,14 +217,24 @@ steps:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. {{do again}}.
           - say: The webhook received a notification. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [alertmanager-2]
+          say: We will start alertmanager-2 with its empty disk.
+          notes: Ask whether it will notify. Many expect that, because it has lost its silence.
+        - id: merged
+          on: {kind: silence.merged, at: alertmanager-2}
+          after: 300ms
+          say: An Alertmanager with an empty disk gets the silences from a running peer.
+          notes: Peers exchange their whole state when one joins. No shared disk is needed.
 
   - id: save
     title: Save the silences to a file
     text: >-
       Before something worse happens, save the silences to a file of your own. {{do silences.save alertmanager-1}}.
     takeaway: An exported file keeps your silences outside the cluster.
-    demo:
-      lead: We exported the silences to a file.
     kind: do
     production: amtool --alertmanager.url=http://alertmanager-1:9093 silence query -o json > silences.json
     solve:
@@ -233,6 +253,13 @@ steps:
           - say: There is no copy yet. This guide cannot see one that you made with amtool. {{do silences.save alertmanager-1}}.
     hints:
       - {after: 45s, say: "Both Alertmanagers have the same silences, so one copy is enough."}
+    demo:
+      scenes:
+        - id: plan
+          before: silences.save
+          point: [alertmanager-1]
+          say: The silence is on neither disk. We will export it from alertmanager-1 to a file.
+          notes: The command is `amtool silence query -o json`. Many rely on a backup of the disk, which would lack this silence.
 
   - id: crash
     title: Crash both Alertmanagers
@@ -244,8 +271,10 @@ steps:
     anchor: {kind: node.killed, node_kind: alertmanager}
     solve:
       - kill: {node: alertmanager-1}
+      - wait: 500ms # the deciding moment shows the last copy of the silence, which is only in memory
       - kill: {node: alertmanager-2}
       - run_until: {check: c10}
+    moment: {on: {kind: node.killed, at: alertmanager-1}, highlight: [alertmanager-2]}
     checks:
       - id: c10
         title: Both crash without a proper stop
@@ -286,6 +315,7 @@ steps:
       - start: {node: alertmanager-2}
       - run_until: {check: c5}
       - run_until: {check: c6}
+    moment: {highlight: [alertmanager-1, alertmanager-2]}
     checks:
       - id: c5
         title: The silences of both Alertmanagers
@@ -310,6 +340,19 @@ steps:
           - when: {node: {name: prometheus-1, state: stopped}}
             say: prometheus-1 is stopped, so nobody sends the alert. Start it.
           - say: The webhook has not received a notification yet.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [alertmanager-1, alertmanager-2]
+          say: We will start both Alertmanagers again.
+          notes: Ask where the silence could come from now. Many say gossip, but no peer has a copy.
+        - id: gone
+          at: end
+          cards: silences
+          point: [webhook]
+          say: The silence is lost on both, and the webhook is notified again.
+          notes: People assume that a silence is saved at once. By default, Alertmanager writes a snapshot every 15 minutes, and at a normal stop.
 
   - id: restore
     title: Import your copy
@@ -360,8 +403,6 @@ steps:
     text: >-
       The crash damaged neither disk, and the silence was still lost.
     takeaway: A new silence reaches the disk only with the next snapshot.
-    demo:
-      lead: The crash damaged neither disk, and the silence was still lost.
     kind: explain
     solve:
       - answer: {id: why, value: not-saved}
@@ -374,17 +415,19 @@ steps:
           ask: Why was the silence on neither disk?
           choices:
             not-saved: It had not been saved yet
-            damaged: The crash damaged the file
-            memory-only: Alertmanager never saves silences to disk
+            damaged: It was deleted at the start
+            memory-only: Silences are never saved
           is: not-saved
           wrong:
-            damaged: Alertmanager replaces its snapshot atomically, so a crash leaves the previous one intact.
+            damaged: A starting Alertmanager loads every silence of its snapshot. When is that snapshot written?
             memory-only: Alertmanager does save silences to disk, but not at once.
           was:
             it had not been written to them yet: not-saved
             a crash damages the file: damaged
             silences are kept in memory only: memory-only
         pass: Yes. Alertmanager writes a snapshot when it is stopped properly, and once per --data.maintenance-interval. The default is 15 minutes, and this lab sets 4 hours.
+    demo:
+      lead: The crash damaged neither disk, but we had to import the silence again.
 
 finish:
   text: |-

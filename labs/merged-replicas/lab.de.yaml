@@ -59,12 +59,12 @@ texts:
     de: Die fehlenden Messwerte
   - en: Why does the merged series have a gap when one server restarts?
     de: Warum hat die vereinte Zeitreihe eine Lücke, wenn ein Server neu startet?
-  - en: The store has the other server's samples, but skips some
-    de: Der Speicher hat die Messwerte des anderen, überspringt aber einige
+  - en: The query has skipped the other server's samples
+    de: Die Abfrage hat die Messwerte des anderen übersprungen
   - en: The store has dropped the other server's samples
     de: Der Speicher hat die Messwerte des anderen verworfen
-  - en: The other server starts to scrape too late
-    de: Der andere Server beginnt zu spät zu scrapen
+  - en: The other server has taken over the scrapes too late
+    de: Der andere Server hat die Abfragen zu spät übernommen
   - en: A store that elects does that. Here, read the chart of each replica at the time of the other one's restart.
     de: Das tut ein Speicher, der wählt. Lies hier die Grafik jedes Replikats für die Zeit, in der das andere neu startete.
   - en: The other server was scraping all that time. Its own chart has no peak there.
@@ -99,10 +99,10 @@ texts:
     de: Die Uhr seines Servers geht vor
   - en: The clock of its server is behind
     de: Die Uhr seines Servers geht nach
-  - en: Its server missed requests while it restarted
-    de: Sein Server hat beim Neustart Anfragen verpasst
-  - en: The app has restarted
-    de: Die App wurde neu gestartet
+  - en: Its server missed some requests
+    de: Sein Server hat Anfragen verpasst
+  - en: Its server saw the app restart
+    de: Sein Server sah einen Neustart der App
   - en: Then b would store each value under an earlier time, and it would be higher than a.
     de: Dann würde b jeden Wert unter einer früheren Zeit speichern und wäre höher als a.
   - en: The app counts the requests, and Prometheus only reads the total. After the first upgrade, both replicas agreed again.
@@ -123,6 +123,7 @@ texts:
       1. {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. How many series are there, and why?
+      4. Set the wrong clock back to an offset of 0: {{do skew prometheus-2 0s}}.
 
       Your goal: both servers keep sending, and new samples form a single series. To change a server, {{do edit NODE}}. Afterwards, {{do reload NODE}}.
     de: |-
@@ -131,10 +132,11 @@ texts:
       1. {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. Wie viele Zeitreihen gibt es, und warum?
+      4. Stell die falsche Uhr wieder auf eine Abweichung von 0: {{do skew prometheus-2 0s}}.
 
       Dein Ziel: Beide Server senden weiter, und neue Messwerte bilden eine einzige Zeitreihe. Um einen Server zu ändern, {{do edit NODE}}. {{do reload NODE}}, wenn du fertig bist.
-  - en: Samples in 10 seconds
-    de: Messwerte in 10 Sekunden
+  - en: Series with new samples
+    de: Zeitreihen mit neuen Messwerten
   - en: One series from both servers
     de: Eine Zeitreihe von beiden Servern
   - en: Both servers write the same series, and the store shows one sample every 2 seconds. VictoriaMetrics needs equal labels, and Thanos needs different ones.
@@ -145,8 +147,8 @@ texts:
     de: Das Intervall des Speichers muss das Scrape-Intervall sein. Setz --dedup.minScrapeInterval auf 2s.
   - en: The store makes a series of its own for each server. {{do query store up}} to see what tells them apart.
     de: Der Speicher bildet für jeden Server eine eigene Zeitreihe. {{do query store up}}. Worin unterscheiden sie sich?
-  - en: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
-    de: Eine alte Zeitreihe endet in der Grafik etwa 20 Sekunden nach dem Neuladen. Laufen zwei Linien weiter, unterscheiden sich ihre Labels noch.
+  - en: An old series leaves the chart about 20 seconds after a reload. If two series remain, their labels still differ.
+    de: Eine alte Zeitreihe endet in der Grafik etwa 20 Sekunden nach dem Neuladen. Bleiben zwei Zeitreihen, unterscheiden sich ihre Labels noch.
   - en: The store does not show a single series yet. {{do again}}.
     de: Der Speicher zeigt noch keine einzelne Zeitreihe. {{do again}}.
   - en: The store removes samples only within a series. What makes two series of the two servers' samples?
@@ -253,18 +255,12 @@ texts:
     de: Vereint wird bei der Abfrage. Ein falsches Replica-Label verdoppelt also auch frühere Summen.
   - en: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
     de: VictoriaMetrics dedupliziert ein Paar nur, wenn beide Replikate gleiche Labels senden.
-  - en: This store keeps the samples of both servers. Like Thanos, it merges them when it is queried.
-    de: Dieser Store behält die Samples beider Server. Wie Thanos führt er sie bei der Abfrage zusammen.
   - en: Merging replicas hides most outages, but it needs equal clocks and the right replica label.
     de: Das Zusammenführen von Replikaten verbirgt die meisten Ausfälle, braucht aber gleiche Uhren und das richtige Replikat-Label.
   - en: Both servers will restart, one after the other. One of them always scrapes every 2 seconds.
     de: Beide Server starten nacheinander neu. Einer von ihnen scrapt immer alle 2 Sekunden.
-  - en: We restarted both servers again.
-    de: Wir haben beide Server noch einmal neu gestartet.
   - en: The store will be told that the replica label is “prometheus_replica”. The servers use “replica”.
     de: Dem Store wird „prometheus_replica“ als Replikat-Label genannt. Die Server verwenden „replica“.
-  - en: We restarted the store with the wrong replica label.
-    de: Wir haben den Store mit dem falschen Replikat-Label neu gestartet.
   - en: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
     de: Wir lassen den Store wie VictoriaMetrics deduplizieren und haben beiden Servern dieselben Labels gegeben.
   - en: Each server adds its own timestamp to a sample. What does a negative age say about that timestamp?
@@ -273,3 +269,43 @@ texts:
     de: Mit dem falschen Label listet der Speicher `replica="a"` und `replica="b"` als zwei Zeitreihen, und eine Summe zählt beide. Vorher war es eine.
   - en: The line is under `external_labels`, at the top of `prometheus.yml` of **prometheus-2**.
     de: Die Zeile steht unter `external_labels`, oben in der `prometheus.yml` von **prometheus-2**.
+  - en: "The clocks agree"
+    de: "Die Uhren stimmen überein"
+  - en: "Both servers now store a value under the same time."
+    de: "Beide Server speichern einen Wert jetzt unter derselben Zeit."
+  - en: "A clock is still wrong. In a single series, the counter can then fall, and its rate jumps."
+    de: "Eine Uhr geht noch falsch. In einer einzigen Zeitreihe kann der Zähler dann fallen, und seine Rate springt."
+  - en: Like Thanos, this store accepts the samples of both servers. How well can a query merge them?
+    de: Wie Thanos nimmt dieser Speicher die Messwerte beider Server an. Wie gut kann eine Abfrage sie vereinen?
+  - en: We restarted one server after the other. An age above 2 seconds means a gap.
+    de: Wir haben die Server nacheinander neu gestartet. Ein Alter über 2 Sekunden bedeutet eine Lücke.
+  - en: During the gap, one replica alone has newer samples than the merged series.
+    de: Während der Lücke hat ein Replikat allein neuere Messwerte als die vereinte Zeitreihe.
+  - en: Age of the newest sample, in seconds
+    de: Alter des neuesten Messwerts in Sekunden
+  - en: We will restart both servers again, this time with a hidden fault on one machine.
+    de: Wir werden beide Server erneut neu starten, diesmal mit einem versteckten Fehler auf einer Maschine.
+  - en: The traffic of the app never changes. Most people expect only another short gap.
+    de: Die Last der App ändert sich nie. Die meisten erwarten nur eine weitere kurze Lücke.
+  - en: We restarted both servers. The app still answers 10 requests a second.
+    de: Wir haben beide Server neu gestartet. Die App beantwortet weiter 10 Anfragen pro Sekunde.
+  - en: On a dashboard, this looks like a problem of the app. It comes from the switch to the other replica.
+    de: Auf einem Dashboard sieht das wie ein Problem der App aus. Es kommt vom Wechsel zum anderen Replikat.
+  - en: The merged counter fell when the store changed from replica a to replica b.
+    de: Der vereinte Zähler fiel, als der Speicher von Replikat a zu Replikat b wechselte.
+  - en: The request counter
+    de: Der Anfragezähler
+  - en: We restarted the store with the wrong replica label. The true rate was always 10.
+    de: Wir haben den Speicher mit dem falschen Replikat-Label neu gestartet. Die wahre Rate war immer 10.
+  - en: We will make the store deduplicate like VictoriaMetrics, and correct the clock and the label of prometheus-2.
+    de: Wir werden den Speicher wie VictoriaMetrics deduplizieren lassen und Uhr und Label von prometheus-2 korrigieren.
+  - en: VictoriaMetrics keeps one sample per series and interval. Many expect it to ignore a replica label, as Thanos does.
+    de: VictoriaMetrics behält einen Messwert je Zeitreihe und Intervall. Viele erwarten, dass es wie Thanos ein Replikat-Label ignoriert.
+  - en: The store deduplicates, and prometheus-2 now sends replica="a", too.
+    de: Der Speicher dedupliziert, und auch prometheus-2 sendet jetzt replica="a".
+  - en: The real flag is `-dedup.minScrapeInterval`. The flag alone is not enough, because different labels make different series.
+    de: Das echte Flag heißt `-dedup.minScrapeInterval`. Es genügt allein nicht, denn verschiedene Labels ergeben verschiedene Zeitreihen.
+  - en: With identical labels, the two series become one.
+    de: Mit gleichen Labels wird aus zwei Zeitreihen eine.
+  - en: No server has stopped sending. The old series ends a little late, because its last samples were dated in the future.
+    de: Kein Server hat aufgehört zu senden. Die alte Zeitreihe endet etwas später, weil ihre letzten Messwerte in die Zukunft datiert waren.

@@ -59,12 +59,12 @@ texts:
     fr: Les échantillons manquants
   - en: Why does the merged series have a gap when one server restarts?
     fr: Pourquoi la série fusionnée a-t-elle un trou quand un serveur redémarre ?
-  - en: The store has the other server's samples, but skips some
-    fr: Le stockage a les échantillons de l'autre serveur, mais en saute
+  - en: The query has skipped the other server's samples
+    fr: La requête a sauté les échantillons de l'autre serveur
   - en: The store has dropped the other server's samples
     fr: Le stockage a jeté les échantillons de l'autre serveur
-  - en: The other server starts to scrape too late
-    fr: L'autre serveur commence à collecter trop tard
+  - en: The other server has taken over the scrapes too late
+    fr: L'autre serveur a repris la collecte trop tard
   - en: A store that elects does that. Here, read the chart of each replica at the time of the other one's restart.
     fr: C'est ce que fait un stockage qui élit. Ici, lisez le graphique de chaque réplica au moment où l'autre redémarre.
   - en: The other server was scraping all that time. Its own chart has no peak there.
@@ -99,10 +99,10 @@ texts:
     fr: L'horloge de son serveur avance
   - en: The clock of its server is behind
     fr: L'horloge de son serveur retarde
-  - en: Its server missed requests while it restarted
-    fr: Son serveur a manqué des requêtes en redémarrant
-  - en: The app has restarted
-    fr: L'app a redémarré
+  - en: Its server missed some requests
+    fr: Son serveur a manqué des requêtes
+  - en: Its server saw the app restart
+    fr: Son serveur a vu l'application redémarrer
   - en: Then b would store each value under an earlier time, and it would be higher than a.
     fr: Alors b rangerait chaque valeur sous une heure antérieure, et serait plus haut que a.
   - en: The app counts the requests, and Prometheus only reads the total. After the first upgrade, both replicas agreed again.
@@ -123,6 +123,7 @@ texts:
       1. {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. How many series are there, and why?
+      4. Set the wrong clock back to an offset of 0: {{do skew prometheus-2 0s}}.
 
       Your goal: both servers keep sending, and new samples form a single series. To change a server, {{do edit NODE}}. Afterwards, {{do reload NODE}}.
     fr: |-
@@ -131,10 +132,11 @@ texts:
       1. {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. Combien y a-t-il de séries, et pourquoi ?
+      4. Remettez à 0 l'écart de l'horloge déréglée : {{do skew prometheus-2 0s}}.
 
       Votre but : les deux serveurs continuent d'envoyer, et les nouveaux échantillons forment une seule série. Pour modifier un serveur, {{do edit NODE}}. Ensuite, {{do reload NODE}}.
-  - en: Samples in 10 seconds
-    fr: Échantillons en 10 secondes
+  - en: Series with new samples
+    fr: Séries avec de nouveaux échantillons
   - en: One series from both servers
     fr: Une seule série pour les deux serveurs
   - en: Both servers write the same series, and the store shows one sample every 2 seconds. VictoriaMetrics needs equal labels, and Thanos needs different ones.
@@ -145,8 +147,8 @@ texts:
     fr: L'intervalle du stockage doit être l'intervalle de collecte. Mettez --dedup.minScrapeInterval à 2s.
   - en: The store makes a series of its own for each server. {{do query store up}} to see what tells them apart.
     fr: Le stockage fait une série à part pour chaque serveur. {{do query store up}} pour voir ce qui les distingue.
-  - en: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
-    fr: Une ancienne série quitte le graphique environ 20 secondes après un rechargement. Si deux lignes continuent, leurs labels diffèrent encore.
+  - en: An old series leaves the chart about 20 seconds after a reload. If two series remain, their labels still differ.
+    fr: Une ancienne série quitte le graphique environ 20 secondes après un rechargement. S'il reste deux séries, leurs labels diffèrent encore.
   - en: The store does not show a single series yet. {{do again}}.
     fr: Le stockage ne montre pas encore une seule série. {{do again}}.
   - en: The store removes samples only within a series. What makes two series of the two servers' samples?
@@ -253,18 +255,12 @@ texts:
     fr: "La fusion se fait à la requête : un mauvais label de réplica double aussi les totaux passés."
   - en: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
     fr: VictoriaMetrics ne déduplique une paire que si les deux réplicas envoient des labels identiques.
-  - en: This store keeps the samples of both servers. Like Thanos, it merges them when it is queried.
-    fr: Ce stockage garde les échantillons des deux serveurs. Comme Thanos, il les fusionne lors de la requête.
   - en: Merging replicas hides most outages, but it needs equal clocks and the right replica label.
     fr: La fusion des réplicas masque la plupart des pannes, mais exige des horloges égales et le bon label de réplica.
   - en: Both servers will restart, one after the other. One of them always scrapes every 2 seconds.
     fr: Les deux serveurs vont redémarrer l'un après l'autre. L'un d'eux collecte toujours toutes les 2 secondes.
-  - en: We restarted both servers again.
-    fr: Nous avons redémarré les deux serveurs une nouvelle fois.
   - en: The store will be told that the replica label is “prometheus_replica”. The servers use “replica”.
     fr: On va indiquer au stockage le label de réplica « prometheus_replica ». Les serveurs utilisent « replica ».
-  - en: We restarted the store with the wrong replica label.
-    fr: Nous avons redémarré le stockage avec le mauvais label de réplica.
   - en: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
     fr: Nous avons fait dédupliquer le stockage comme VictoriaMetrics et donné les mêmes labels aux deux serveurs.
   - en: Each server adds its own timestamp to a sample. What does a negative age say about that timestamp?
@@ -273,3 +269,43 @@ texts:
     fr: Avec le mauvais label, le stockage liste `replica="a"` et `replica="b"` comme deux séries, et une somme compte les deux. Avant, il en listait une.
   - en: The line is under `external_labels`, at the top of `prometheus.yml` of **prometheus-2**.
     fr: La ligne est sous `external_labels`, en haut du `prometheus.yml` de **prometheus-2**.
+  - en: "The clocks agree"
+    fr: "Les horloges concordent"
+  - en: "Both servers now store a value under the same time."
+    fr: "Les deux serveurs stockent maintenant une valeur à la même heure."
+  - en: "A clock is still wrong. In a single series, the counter can then fall, and its rate jumps."
+    fr: "Une horloge est encore déréglée. Dans une série unique, le compteur peut alors baisser, et son taux fait un bond."
+  - en: Like Thanos, this store accepts the samples of both servers. How well can a query merge them?
+    fr: Comme Thanos, ce stockage accepte les échantillons des deux serveurs. Une requête sait-elle bien les fusionner ?
+  - en: We restarted one server after the other. An age above 2 seconds means a gap.
+    fr: Nous avons redémarré les serveurs l’un après l’autre. Un âge de plus de 2 secondes signale un trou.
+  - en: During the gap, one replica alone has newer samples than the merged series.
+    fr: Pendant le trou, un réplica seul a des échantillons plus récents que la série fusionnée.
+  - en: Age of the newest sample, in seconds
+    fr: Âge du dernier échantillon, en secondes
+  - en: We will restart both servers again, this time with a hidden fault on one machine.
+    fr: Nous allons encore redémarrer les deux serveurs, cette fois avec un défaut caché sur une machine.
+  - en: The traffic of the app never changes. Most people expect only another short gap.
+    fr: Le trafic de l’application ne change jamais. La plupart n’attendent qu’un autre petit trou.
+  - en: We restarted both servers. The app still answers 10 requests a second.
+    fr: Nous avons redémarré les deux serveurs. L’application traite toujours 10 requêtes par seconde.
+  - en: On a dashboard, this looks like a problem of the app. It comes from the switch to the other replica.
+    fr: Sur un tableau de bord, on croirait à un problème de l’application. Cela vient du passage à l’autre réplica.
+  - en: The merged counter fell when the store changed from replica a to replica b.
+    fr: Le compteur fusionné a baissé quand le stockage est passé du réplica a au réplica b.
+  - en: The request counter
+    fr: Le compteur de requêtes
+  - en: We restarted the store with the wrong replica label. The true rate was always 10.
+    fr: Nous avons redémarré le stockage avec le mauvais label de réplica. Le vrai débit a toujours été de 10.
+  - en: We will make the store deduplicate like VictoriaMetrics, and correct the clock and the label of prometheus-2.
+    fr: Nous allons faire dédupliquer le stockage comme VictoriaMetrics, et corriger l’horloge et le label de prometheus-2.
+  - en: VictoriaMetrics keeps one sample per series and interval. Many expect it to ignore a replica label, as Thanos does.
+    fr: VictoriaMetrics garde un échantillon par série et par intervalle. Beaucoup pensent qu’il ignore un label de réplica, comme Thanos.
+  - en: The store deduplicates, and prometheus-2 now sends replica="a", too.
+    fr: Le stockage déduplique, et prometheus-2 envoie maintenant replica="a" lui aussi.
+  - en: The real flag is `-dedup.minScrapeInterval`. The flag alone is not enough, because different labels make different series.
+    fr: La vraie option est `-dedup.minScrapeInterval`. Elle ne suffit pas, car des labels différents font des séries différentes.
+  - en: With identical labels, the two series become one.
+    fr: Avec des labels identiques, les deux séries n’en font plus qu’une.
+  - en: No server has stopped sending. The old series ends a little late, because its last samples were dated in the future.
+    fr: Aucun serveur n’a cessé d’envoyer. L’ancienne série finit un peu tard, car ses derniers échantillons étaient datés dans le futur.

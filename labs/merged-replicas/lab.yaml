@@ -54,7 +54,7 @@ setup:
   - wait: 100ms
 
 demo:
-  intro: This store keeps the samples of both servers. Like Thanos, it merges them when it is queried.
+  intro: Like Thanos, this store accepts the samples of both servers. How well can a query merge them?
   summary: Merging replicas hides most outages, but it needs equal clocks and the right replica label.
 
 steps:
@@ -86,7 +86,6 @@ steps:
         pass: Saved. Now try it.
 
   - id: upgrade
-    evidence: charts   # this gap arises in a query, so the samples do not show it
     title: Upgrade the pair
     text: |-
       {{do play upgrade}}, and wait for the result.
@@ -104,6 +103,7 @@ steps:
         - wait: 14s
         - restart: {node: prometheus-2}
     solve: *upgrade
+    moment: {highlight: [store]}
     checks:
       - id: gap
         title: The longest distance between two samples
@@ -113,17 +113,19 @@ steps:
           - prom.query: {at: store, expr: 'round(max_over_time((time() - timestamp(up))[40s:200ms] offset 3s))', op: ">", value: 3}
           - prom.query: # replica b was away, and is back
               at: store
-              expr: 'count_over_time(up{replica="b"}[6s]) and max_over_time((time() - timestamp(up{replica="b"}))[15s:1s]) > 4.5'
+              expr: 'count_over_time(up{replica="b"}[8s]) and max_over_time((time() - timestamp(up{replica="b"}))[15s:1s]) > 4.5'
               op: ">="
               value: 3
         eventually: {within: 30m}
         pass: The merged series has a gap of about {{result}} seconds. The chart is drawn in steps, so it can miss the peak.
         fail:
           - say: The store has not received the samples of an upgrade. {{do again}}.
+    demo:
+      lead: We restarted one server after the other. An age above 2 seconds means a gap.
 
   # [iter] dedupSeriesIterator.Next: the replica that was not taken has to skip twice the distance of the last two samples.
   - id: why
-    evidence: charts   # this gap arises in a query, so the samples do not show it
+    evidence: charts
     title: Explain the gap
     text: Did the missing samples ever reach the store? A query for one replica shows its samples without any merging. {{do chart}}, and compare all three charts.
     takeaway: The merge can skip stored samples when it switches to the other replica.
@@ -142,9 +144,9 @@ steps:
           id: why
           ask: Why does the merged series have a gap when one server restarts?
           choices:
-            skipped: The store has the other server's samples, but skips some
+            skipped: The query has skipped the other server's samples
             dropped: The store has dropped the other server's samples
-            late: The other server starts to scrape too late
+            late: The other server has taken over the scrapes too late
           is: skipped
           wrong:
             dropped: A store that elects does that. Here, read the chart of each replica at the time of the other one's restart.
@@ -152,6 +154,12 @@ steps:
         pass: Right. The merge follows one replica. It takes the other one only after two scrape intervals without a sample, so that no series gets twice the samples.
     hints:
       - {after: 60s, say: "Note the time of a peak in the merged series. Do both replicas have a peak at that time?"}
+    demo:
+      lead: During the gap, one replica alone has newer samples than the merged series.
+      charts:
+        - title: Age of the newest sample, in seconds
+          at: store
+          expr: time() - (label_replace(timestamp(up), "replica", "merged", "", "") or label_replace(timestamp(up{replica="a"}), "replica", "a", "", "") or label_replace(timestamp(up{replica="b"}), "replica", "b", "", ""))
 
   - id: spike
     evidence: charts
@@ -161,8 +169,6 @@ steps:
 
       A week later the pair is upgraded again. This time something is wrong with one machine. {{do play spike}}, and wait for the result. Then {{do chart}}.
     takeaway: The rate of a merged counter can dip although the traffic is steady.
-    demo:
-      lead: We restarted both servers again.
     kind: do
     anchor: {kind: node.started, at: prometheus-2}
     charts:
@@ -187,6 +193,20 @@ steps:
         pass: This time the rate in the store is too low for many seconds after the restart. The app always had 10 requests a second.
         fail:
           - say: The store shows no dip. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: skew
+          point: [prometheus-1, prometheus-2]
+          say: We will restart both servers again, this time with a hidden fault on one machine.
+          notes: The traffic of the app never changes. Most people expect only another short gap.
+        - id: dip
+          at: end
+          chart: {title: Requests a second, at: store, expr: "rate(app_requests_total[20s])"}
+          range: 30s
+          lead: We restarted both servers. The app still answers 10 requests a second.
+          say: The rate of a merged counter can dip although the traffic is steady.
+          notes: On a dashboard, this looks like a problem of the app. It comes from the switch to the other replica.
 
   - id: cause
     page: expression
@@ -205,6 +225,7 @@ steps:
       - {title: Replica a minus replica b, at: store, expr: 'app_requests_total{replica="a"} - app_requests_total{replica="b"}'}
     solve:
       - answer: {id: cause, value: ahead}
+    moment: {highlight: [prometheus-2]}
     checks:
       - id: cause
         title: The cause
@@ -215,8 +236,8 @@ steps:
           choices:
             ahead: The clock of its server is ahead
             behind: The clock of its server is behind
-            missed: Its server missed requests while it restarted
-            app: The app has restarted
+            missed: Its server missed some requests
+            app: Its server saw the app restart
           is: ahead
           wrong:
             behind: Then b would store each value under an earlier time, and it would be higher than a.
@@ -226,6 +247,12 @@ steps:
     hints:
       - {after: 60s, say: "The difference stays near 100 requests. How long does the app need for so many? Who gives a sample its time?"}
       - {after: 120s, say: "Each server adds its own timestamp to a sample. What does a negative age say about that timestamp?"}
+    demo:
+      lead: The merged counter fell when the store changed from replica a to replica b.
+      charts:
+        - title: The request counter
+          at: store
+          expr: label_replace(app_requests_total, "replica", "merged", "", "") or label_replace(app_requests_total{replica="a"}, "replica", "a", "", "") or label_replace(app_requests_total{replica="b"}, "replica", "b", "", "")
 
   # [iter]: the Querier removes the labels of --query.replica-label at each query.
   - id: past
@@ -263,8 +290,6 @@ steps:
       2. {{do restart store}}.
       3. {{do chart}}.
     takeaway: Merging happens at query time, so a wrong replica label also doubles past totals.
-    demo:
-      lead: We restarted the store with the wrong replica label.
     kind: do
     try:
       run: promtool query series --match=up http://127.0.0.1:9092
@@ -292,6 +317,12 @@ steps:
           - when: {config: {at: store, flag: replica-label, equals: replica}}
             say: The flag --replica-label still names replica. Change it, and restart the store.
           - say: The store still merges the two series. {{do again}}.
+    demo:
+      lead: We restarted the store with the wrong replica label. The true rate was always 10.
+      charts:
+        - title: Total requests a second
+          at: store
+          expr: label_replace(sum(irate(app_requests_total[1m])), "replica", "sum", "", "") or sum by (replica) (irate(app_requests_total[1m]))
 
   # [readme]: the servers of a pair must have identical external_labels, so that they write the same series.
   # [dedup]: of each interval of -dedup.minScrapeInterval, the last sample of a series stays.
@@ -305,17 +336,17 @@ steps:
       1. {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. How many series are there, and why?
+      4. Set the wrong clock back to an offset of 0: {{do skew prometheus-2 0s}}.
 
       Your goal: both servers keep sending, and new samples form a single series. To change a server, {{do edit NODE}}. Afterwards, {{do reload NODE}}.
     takeaway: VictoriaMetrics deduplicates a pair only if both replicas send identical labels.
-    demo:
-      lead: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
     kind: repair
     charts:
-      - {title: Samples in 10 seconds, at: store, expr: 'count_over_time(up[10s])'}
+      - {title: Series with new samples, at: store, expr: 'count(count_over_time(up[10s]))'}
     solve:
       - args.set: {node: store, args: {replicas: dedup}}
       - restart: {node: store}
+      - skew: {node: prometheus-2, by: 0s}
       - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{replica: a}"}
       - reload: {node: prometheus-2}
       - run_until: {check: single}
@@ -340,9 +371,22 @@ steps:
             say: The interval of the store has to be the scrape interval. Set --dedup.minScrapeInterval to 2s.
           - when: {all: [{config: *dedup}, {not: {any: *equal}}]}
             say: The store makes a series of its own for each server. {{do query store up}} to see what tells them apart.
+            progress: true
           - when: {all: [{config: *dedup}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global, in_use: true}}]}
-            say: An old series leaves the chart about 20 seconds after a reload. If two lines go on, their labels still differ.
+            say: An old series leaves the chart about 20 seconds after a reload. If two series remain, their labels still differ.
+            progress: true
           - say: The store does not show a single series yet. {{do again}}.
+      - id: clock
+        title: The clocks agree
+        points: 0
+        all:
+          - any: [{not: {newest: {kind: node.skewed, at: prometheus-1}}}, {newest: {kind: node.skewed, at: prometheus-1, is: {by_seconds: 0}}}]
+          - any: [{not: {newest: {kind: node.skewed, at: prometheus-2}}}, {newest: {kind: node.skewed, at: prometheus-2, is: {by_seconds: 0}}}]
+        eventually: {within: 30m}
+        pass: Both servers now store a value under the same time.
+        fail:
+          - say: A clock is still wrong. In a single series, the counter can then fall, and its rate jumps.
+            progress: true
       - id: survives
         title: A copy of your cluster survives failures
         points: 0
@@ -375,6 +419,25 @@ steps:
       - {after: 60s, say: "The store removes samples only within a series. What makes two series of the two servers' samples?"}
       - {after: 120s, say: "{{do edit prometheus-2}}. Give `replica` the value that **prometheus-1** has. Then {{do reload prometheus-2}}."}
       - {after: 120s, cost: 2, shows: line, say: "The line is under `external_labels`, at the top of `prometheus.yml` of **prometheus-2**."}
+    demo:
+      scenes:
+        - id: plan
+          before: args.set
+          point: [store, prometheus-2]
+          say: We will make the store deduplicate like VictoriaMetrics, and correct the clock and the label of prometheus-2.
+          notes: VictoriaMetrics keeps one sample per series and interval. Many expect it to ignore a replica label, as Thanos does.
+        - id: lines
+          at: end
+          file: {at: [store, prometheus-2]}
+          lead: We made the store deduplicate like VictoriaMetrics, and gave both servers the same labels.
+          say: The store deduplicates, and prometheus-2 now sends replica="a", too.
+          notes: The real flag is `-dedup.minScrapeInterval`. The flag alone is not enough, because different labels make different series.
+        - id: one-series
+          at: end
+          chart: {title: Series with new samples, at: store, expr: "count(count_over_time(up[3s]))"}
+          range: 20s
+          say: With identical labels, the two series become one.
+          notes: No server has stopped sending. The old series ends a little late, because its last samples were dated in the future.
 
 # [iter] for Thanos; [readme] and [dedup] for VictoriaMetrics.
 finish:

@@ -75,8 +75,8 @@ texts:
     de: Kein Prometheus sendet ihm Alarme
   - en: Alerts travel more slowly than silences
     de: Alarme reisen langsamer als Silences
-  - en: It is not ready yet
-    de: Er ist noch nicht bereit
+  - en: It accepts no alerts until it settles
+    de: Er nimmt Alarme erst an, wenn er bereit ist
   - en: Alertmanagers never send each other alerts. They exchange only silences and the notification log.
     de: Alertmanager senden einander nie Alarme. Sie tauschen nur Silences und das Benachrichtigungsprotokoll aus.
   - en: An Alertmanager that is not ready does not notify, but it already accepts alerts.
@@ -195,12 +195,12 @@ texts:
     de: Der ausgefallene Peer
   - en: Why is it 1?
     de: Warum ist sie 1?
-  - en: alertmanager-2 is gone, and counts as failed for 6 hours
-    de: alertmanager-2 ist weg und zählt 6 Stunden lang als ausgefallen
+  - en: alertmanager-3 still counts alertmanager-2
+    de: alertmanager-3 zählt alertmanager-2 noch mit
   - en: alertmanager-3 cannot reach alertmanager-1
     de: alertmanager-3 erreicht alertmanager-1 nicht
-  - en: Some data was lost in the move
-    de: Beim Umzug gingen Daten verloren
+  - en: alertmanager-3 missed one update in the move
+    de: alertmanager-3 hat beim Umzug ein Update verpasst
   - en: alertmanager-1 and alertmanager-3 see 2 members, so they reach each other.
     de: alertmanager-1 und alertmanager-3 sehen 2 Mitglieder, also erreichen sie einander.
   - en: The metric counts peers, not data. Which Alertmanager has left the cluster?
@@ -288,3 +288,9 @@ texts:
     de: Auf alertmanager-3 ist die Metrik alertmanager_cluster_failed_peers jetzt 1.
   - en: These are the addresses to which prometheus-1 sends its alerts. `alertmanager-3` is missing until you add it, although it is in the cluster.
     de: An diese Adressen sendet prometheus-1 seine Alarme. `alertmanager-3` fehlt, bis du ihn einträgst, obwohl er im Cluster ist.
+  - en: "A Prometheus could not deliver an alert after the last reload. Its log names the address and the error."
+    de: "Ein Prometheus konnte nach dem letzten Neuladen einen Alarm nicht zustellen. Sein Log nennt die Adresse und den Fehler."
+  - en: An alert has been firing all the time, but the new Alertmanager does not have it.
+    de: Ein Alarm feuert die ganze Zeit, aber der neue Alertmanager hat ihn nicht.
+  - en: "alertmanager-1 has not found alertmanager-3 since its start. {{do log alertmanager-1}} to see why."
+    de: "alertmanager-1 hat alertmanager-3 seit seinem Start nicht gefunden. {{do log alertmanager-1}}, um den Grund zu sehen."

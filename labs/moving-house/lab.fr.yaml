@@ -75,8 +75,8 @@ texts:
     fr: Aucun Prometheus ne lui envoie d'alertes
   - en: Alerts travel more slowly than silences
     fr: Les alertes voyagent plus lentement que les silences
-  - en: It is not ready yet
-    fr: Il n'est pas encore prêt
+  - en: It accepts no alerts until it settles
+    fr: Il n'accepte les alertes qu'une fois prêt
   - en: Alertmanagers never send each other alerts. They exchange only silences and the notification log.
     fr: Les Alertmanagers ne s'envoient jamais d'alertes. Ils n'échangent que les silences et le journal des notifications.
   - en: An Alertmanager that is not ready does not notify, but it already accepts alerts.
@@ -195,12 +195,12 @@ texts:
     fr: Le pair en panne
   - en: Why is it 1?
     fr: Pourquoi vaut-elle 1 ?
-  - en: alertmanager-2 is gone, and counts as failed for 6 hours
-    fr: alertmanager-2 est parti, et compte comme défaillant pendant 6 heures
+  - en: alertmanager-3 still counts alertmanager-2
+    fr: alertmanager-3 compte encore alertmanager-2
   - en: alertmanager-3 cannot reach alertmanager-1
     fr: alertmanager-3 ne peut pas joindre alertmanager-1
-  - en: Some data was lost in the move
-    fr: Des données ont été perdues en route
+  - en: alertmanager-3 missed one update in the move
+    fr: alertmanager-3 a manqué une mise à jour
   - en: alertmanager-1 and alertmanager-3 see 2 members, so they reach each other.
     fr: alertmanager-1 et alertmanager-3 voient 2 membres, ils se joignent donc.
   - en: The metric counts peers, not data. Which Alertmanager has left the cluster?
@@ -288,3 +288,9 @@ texts:
     fr: Sur alertmanager-3, la métrique alertmanager_cluster_failed_peers vaut maintenant 1.
   - en: These are the addresses to which prometheus-1 sends its alerts. `alertmanager-3` is missing until you add it, although it is in the cluster.
     fr: Ce sont les adresses auxquelles prometheus-1 envoie ses alertes. `alertmanager-3` manque tant que vous ne l'ajoutez pas, bien qu'il soit dans le cluster.
+  - en: "A Prometheus could not deliver an alert after the last reload. Its log names the address and the error."
+    fr: "Un Prometheus n'a pas pu livrer une alerte après le dernier rechargement. Son journal indique l'adresse et l'erreur."
+  - en: An alert has been firing all the time, but the new Alertmanager does not have it.
+    fr: Une alerte est active depuis le début, mais le nouvel Alertmanager ne l’a pas.
+  - en: "alertmanager-1 has not found alertmanager-3 since its start. {{do log alertmanager-1}} to see why."
+    fr: "alertmanager-1 n'a pas trouvé alertmanager-3 depuis son démarrage. {{do log alertmanager-1}} pour voir pourquoi."

@@ -81,12 +81,19 @@ demo:
 
 narration:
   - on: {kind: member.joined, at: alertmanager-3}
+    when: {any: [{event: {kind: member.joined, at: alertmanager-3, match: {member: alertmanager-1}}}, {event: {kind: member.joined, at: alertmanager-3, match: {member: alertmanager-2}}}]}
     say: alertmanager-3 joined the cluster. It received the silences and the notification log from its peers.
     demo: false
   - on: {kind: alert.received, at: alertmanager-3, status: firing}
+    when:
+      all:
+        - node: {name: webhook, state: running}
+        - event: {kind: cluster.settled, at: alertmanager-3}
+        - not: {event: {kind: link.changed}}
     say: The first alert arrives at alertmanager-3. Now it could notify, too.
     demo: false
   - on: {kind: member.left, match: {member: alertmanager-2}}
+    when: {not: {event: {kind: link.changed}}}
     say: alertmanager-2 left the cluster properly, so its peers know at once.
     demo: false
 
@@ -174,7 +181,7 @@ steps:
           choices:
             not-told: No Prometheus sends alerts to it
             slow: Alerts travel more slowly than silences
-            settling: It is not ready yet
+            settling: It accepts no alerts until it settles
           is: not-told
           wrong:
             slow: Alertmanagers never send each other alerts. They exchange only silences and the notification log.
@@ -184,6 +191,8 @@ steps:
             alerts travel more slowly than silences: slow
             it has to settle first: settling
         pass: Yes. Prometheus sends alerts only to the addresses in its configuration.
+    demo:
+      lead: An alert has been firing all the time, but the new Alertmanager does not have it.
 
   - id: servers
     title: Add the new address
@@ -192,8 +201,6 @@ steps:
 
       Each Prometheus has its own files. To change them, {{do edit NODE prometheus.yml}}. Then {{do reload NODE}}.
     takeaway: During a move, Prometheus needs both the old address and the new one.
-    demo:
-      lead: We added alertmanager-3 to the configuration of both Prometheus servers.
     try:
       run: curl -sS http://127.0.0.1:9090/api/v1/alertmanagers | grep -o 'http://[^/]*'
       look: These are the addresses to which prometheus-1 sends its alerts. `alertmanager-3` is missing until you add it, although it is in the cluster.
@@ -212,42 +219,49 @@ steps:
         title: Both send to all three Alertmanagers
         points: 12
         all:
-          - event: {kind: alert.post_ok, at: prometheus-2, to: alertmanager-3}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}
+          - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-2}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-3}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-2}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-3}, not_followed_by: config.reloaded}
           - metric: {at: [prometheus-1, prometheus-2], name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 3}
         eventually: {within: 15m}
         pass: alertmanager-3 receives every alert, and alertmanager-2 still does.
         fail:
           - when: {any: [{metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}, {metric: {at: prometheus-2, name: prometheus_config_last_reload_successful, op: "==", value: 0}}]}
             say: A Prometheus refused its file and keeps the old configuration. Its log names the line with the mistake.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9094"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9094"}}]}
             say: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
           - when:
               any:
                 - all:
                     - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-3}
-                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
+                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}
                 - all:
                     - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-3}
-                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
+                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}
             say: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Its address on 127.0.0.1 works only from outside the lab.
           - when:
               any:
                 - all:
-                    - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
-                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
+                    - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093", in_use: true}
+                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}}
                 - all:
-                    - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
-                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
+                    - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093", in_use: true}
+                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}}
             say: A Prometheus no longer sends alerts to alertmanager-2, which is still running. alertmanager-2 will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}}
+          - &undelivered
+            when: {all: [{newest: {kind: alert.post_failed, not_followed_by: config.reloaded}}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}}]}
+            say: A Prometheus could not deliver an alert after the last reload. Its log names the address and the error.
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093", in_use: true}}
             say: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
             progress: true
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}
             say: Both files are right. {{do reload prometheus-1 prometheus-2}}, and wait until both have sent their alerts again.
             progress: true
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}]}
             say: Only one Prometheus has the new address. Add it to the other one, too.
           - say: No Prometheus has the address of alertmanager-3 yet.
       - id: c12
@@ -260,7 +274,7 @@ steps:
           - &droppedEarly
             all:
               - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}
-              - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
+              - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}}
         # Until alertmanager-3 has decided once: group_wait, and two peer timeouts at position 2.
         never: {until: {workshop: 45s, classroom: 9s}}
         guard: true
@@ -280,6 +294,9 @@ steps:
         pass: Each alert arrived, also when only alertmanager-3 was left.
     hints:
       - {after: 60s, say: "In `prometheus.yml`, add the line `- alertmanager-3:9093` under `alerting`, indented like the other two addresses. {{do reload NODE}}, and do the same on the other Prometheus."}
+    demo:
+      lead: We added alertmanager-3 to the configuration of both Prometheus servers.
+      show: picture
 
   - id: names
     title: Change the flag of alertmanager-1
@@ -288,8 +305,6 @@ steps:
 
       To change its flag, {{do flag alertmanager-1 NAME=VALUE}}. Then {{do restart alertmanager-1}}.
     takeaway: Peer addresses are flags, so a new one needs a restart.
-    demo:
-      lead: We restarted alertmanager-1 with alertmanager-3 as its peer.
     kind: repair
     production: editor /etc/default/prometheus-alertmanager && systemctl restart prometheus-alertmanager
     anchor: {kind: node.started, at: alertmanager-1}
@@ -302,13 +317,13 @@ steps:
       - id: c6
         title: alertmanager-1 has the new address
         points: 5
-        config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
+        config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-3:9094", in_use: true}
         eventually: {within: 15m}
         pass: At its next start, it asks an Alertmanager that is still there.
         fail:
-          - when: {config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094"}}
+          - when: {config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-3:9094"}}
             say: You changed the flag, but alertmanager-1 is still running with the old one. {{do restart alertmanager-1}}.
-          - when: {config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9093"}}
+          - when: {config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-3:9093"}}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
           - when: {config: {at: alertmanager-1, flag: cluster.peer, has: alertmanager-3}}
             say: Check the new address. alertmanager-3 listens for its peers on port 9094.
@@ -322,10 +337,16 @@ steps:
         points: 3
         all:
           - am.cluster: {at: [alertmanager-1, alertmanager-3], status: ready}
-          - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
+          - event: &joined {kind: member.joined, at: alertmanager-1, match: {member: alertmanager-3}}
+          - config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-3:9094", in_use: true}
         eventually: {within: 15m}
         pass: It is allowed to notify again.
         fail:
+          - when:
+              all:
+                - event: {kind: cluster.settled, at: alertmanager-1}
+                - not: {event: *joined}
+            say: alertmanager-1 has not found alertmanager-3 since its start. {{do log alertmanager-1}} to see why.
           - say: alertmanager-1 and alertmanager-3 must both be running and ready.
       - id: rejoins
         title: A copy of your cluster survives failures
@@ -334,6 +355,9 @@ steps:
         pass: The copy ran without alertmanager-2, and each alert arrived once.
     hints:
       - {after: 60s, say: "Change `--cluster.peer` to `alertmanager-3:9094`: {{do flag alertmanager-1 cluster.peer=alertmanager-3:9094}}. Then {{do restart alertmanager-1}}."}
+    demo:
+      lead: We restarted alertmanager-1 with alertmanager-3 as its peer.
+      show: picture
 
   - id: out
     title: Stop the old Alertmanager
@@ -380,8 +404,6 @@ steps:
     title: Remove the old address
     text: "**alertmanager-2** is stopped, but both Prometheus servers still try to send alerts to it. Make them send only to the two Alertmanagers that are left."
     takeaway: The old address goes last, after the old Alertmanager has stopped.
-    demo:
-      lead: We removed alertmanager-2 from the configuration of both Prometheus servers.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -396,10 +418,11 @@ steps:
         title: Both have only the two current addresses
         points: 4
         all:
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
-          - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}
-          - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}
+          - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-1, match: {to: alertmanager-3}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+          - newest: {kind: alert.post_ok, at: prometheus-2, match: {to: alertmanager-3}, not_followed_by: config.reloaded}
           - metric: {at: [prometheus-1, prometheus-2], name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}
         eventually: {within: 15m}
         pass: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Keep the old machine on until then. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
@@ -408,8 +431,12 @@ steps:
             say: A Prometheus refused its file and keeps the old configuration. Its log names the line with the mistake.
           - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}]}
             say: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
-          - when: {not: {all: [{config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093"}}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}]}}
+          - when: {not: {all: [{config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}}, {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}]}}
             say: A Prometheus lacks alertmanager-1:9093 or alertmanager-3:9093. Put that line back, and reload.
+          - *undelivered
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}}
+            say: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
+            progress: true
           - say: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, {{do reload prometheus-1 prometheus-2}}.
       - id: survives
         title: A copy of your cluster survives failures
@@ -418,6 +445,9 @@ steps:
         pass: Each alert arrived once, whichever server was killed.
     hints:
       - {after: 60s, say: "In `prometheus.yml` of both Prometheus servers, delete the line `- alertmanager-2:9093`. {{do reload prometheus-1 prometheus-2}}."}
+    demo:
+      lead: We removed alertmanager-2 from the configuration of both Prometheus servers.
+      show: picture
 
   - id: remembered
     title: Which peer has failed?
@@ -437,9 +467,9 @@ steps:
           id: remembered
           ask: Why is it 1?
           choices:
-            old-peer: alertmanager-2 is gone, and counts as failed for 6 hours
+            old-peer: alertmanager-3 still counts alertmanager-2
             unreachable: alertmanager-3 cannot reach alertmanager-1
-            lost-data: Some data was lost in the move
+            lost-data: alertmanager-3 missed one update in the move
           is: old-peer
           wrong:
             unreachable: alertmanager-1 and alertmanager-3 see 2 members, so they reach each other.

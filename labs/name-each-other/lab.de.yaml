@@ -165,8 +165,8 @@ texts:
     de: alertmanager-2 kannte seine Adresse noch und verband sich mit ihm
   - en: alertmanager-3 had saved the addresses to its disk
     de: alertmanager-3 hatte die Adressen auf seiner Platte
-  - en: Prometheus told them about each other
-    de: Prometheus hat sie einander vorgestellt
+  - en: Prometheus sent it the list of Alertmanagers with an alert
+    de: Prometheus schickte ihm mit einem Alarm die Liste der Alertmanager
   - en: Alertmanager saves silences and the notification log to its disk. It keeps the addresses of its peers only in memory.
     de: Auf seine Platte schreibt Alertmanager die Silences und das Benachrichtigungsprotokoll. Die Adressen seiner Peers hat er nur im Speicher.
   - en: Prometheus sends alerts to each Alertmanager. It does not tell them about each other.

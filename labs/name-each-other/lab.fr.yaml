@@ -165,8 +165,8 @@ texts:
     fr: alertmanager-2 se souvenait de son adresse et s'est connecté à lui
   - en: alertmanager-3 had saved the addresses to its disk
     fr: alertmanager-3 avait enregistré les adresses sur son disque
-  - en: Prometheus told them about each other
-    fr: Prometheus les a présentés l'un à l'autre
+  - en: Prometheus sent it the list of Alertmanagers with an alert
+    fr: Prometheus lui a envoyé la liste des Alertmanagers avec une alerte
   - en: Alertmanager saves silences and the notification log to its disk. It keeps the addresses of its peers only in memory.
     fr: Alertmanager enregistre les silences et le journal des notifications sur son disque. Il ne garde les adresses de ses pairs qu'en mémoire.
   - en: Prometheus sends alerts to each Alertmanager. It does not tell them about each other.

@@ -70,7 +70,10 @@ demo:
 
 narration:
   - on: {kind: node.stopped, at: alertmanager-1}
-    when: {node: {name: [alertmanager-2, alertmanager-3], state: running}}
+    when:
+      all:
+        - node: {name: [alertmanager-2, alertmanager-3], state: running}
+        - not: {event: {kind: link.changed}}
     say: alertmanager-2 and alertmanager-3 already know each other, so they stay in one cluster.
     demo: false
   - on: {kind: node.started, at: alertmanager-3}
@@ -193,6 +196,7 @@ steps:
       - start: {node: alertmanager-3}
       - run_until: {check: c4}
       - run_until: {check: c5}
+    moment: {highlight: [alertmanager-1]}
     checks:
       - id: c4
         title: The members that each one sees
@@ -231,6 +235,7 @@ steps:
     solve:
       - stop: {node: app-1}
       - run_until: {check: c6}
+    moment: {highlight: [alertmanager-2, alertmanager-3]}
     checks:
       - id: c6
         title: What the webhook receives
@@ -284,8 +289,7 @@ steps:
       2. Do the same for **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
     takeaway: With all peers listed, the Alertmanagers find each other in any start order.
-    demo:
-      lead: We gave each of the two the addresses of both other Alertmanagers, and started them.
+    moment: {on: {kind: member.joined, at: alertmanager-2, match: {member: alertmanager-3}}, after: 300ms, highlight: [alertmanager-2, alertmanager-3]}
     kind: repair
     production: >-
       sed -i 's/^ARGS="/&--cluster.peer=alertmanager-3:9094 /' /etc/default/prometheus-alertmanager && systemctl restart prometheus-alertmanager
@@ -302,9 +306,9 @@ steps:
         title: Each one lists its peers
         points: 10
         all:
-          - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
-          - config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}
-          - config: &kept {at: [alertmanager-2, alertmanager-3], flag: cluster.peer, equals: "alertmanager-1:9094"}
+          - config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-3:9094", in_use: true}
+          - config: {at: alertmanager-3, flag: cluster.peer, reaches: "alertmanager-2:9094", in_use: true}
+          - config: &kept {at: [alertmanager-2, alertmanager-3], flag: cluster.peer, reaches: "alertmanager-1:9094"}
         eventually: {within: 15m}
         pass: Whichever starts first, the other one asks it.
         fail:
@@ -317,9 +321,9 @@ steps:
             say: Under an Alertmanager's host name, port 9093 serves the web UI and the API. Peers gossip on port 9094.
           - when: {not: {config: *kept}}
             say: Keep the address alertmanager-1:9094 on both, and give the flag a second time for the new one.
-          - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
+          - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, reaches: "alertmanager-2:9094"}}]}
             say: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
-          - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
+          - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, reaches: "alertmanager-2:9094"}}]}
             say: Only one of them knows the other's address. So the other one is alone after each start, until its peer connects to it. Add the missing address.
           - when: {event: {kind: node.started, node_kind: alertmanager}}
             say: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
@@ -341,6 +345,9 @@ steps:
         pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 45s, say: "You may add the same flag several times, once for each address."}
+    demo:
+      lead: We gave each of the two the addresses of both other Alertmanagers, and started them.
+      show: picture
 
   - id: once
     title: Break the other app
@@ -394,7 +401,7 @@ steps:
           choices:
             peer-called: alertmanager-2 remembered its address and connected to it
             on-disk: alertmanager-3 had saved the addresses to its disk
-            prometheus: Prometheus told them about each other
+            prometheus: Prometheus sent it the list of Alertmanagers with an alert
           is: peer-called
           wrong:
             on-disk: Alertmanager saves silences and the notification log to its disk. It keeps the addresses of its peers only in memory.

@@ -258,9 +258,6 @@ steps:
     title: Prove it
     text: Your colleagues will ask how you know. A symptom is not enough, because several causes can share it. Choose the evidence that you can show in this run, and that fits only your cause.
     takeaway: A symptom fits several causes. Good evidence fits only one.
-    demo:
-      lead: Colleagues will ask for evidence that fits only this cause.
-      ask: false
     kind: diagnose
     solve:
       - answer: {id: proof, value: "{{proof}}"}
@@ -307,6 +304,10 @@ steps:
             One Alertmanager has the alert in two groups: two-groups
             Two notifications for the same group at the same moment: same-moment
         pass: Yes. This run shows it, and anybody can check it.
+    demo:
+      lead: Colleagues will ask for evidence that fits only this cause.
+      ask: false
+      show: story
 
   - id: mend
     title: Repair it
@@ -319,8 +320,6 @@ steps:
 
       When both Alertmanagers are ready, {{do play mend}}. This time **shop** fails.
     takeaway: A repair must reach every node that has the mistake.
-    demo:
-      lead: We repaired the cause, and let the shop fail for a while.
     kind: repair
     anchor: {kind: node.stopped, at: shop}
     play:
@@ -435,8 +434,8 @@ steps:
         points: 0
         # One right address is enough to form the cluster, so the outage alone does not reveal half a repair.
         all:
-          - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}
-          - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094", in_use: true}
+          - config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-2:9094", in_use: true}
+          - config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-1:9094", in_use: true}
           - not: &webPort {config: {at: any, flag: cluster.peer, has: ":9093"}}
         guard: true
         pass: Each one has the gossip address of the other.
@@ -446,8 +445,8 @@ steps:
           - when:
               not:
                 all:
-                  - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}
-                  - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}
+                  - config: {at: alertmanager-1, flag: cluster.peer, reaches: "alertmanager-2:9094"}
+                  - config: {at: alertmanager-2, flag: cluster.peer, reaches: "alertmanager-1:9094"}
             say: Each Alertmanager needs the address of the other in --cluster.peer, with port 9094.
           - when: {not: {config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer, in_use: true}}}
             say: An Alertmanager has not started with its new flags yet. {{do restart NODE}}.
@@ -459,6 +458,9 @@ steps:
     hints:
       - {after: 90s, say: "{{do show alertmanager-1}} for its flags and files. A cut link may not be drawn, so {{do faults}} to see how to restore it."}
       - {after: 120s, cost: 2, shows: line, say: "The place to repair: {{place}}."}
+    demo:
+      lead: We repaired the cause, and let the shop fail for a while.
+      show: picture
 
   - id: watch
     title: Which alert would have told you?

@@ -49,8 +49,8 @@ texts:
     de: Die Regel setzt es, und beide Server haben dieselbe Regel. Vergleiche die Labels eins nach dem anderen.
   - en: Yes. For Alertmanager two alerts are the same only if all their labels are equal.
     de: Ja. Für Alertmanager sind zwei Alarme nur dann derselbe, wenn alle ihre Labels gleich sind.
-  - en: Both servers use the new rule.
-    de: Beide Server benutzen die neue Regel.
+  - en: After relabeling, the alerts of both servers have the same labels.
+    de: Nach dem Relabeling haben die Alarme beider Server dieselben Labels.
   - en: prometheus-1 could not read the file and still uses the old one. {{do log prometheus-1}} to find the line.
     de: prometheus-1 konnte die Datei nicht lesen und benutzt noch die alte. {{do log prometheus-1}}, um die Zeile zu finden.
   - en: prometheus-2 could not read the file and still uses the old one. {{do log prometheus-2}} to find the line.
@@ -141,12 +141,10 @@ texts:
     de: In prometheus.yml, unter global
   - en: In prometheus.yml, below scrape_configs
     de: In prometheus.yml, unter scrape_configs
-  - en: In rules.yml
-    de: In rules.yml
+  - en: In prometheus.yml, below alerting
+    de: In prometheus.yml, unter alerting
   - en: That part is the same on both servers. Look for a line in which their files differ.
     de: Dieser Teil ist auf beiden Servern gleich. Such eine Zeile, in der sich ihre Dateien unterscheiden.
-  - en: That file is the same on both servers. Look for a line in which their files differ.
-    de: Diese Datei ist auf beiden Servern gleich. Such eine Zeile, in der sich ihre Dateien unterscheiden.
   - en: Yes. Prometheus adds its external labels to everything that it sends, so also to alerts.
     de: Ja. Prometheus hängt seine externen Labels an alles, was er sendet, also auch an Alarme.
   - en: "{{do alerts alertmanager-1}}, and compare the labels of the two alerts. Then read the first lines of `prometheus.yml` on both servers."
@@ -229,15 +227,63 @@ texts:
     de: Beide Server haben dieselben externen Labels, also vermischt der Speicher ihre Messwerte. Gib jedem wieder seinen eigenen Wert.
   - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
     de: Der Alarm nennt die App nicht mehr, weil deine Regel auch instance entfernt. Entferne nur replica, und lade beide Server neu. Starte dann die App und stoppe sie, sobald ihre Alarme beendet sind.
-  - en: Two Prometheus servers watch the same app with the same rule. Both also send their samples to a store.
-    de: Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Beide senden ihre Samples auch an einen Store.
   - en: Alertmanager merges the alerts of two servers only if all their labels are equal.
     de: Alertmanager führt die Alarme zweier Server nur zusammen, wenn alle ihre Labels gleich sind.
-  - en: The app is about to fail. Here each alert gets a notification of its own.
-    de: Gleich fällt die App aus. Hier bekommt jeder Alarm eine eigene Benachrichtigung.
   - en: The external label “replica” is “a” on one server and “b” on the other.
     de: Das externe Label „replica“ ist auf einem Server „a“ und auf dem anderen „b“.
-  - en: We started the app, and made both servers drop the label “replica” from their alerts.
-    de: Wir haben die App gestartet und beide Server das Label „replica“ aus ihren Alarmen entfernen lassen.
   - en: One failure has two rows with `alertname="AppDown"`. Compare their labels.
     de: Ein Ausfall hat zwei Zeilen mit `alertname="AppDown"`. Vergleiche ihre Labels.
+  - en: "Yesterday, you added a store.\nTonight, an app fails."
+    de: "Gestern kam ein Store dazu.\nHeute Nacht fällt eine App aus."
+  - en: Can long-term storage change how often you are paged?
+    de: Kann ein Langzeitspeicher ändern, wie oft du alarmiert wirst?
+  - en: Ask who uses Thanos or Mimir. Most people assume that a change for storage cannot affect alerts.
+    de: Frag, wer Thanos oder Mimir nutzt. Die meisten nehmen an, dass eine Änderung für den Speicher keine Alarme betrifft.
+  - en: Two Prometheus servers watch one app. Both send to the Alertmanagers and to a store.
+    de: Zwei Prometheus-Server überwachen eine App. Beide senden an die Alertmanager und an einen Store.
+  - en: Both have the same rule. People think that the two agree on who alerts, but each sends its own alert.
+    de: Beide haben dieselbe Regel. Viele glauben, dass sie sich absprechen, aber jeder sendet seinen eigenen Alarm.
+  - en: The Prometheus operator drops `prometheus_replica` from alerts for you. Many take that for a feature of Prometheus, but your own files need the rule.
+    de: Der Prometheus-Operator entfernt `prometheus_replica` selbst aus Alarmen. Viele halten das für eine Funktion von Prometheus, aber deine eigenen Dateien brauchen die Regel.
+  - en: We will stop the app. Here each alert gets a notification of its own.
+    de: Wir werden die App stoppen. Hier bekommt jeder Alarm eine eigene Benachrichtigung.
+  - en: Take a show of hands for 1, 2 and 4. Most say 1, because Alertmanager removes duplicates.
+    de: Lass für 1, 2 und 4 abstimmen. Die meisten sagen 1, weil Alertmanager Duplikate entfernt.
+  - en: Both servers fire, and each Alertmanager has two alerts.
+    de: Beide Server feuern, und jeder Alertmanager hat zwei Alarme.
+  - en: The two should have become one. People think that the name identifies an alert, but all its labels do.
+    de: Aus den beiden hätte einer werden sollen. Viele glauben, dass der Name einen Alarm bestimmt, aber es zählen alle Labels.
+  - en: One app has failed, and two notifications have arrived.
+    de: Eine App ist ausgefallen, und zwei Benachrichtigungen sind angekommen.
+  - en: Ask where the room would look first. Most suspect the gossip between the Alertmanagers.
+    de: Frag, wo die Gruppe zuerst suchen würde. Die meisten verdächtigen den Gossip zwischen den Alertmanagern.
+  - en: alertmanager-1 sent both notifications. Its peer sent none.
+    de: alertmanager-1 hat beide Benachrichtigungen gesendet, sein Peer keine.
+  - en: So gossip is not to blame. In a split cluster, the duplicate would come from the other Alertmanager.
+    de: Am Gossip liegt es also nicht. In einem getrennten Cluster käme das Duplikat vom anderen Alertmanager.
+  - en: The store needs this label to tell the servers apart. Many overlook that Prometheus adds external labels to alerts, too.
+    de: Der Store braucht dieses Label, um die Server zu unterscheiden. Viele übersehen, dass Prometheus externe Labels auch an Alarme hängt.
+  - en: We will start the app, and then change the files of both servers.
+    de: Wir werden die App starten und dann die Dateien beider Server ändern.
+  - en: Ask for a repair. Somebody will suggest grouping by alert name. That only puts two alerts into one notification.
+    de: Frag nach einer Reparatur. Jemand wird vorschlagen, nach Alarmnamen zu gruppieren. Das packt nur zwei Alarme in eine Benachrichtigung.
+  - en: We started the app and changed both files.
+    de: Wir haben die App gestartet und beide Dateien geändert.
+  - en: Three lines drop the label from alerts. We will reload both servers.
+    de: Drei Zeilen entfernen das Label aus Alarmen. Wir werden beide Server neu laden.
+  - en: Both servers need the rule. People put it below `scrape_configs`, but the external label does not exist there yet.
+    de: Beide Server brauchen die Regel. Viele schreiben sie unter `scrape_configs`, aber dort gibt es das externe Label noch nicht.
+  - en: We will stop the app again. How many notifications will arrive now?
+    de: Wir werden die App wieder stoppen. Wie viele Benachrichtigungen kommen jetzt?
+  - en: The old alerts have resolved. Some still expect two, because both servers still send.
+    de: Die alten Alarme sind beendet. Manche erwarten weiter zwei, weil immer noch beide Server senden.
+  - en: Both servers fire, but it is one alert, with one “firing” notification.
+    de: Beide Server feuern, aber es ist ein Alarm mit einer „firing“-Benachrichtigung.
+  - en: Equal labels make one alert. People think that Alertmanager picks a server, but each copy updates the same alert.
+    de: Gleiche Labels ergeben einen Alarm. Viele glauben, dass Alertmanager einen Server auswählt, aber jede Kopie aktualisiert denselben Alarm.
+  - en: "“up” of the app, in the store"
+    de: "„up“ der App, im Store"
+  - en: The store still has one series for each replica.
+    de: Der Store hat weiterhin eine Serie für jedes Replikat.
+  - en: The rule changes only alerts. Deleting the external label looks simpler, but both servers would then write into the same series.
+    de: Die Regel ändert nur Alarme. Das externe Label zu löschen wirkt einfacher, aber dann schrieben beide Server in dieselbe Serie.

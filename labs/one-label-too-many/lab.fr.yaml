@@ -49,8 +49,8 @@ texts:
     fr: C'est la règle qui le met, et les deux serveurs ont la même règle. Comparez les labels un par un.
   - en: Yes. For Alertmanager two alerts are the same only if all their labels are equal.
     fr: Oui. Pour Alertmanager, deux alertes sont la même seulement si tous leurs labels sont égaux.
-  - en: Both servers use the new rule.
-    fr: Les deux serveurs utilisent la nouvelle règle.
+  - en: After relabeling, the alerts of both servers have the same labels.
+    fr: Après le relabeling, les alertes des deux serveurs ont les mêmes labels.
   - en: prometheus-1 could not read the file and still uses the old one. {{do log prometheus-1}} to find the line.
     fr: prometheus-1 n'a pas pu lire le fichier et utilise encore l'ancien. {{do log prometheus-1}} pour trouver la ligne.
   - en: prometheus-2 could not read the file and still uses the old one. {{do log prometheus-2}} to find the line.
@@ -141,12 +141,10 @@ texts:
     fr: Dans prometheus.yml, sous global
   - en: In prometheus.yml, below scrape_configs
     fr: Dans prometheus.yml, sous scrape_configs
-  - en: In rules.yml
-    fr: Dans rules.yml
+  - en: In prometheus.yml, below alerting
+    fr: Dans prometheus.yml, sous alerting
   - en: That part is the same on both servers. Look for a line in which their files differ.
     fr: Cette partie est la même sur les deux serveurs. Cherchez une ligne où leurs fichiers diffèrent.
-  - en: That file is the same on both servers. Look for a line in which their files differ.
-    fr: Ce fichier est le même sur les deux serveurs. Cherchez une ligne où leurs fichiers diffèrent.
   - en: Yes. Prometheus adds its external labels to everything that it sends, so also to alerts.
     fr: Oui. Prometheus ajoute ses labels externes à tout ce qu'il envoie, donc aussi aux alertes.
   - en: "{{do alerts alertmanager-1}}, and compare the labels of the two alerts. Then read the first lines of `prometheus.yml` on both servers."
@@ -229,15 +227,63 @@ texts:
     fr: Les deux serveurs ont les mêmes labels externes, le stockage mélange donc leurs échantillons. Redonnez à chacun sa propre valeur.
   - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
     fr: L'alerte ne nomme plus l'app, car votre règle retire aussi instance. Retirez seulement replica, et rechargez les deux serveurs. Démarrez ensuite l'app, et arrêtez-la une fois ses alertes terminées.
-  - en: Two Prometheus servers watch the same app with the same rule. Both also send their samples to a store.
-    fr: Deux serveurs Prometheus surveillent la même application avec la même règle. Tous deux envoient aussi leurs échantillons à un stockage.
   - en: Alertmanager merges the alerts of two servers only if all their labels are equal.
     fr: Alertmanager ne fusionne les alertes de deux serveurs que si tous leurs labels sont égaux.
-  - en: The app is about to fail. Here each alert gets a notification of its own.
-    fr: L'application va tomber. Ici, chaque alerte a sa propre notification.
   - en: The external label “replica” is “a” on one server and “b” on the other.
     fr: Le label externe « replica » vaut « a » sur un serveur et « b » sur l'autre.
-  - en: We started the app, and made both servers drop the label “replica” from their alerts.
-    fr: Nous avons démarré l'application et fait retirer le label « replica » des alertes des deux serveurs.
   - en: One failure has two rows with `alertname="AppDown"`. Compare their labels.
     fr: Une seule panne a deux lignes avec `alertname="AppDown"`. Comparez leurs labels.
+  - en: "Yesterday, you added a store.\nTonight, an app fails."
+    fr: "Hier, vous avez ajouté un stockage.\nCette nuit, une application tombe."
+  - en: Can long-term storage change how often you are paged?
+    fr: Un stockage à long terme peut-il changer le nombre de vos notifications ?
+  - en: Ask who uses Thanos or Mimir. Most people assume that a change for storage cannot affect alerts.
+    fr: Demandez qui utilise Thanos ou Mimir. La plupart supposent qu’un changement pour le stockage ne touche pas les alertes.
+  - en: Two Prometheus servers watch one app. Both send to the Alertmanagers and to a store.
+    fr: Deux serveurs Prometheus surveillent une application. Tous deux envoient aux Alertmanagers et à un stockage.
+  - en: Both have the same rule. People think that the two agree on who alerts, but each sends its own alert.
+    fr: Les deux ont la même règle. On croit qu’ils se concertent, mais chacun envoie sa propre alerte.
+  - en: The Prometheus operator drops `prometheus_replica` from alerts for you. Many take that for a feature of Prometheus, but your own files need the rule.
+    fr: L’opérateur Prometheus retire `prometheus_replica` des alertes pour vous. Beaucoup y voient une fonction de Prometheus, mais vos propres fichiers ont besoin de la règle.
+  - en: We will stop the app. Here each alert gets a notification of its own.
+    fr: Nous allons arrêter l’application. Ici, chaque alerte a sa propre notification.
+  - en: Take a show of hands for 1, 2 and 4. Most say 1, because Alertmanager removes duplicates.
+    fr: Faites voter pour 1, 2 et 4. La plupart disent 1, car Alertmanager élimine les doublons.
+  - en: Both servers fire, and each Alertmanager has two alerts.
+    fr: Les deux serveurs alertent, et chaque Alertmanager a deux alertes.
+  - en: The two should have become one. People think that the name identifies an alert, but all its labels do.
+    fr: Les deux auraient dû n’en faire qu’une. On croit que le nom identifie une alerte, mais tous ses labels comptent.
+  - en: One app has failed, and two notifications have arrived.
+    fr: Une application est tombée, et deux notifications sont arrivées.
+  - en: Ask where the room would look first. Most suspect the gossip between the Alertmanagers.
+    fr: Demandez où la salle chercherait d’abord. La plupart soupçonnent le gossip entre les Alertmanagers.
+  - en: alertmanager-1 sent both notifications. Its peer sent none.
+    fr: alertmanager-1 a envoyé les deux notifications. Son pair n’en a envoyé aucune.
+  - en: So gossip is not to blame. In a split cluster, the duplicate would come from the other Alertmanager.
+    fr: Le gossip n’est donc pas en cause. Dans un cluster coupé, le doublon viendrait de l’autre Alertmanager.
+  - en: The store needs this label to tell the servers apart. Many overlook that Prometheus adds external labels to alerts, too.
+    fr: Le stockage a besoin de ce label pour distinguer les serveurs. Beaucoup oublient que Prometheus ajoute aussi les labels externes aux alertes.
+  - en: We will start the app, and then change the files of both servers.
+    fr: Nous allons démarrer l’application, puis modifier les fichiers des deux serveurs.
+  - en: Ask for a repair. Somebody will suggest grouping by alert name. That only puts two alerts into one notification.
+    fr: Demandez une réparation. Quelqu’un proposera de grouper par nom d’alerte. Cela ne fait que mettre deux alertes dans une notification.
+  - en: We started the app and changed both files.
+    fr: Nous avons démarré l’application et modifié les deux fichiers.
+  - en: Three lines drop the label from alerts. We will reload both servers.
+    fr: Trois lignes retirent le label des alertes. Nous allons recharger les deux serveurs.
+  - en: Both servers need the rule. People put it below `scrape_configs`, but the external label does not exist there yet.
+    fr: Les deux serveurs ont besoin de la règle. On la place souvent sous `scrape_configs`, mais le label externe n’y existe pas encore.
+  - en: We will stop the app again. How many notifications will arrive now?
+    fr: Nous allons de nouveau arrêter l’application. Combien de notifications arriveront ?
+  - en: The old alerts have resolved. Some still expect two, because both servers still send.
+    fr: Les anciennes alertes sont résolues. Certains en attendent encore deux, car les deux serveurs envoient toujours.
+  - en: Both servers fire, but it is one alert, with one “firing” notification.
+    fr: Les deux serveurs alertent, mais c’est une seule alerte, avec une notification « firing ».
+  - en: Equal labels make one alert. People think that Alertmanager picks a server, but each copy updates the same alert.
+    fr: Des labels égaux font une seule alerte. On croit qu’Alertmanager choisit un serveur, mais chaque copie met à jour la même alerte.
+  - en: "“up” of the app, in the store"
+    fr: "« up » de l’application, dans le stockage"
+  - en: The store still has one series for each replica.
+    fr: Le stockage a toujours une série pour chaque réplique.
+  - en: The rule changes only alerts. Deleting the external label looks simpler, but both servers would then write into the same series.
+    fr: La règle ne change que les alertes. Supprimer le label externe paraît plus simple, mais les deux serveurs écriraient alors dans la même série.

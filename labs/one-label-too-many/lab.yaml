@@ -81,18 +81,31 @@ invariants:
     say: This exercise compares two Prometheus servers. Start the one that is not running.
 
 demo:
-  intro: Two Prometheus servers watch the same app with the same rule. Both also send their samples to a store.
+  scenes:
+    - id: motive
+      headline: "Yesterday, you added a store.\nTonight, an app fails."
+      say: Can long-term storage change how often you are paged?
+      notes: Ask who uses Thanos or Mimir. Most people assume that a change for storage cannot affect alerts.
+    - id: setup
+      point: [store]
+      say: Two Prometheus servers watch one app. Both send to the Alertmanagers and to a store.
+      notes: Both have the same rule. People think that the two agree on who alerts, but each sends its own alert.
   summary: Alertmanager merges the alerts of two servers only if all their labels are equal.
+  remember:
+    - One external label that differs turns one alert into two.
+    - The replica label belongs on samples, but not on alerts.
+    - Alerts with equal labels are one alert, whichever server sends them.
+  notes: The Prometheus operator drops `prometheus_replica` from alerts for you. Many take that for a feature of Prometheus, but your own files need the rule.
 
 narration:
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: a}}
+    when: {event: {kind: alert.received, at: alertmanager-1, from: prometheus-1}}
     say: alertmanager-1 has received an alert from prometheus-1.
-    demo: false
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: b}}
+    when: {event: {kind: alert.received, at: alertmanager-1, from: prometheus-2}}
     say: alertmanager-1 has received an alert from prometheus-2.
   - on: {kind: config.reloaded, match: {ok: "true"}}
     say: The server has read its configuration again.
-    demo: false
 
 steps:
   - id: predict
@@ -104,8 +117,6 @@ steps:
       Yesterday a colleague changed the files of both servers, so that they send their samples to **store**. You may read them first: {{do show prometheus-1 prometheus.yml}}.
 
       Soon the app fails. What will happen?
-    demo:
-      lead: The app is about to fail. Here each alert gets a notification of its own.
     kind: predict
     solve:
       - answer: {id: alerts, value: two}
@@ -123,6 +134,13 @@ steps:
           was: {one alert: one, two alerts: two, four alerts: four}
         pass: Noted.
       - {id: q2, title: Notifications, points: 5, answer: {id: messages, ask: "How many notifications will the webhook receive?", range: [0, 5], truth: {count: c1}}, pass: Noted.}
+    demo:
+      scenes:
+        - id: count
+          ask: messages
+          point: [app]
+          lead: We will stop the app. Here each alert gets a notification of its own.
+          notes: Take a show of hands for 1, 2 and 4. Most say 1, because Alertmanager removes duplicates.
 
   - id: break
     title: Stop the app
@@ -135,6 +153,7 @@ steps:
       - stop: {node: app}
       - run_until: {check: c1}
       - run_until: {check: c2}
+    moment: {highlight: [prometheus-1, prometheus-2]}
     checks:
       - id: c2
         title: The alerts in the Alertmanagers
@@ -158,6 +177,24 @@ steps:
           - when: *tooEarly
             say: You have already changed the alerts of a server. That comes later. {{do again}}.
           - say: "Notifications about the app: {{count}}. {{do again}}, and stop only the app."
+    demo:
+      scenes:
+        - id: two-alerts
+          check: c2
+          cards: alerts
+          point: [alertmanager-1, alertmanager-2]
+          say: Both servers fire, and each Alertmanager has two alerts.
+          notes: The two should have become one. People think that the name identifies an alert, but all its labels do.
+        - id: twice
+          at: end
+          point: [webhook]
+          say: One app has failed, and two notifications have arrived.
+          notes: Ask where the room would look first. Most suspect the gossip between the Alertmanagers.
+        - id: timeline
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          say: alertmanager-1 sent both notifications. Its peer sent none.
+          notes: So gossip is not to blame. In a split cluster, the duplicate would come from the other Alertmanager.
 
   - id: compare
     page: alerts
@@ -171,9 +208,6 @@ steps:
     try:
       run: amtool --alertmanager.url=http://127.0.0.1:9093 alert query -o extended | cut -c1-79
       look: One failure has two rows with `alertname="AppDown"`. Compare their labels.
-    demo:
-      lead: The external label “replica” is “a” on one server and “b” on the other.
-      ask: false
     kind: observe
     production: amtool --alertmanager.url=http://alertmanager-1:9093 alert query --output=extended
     solve:
@@ -201,14 +235,20 @@ steps:
           choices:
             external: In prometheus.yml, below global
             scrape: In prometheus.yml, below scrape_configs
-            rule: In rules.yml
+            rule: In prometheus.yml, below alerting
           is: external
           wrong:
             scrape: That part is the same on both servers. Look for a line in which their files differ.
-            rule: That file is the same on both servers. Look for a line in which their files differ.
+            rule: That part is the same on both servers. Look for a line in which their files differ.
         pass: Yes. Prometheus adds its external labels to everything that it sends, so also to alerts.
     hints:
       - {after: 45s, say: "{{do alerts alertmanager-1}}, and compare the labels of the two alerts. Then read the first lines of `prometheus.yml` on both servers."}
+    demo:
+      scenes:
+        - id: label
+          file: {at: [prometheus-1, prometheus-2], name: "/etc/prometheus/prometheus.yml", lines: ["replica:"]}
+          say: The external label “replica” is “a” on one server and “b” on the other.
+          notes: The store needs this label to tell the servers apart. Many overlook that Prometheus adds external labels to alerts, too.
 
   - id: repair
     title: Make the alerts equal
@@ -227,8 +267,6 @@ steps:
           regex: LABEL
       ```
     takeaway: The replica label belongs on samples, but not on alerts.
-    demo:
-      lead: We started the app, and made both servers drop the label “replica” from their alerts.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -247,9 +285,9 @@ steps:
         points: 10
         all:
           - lint: {rules: [replica-label-in-alerts], in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
+          - config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
         eventually: {within: 30m}
-        pass: Both servers use the new rule.
+        pass: After relabeling, the alerts of both servers have the same labels.
         fail:
           - when: {metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}
             say: prometheus-1 could not read the file and still uses the old one. {{do log prometheus-1}} to find the line.
@@ -279,7 +317,7 @@ steps:
         title: Samples keep the label
         points: 10
         all:
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
+          - config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica, differs: true, in_use: true}
           - prom.query: {at: store, expr: 'count(up{job="app", replica!=""})', op: ">=", value: 2}
         eventually: {within: 30m}
@@ -310,6 +348,21 @@ steps:
         pass: Each alert arrived once, whichever server was killed.
     hints:
       - {after: 45s, say: "One line is enough: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Write it below `alerting`, indented like `alertmanagers`."}
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          cards: alerts
+          alerts: [AppDown]
+          point: [app, prometheus-1, prometheus-2]
+          say: We will start the app, and then change the files of both servers.
+          notes: Ask for a repair. Somebody will suggest grouping by alert name. That only puts two alerts into one notification.
+        - id: lines
+          before: reload
+          lead: We started the app and changed both files.
+          file: {at: [prometheus-1, prometheus-2]}
+          say: Three lines drop the label from alerts. We will reload both servers.
+          notes: Both servers need the rule. People put it below `scrape_configs`, but the external label does not exist there yet.
 
   - id: again
     title: Test your repair
@@ -318,10 +371,13 @@ steps:
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:
-      - wait: {workshop: 30s, classroom: 3s}
+      # Prometheus keeps resending the resolved alert. If it fires again while alertmanager-2 waits with that old
+      # state, a stale “resolved” can follow, as in the lab ghost. In simulation, this wait avoids that moment.
+      - wait: {workshop: 30s, classroom: 1500ms}
       - stop: {node: app}
       - run_until: {check: c6}
       - run_until: {check: c7}
+    moment: {highlight: [prometheus-1, prometheus-2]}
     checks:
       - id: c6
         title: The alerts in the Alertmanagers
@@ -363,6 +419,25 @@ steps:
         fail:
           - when: {am.alert: {at: any, match: {alertname: AppDown}}}
             say: Your rule also drops job or severity. Drop only replica, and reload both servers.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app]
+          say: We will stop the app again. How many notifications will arrive now?
+          notes: The old alerts have resolved. Some still expect two, because both servers still send.
+        - id: once
+          on: {kind: notification.received, match: {status: firing}}
+          after: 100ms
+          point: [webhook]
+          say: Both servers fire, but it is one alert, with one “firing” notification.
+          notes: Equal labels make one alert. People think that Alertmanager picks a server, but each copy updates the same alert.
+        - id: samples
+          at: end
+          chart: {title: "“up” of the app, in the store", at: store, expr: "max by (replica) (up{job=\"app\"})"}
+          range: {workshop: 3m, classroom: 18s}
+          say: The store still has one series for each replica.
+          notes: The rule changes only alerts. Deleting the external label looks simpler, but both servers would then write into the same series.
 
 finish:
   text: |-

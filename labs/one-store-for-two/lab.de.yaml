@@ -47,12 +47,12 @@ texts:
     de: out of order sample
   - en: too many requests
     de: too many requests
-  - en: No error at all
-    de: Gar keinen
+  - en: label name is not unique
+    de: label name is not unique
   - en: The store is not overloaded. Read the error of a rejected request.
     de: Der Speicher ist nicht überlastet. Lies den Fehler einer abgelehnten Anfrage.
-  - en: One of the two servers may have no errors right now. Look at the other one, too.
-    de: Einer der beiden Server hat gerade vielleicht keine Fehler. Sieh dir auch den anderen an.
+  - en: No series has the same label twice. Read the logs of both servers.
+    de: Keine Zeitreihe hat dasselbe Label zweimal. Lies die Logs beider Server.
   - en: Right. This store accepts a sample only if it is newer than the last one of its series. So it rejects the server that sends later, and Prometheus does not try again.
     de: Richtig. Dieser Speicher nimmt einen Messwert nur an, wenn er neuer ist als der letzte seiner Zeitreihe. Also weist er den Server ab, der später sendet, und Prometheus versucht es nicht noch einmal.
   - en: Look for a line with “non-recoverable error”, and read its end.
@@ -119,12 +119,12 @@ texts:
     de: Was ist der Nachteil?
   - en: The store would have the same gaps as this server
     de: Der Speicher hätte dieselben Lücken wie dieser Server
-  - en: The store would be slower
-    de: Der Speicher wäre langsamer
-  - en: Each alert would arrive twice
-    de: Jeder Alarm käme doppelt an
-  - en: The store would have half the work.
-    de: Der Speicher hätte die halbe Arbeit.
+  - en: The store would get only every second scrape interval
+    de: Der Speicher bekäme nur jedes zweite Scrape-Intervall
+  - en: The store could no longer merge their alerts
+    de: Der Speicher könnte ihre Alarme nicht mehr vereinen
+  - en: The servers do not take turns. Each one scrapes in every interval.
+    de: Die Server wechseln sich nicht ab. Jeder fragt in jedem Intervall ab.
   - en: Alerts do not go through this store. Prometheus sends them to Alertmanager.
     de: Alarme gehen nicht durch diesen Speicher. Prometheus sendet sie an den Alertmanager.
   - en: Right. A sample that was never scraped cannot be sent later.
@@ -195,3 +195,5 @@ texts:
     de: Ein `samples_failed_total` über 0 zählt Messwerte, die der Speicher von einem Server nicht bekommen hat. Führe es noch einmal aus, um zu sehen, ob es wächst.
   - en: Each line is one series of the store. The servers share a single one until each sends its own `replica=` label.
     de: Jede Zeile ist eine Zeitreihe des Speichers. Die Server teilen sich eine einzige, bis jeder sein eigenes Label `replica=` sendet.
+  - en: The line for the dashboard
+    de: Die Linie für das Dashboard

@@ -47,12 +47,12 @@ texts:
     fr: out of order sample
   - en: too many requests
     fr: too many requests
-  - en: No error at all
-    fr: Aucune
+  - en: label name is not unique
+    fr: label name is not unique
   - en: The store is not overloaded. Read the error of a rejected request.
     fr: Le stockage n'est pas surchargé. Lisez l'erreur d'une requête refusée.
-  - en: One of the two servers may have no errors right now. Look at the other one, too.
-    fr: L'un des deux serveurs n'a peut-être aucune erreur en ce moment. Regardez aussi l'autre.
+  - en: No series has the same label twice. Read the logs of both servers.
+    fr: Aucune série n'a deux fois le même label. Lisez les journaux des deux serveurs.
   - en: Right. This store accepts a sample only if it is newer than the last one of its series. So it rejects the server that sends later, and Prometheus does not try again.
     fr: Exact. Ce stockage n'accepte un échantillon que s'il est plus récent que le dernier de sa série. Il rejette donc le serveur qui envoie plus tard, et Prometheus ne réessaie pas.
   - en: Look for a line with “non-recoverable error”, and read its end.
@@ -119,12 +119,12 @@ texts:
     fr: Quel est l'inconvénient ?
   - en: The store would have the same gaps as this server
     fr: Le stockage aurait les mêmes trous que ce serveur
-  - en: The store would be slower
-    fr: Le stockage serait plus lent
-  - en: Each alert would arrive twice
-    fr: Chaque alerte arriverait deux fois
-  - en: The store would have half the work.
-    fr: Le stockage aurait deux fois moins de travail.
+  - en: The store would get only every second scrape interval
+    fr: Le stockage ne recevrait qu'un intervalle de collecte sur deux
+  - en: The store could no longer merge their alerts
+    fr: Le stockage ne pourrait plus fusionner leurs alertes
+  - en: The servers do not take turns. Each one scrapes in every interval.
+    fr: Les serveurs n'alternent pas. Chacun collecte à chaque intervalle.
   - en: Alerts do not go through this store. Prometheus sends them to Alertmanager.
     fr: Les alertes ne passent pas par ce stockage. Prometheus les envoie à Alertmanager.
   - en: Right. A sample that was never scraped cannot be sent later.
@@ -195,3 +195,5 @@ texts:
     fr: Un `samples_failed_total` supérieur à 0 compte les échantillons que le stockage n'a pas obtenus d'un serveur. Relancez pour voir s'il augmente.
   - en: Each line is one series of the store. The servers share a single one until each sends its own `replica=` label.
     fr: Chaque ligne est une série du stockage. Les serveurs en partagent une seule tant que chacun n'envoie pas son propre label `replica=`.
+  - en: The line for the dashboard
+    fr: La courbe du tableau de bord

@@ -9,7 +9,7 @@ objectives:
   - Label a pair so that no samples are lost, and query it as one
 runtimes: [loopback, simulated]
 seed: 7
-picture: [samples]
+picture: [samples, labels]
 
 timings:
   workshop: {}
@@ -101,6 +101,7 @@ steps:
     solve:
       - wait: 5s
       - answer: {id: refusal, value: order}
+    moment: {highlight: [prometheus-1, prometheus-2]}
     checks:
       - id: c2
         title: Answer of the store
@@ -111,11 +112,11 @@ steps:
           choices:
             order: out of order sample
             busy: too many requests
-            none: No error at all
+            none: label name is not unique
           is: order
           wrong:
             busy: The store is not overloaded. Read the error of a rejected request.
-            none: One of the two servers may have no errors right now. Look at the other one, too.
+            none: No series has the same label twice. Read the logs of both servers.
           was: {out of order sample: order, too many requests: busy, all is well: none}
         pass: Right. This store accepts a sample only if it is newer than the last one of its series. So it rejects the server that sends later, and Prometheus does not try again.
     hints:
@@ -132,8 +133,6 @@ steps:
       2. {{do reload prometheus-1}}.
       3. Do the same on **prometheus-2**.
     takeaway: A different replica label on each server keeps their series apart.
-    demo:
-      lead: We gave the servers the external labels replica="a" and replica="b".
     try:
       run: promtool query series --match=up http://127.0.0.1:9092
       look: Each line is one series of the store. The servers share a single one until each sends its own `replica=` label.
@@ -146,6 +145,7 @@ steps:
       - reload: {node: prometheus-1}
       - reload: {node: prometheus-2}
       - run_until: {check: c3}
+    moment: {highlight: [prometheus-1, prometheus-2]}
     checks:
       - id: c3
         title: Two complete series
@@ -218,6 +218,9 @@ steps:
     hints:
       - {after: 45s, say: "Prometheus adds the labels in `global.external_labels` to every sample that it sends."}
       - {after: 90s, say: "On **prometheus-1**, add the indented line `external_labels: {replica: a}` below `global`. Use `b` on **prometheus-2**. Reload both."}
+    demo:
+      lead: We gave the servers the external labels replica="a" and replica="b".
+      show: samples
 
   - id: question
     title: A line for the dashboard
@@ -226,8 +229,6 @@ steps:
 
       A dashboard should show a single line (1 while the app is up), even while one of the servers is down.
     takeaway: For “up”, the maximum across the replicas gives one line.
-    demo:
-      lead: The store now has one series from each server, but a dashboard should show one line.
     kind: explain
     solve:
       - answer: {id: question, value: max}
@@ -251,6 +252,12 @@ steps:
             'sum without (replica) (up{job="app"})': sum
             'up{job="app", replica="a"}': one
         pass: Right. It returns a value as long as one of the two servers sends samples. But the last 1 of a stopped server can hide an outage for five minutes.
+    demo:
+      lead: The store now has one series from each server, but a dashboard should show one line.
+      charts:
+        - title: The line for the dashboard
+          at: store
+          expr: max without (replica) (up{job="app"})
 
   - id: why
     title: Why both should send
@@ -270,11 +277,11 @@ steps:
           ask: What is the disadvantage?
           choices:
             gaps: The store would have the same gaps as this server
-            slow: The store would be slower
-            twice: Each alert would arrive twice
+            slow: The store would get only every second scrape interval
+            twice: The store could no longer merge their alerts
           is: gaps
           wrong:
-            slow: The store would have half the work.
+            slow: The servers do not take turns. Each one scrapes in every interval.
             twice: Alerts do not go through this store. Prometheus sends them to Alertmanager.
           was: {its gaps would be the store's: gaps, the store would be too slow: slow, alerts would come twice: twice}
         pass: Right. A sample that was never scraped cannot be sent later.

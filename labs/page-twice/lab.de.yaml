@@ -11,22 +11,10 @@ texts:
     de: beide Prometheus-Server scrapen die App
   - en: Cause a duplicate with one action
     de: Ein Duplikat mit einer Aktion
-  - en: |-
-      This pair is healthy: one outage gives one notification. Make **both** Alertmanagers notify the webhook about the same outage.
-
-      You have **one action**, on any node or link except **app** and its links. {{do faults}} to see what you can do.
-
-      {{do play goal}} to test your idea. Testing and looking around cost no action.
-    de: |-
-      Dieses Paar ist gesund: Ein Ausfall ergibt eine Benachrichtigung. Bring **beide** Alertmanager dazu, den Webhook über denselben Ausfall zu benachrichtigen.
-
-      Du hast **eine Aktion**, an einem beliebigen Knoten oder einer Verbindung, außer an **app** und ihren Verbindungen. {{do faults}}, um zu sehen, was du tun kannst.
-
-      {{do play goal}}, um deine Idee zu prüfen. Prüfen und Umschauen kosten keine Aktion.
   - en: Play an outage
     de: Ausfall abspielen
-  - en: Both Alertmanagers notify the webhook
-    de: Beide Alertmanager benachrichtigen den Webhook
+  - en: Both Alertmanagers send “firing”
+    de: Beide Alertmanager senden „firing“
   - en: Each Alertmanager sent its own notification about the same outage.
     de: Jeder Alertmanager hat über denselben Ausfall eine eigene Benachrichtigung gesendet.
   - en: One Alertmanager is not running, so at most one can notify. You need both.
@@ -49,3 +37,17 @@ texts:
     de: "**Du hast die Antwort des Webhooks aufgehalten.** Der erste Alertmanager schreibt seinen Eintrag erst nach dieser Antwort. Da wartete der zweite schon nicht mehr."
   - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. Otherwise it notifies, too, because a duplicate does less harm than a lost notification.
     de: Ein Alertmanager bleibt nur still, wenn er rechtzeitig erfährt, dass sein Peer benachrichtigt hat. Sonst benachrichtigt er selbst, denn ein Duplikat schadet weniger als eine verlorene Benachrichtigung.
+  - en: You acted during the outage, and only “firing” notifications count. {{do play goal}} once more when the outage is over.
+    de: "Du hast während des Ausfalls gehandelt, und nur „firing“ zählt. Wenn der Ausfall vorbei ist: {{do play goal}}."
+  - en: |-
+      This pair is healthy: one outage gives one “firing” notification. Make **both** Alertmanagers send “firing” for the same outage.
+
+      You have **one action**, on any node or link except **app** and its links. {{do faults}} to see what you can do.
+
+      {{do play goal}} to test your idea. Testing and looking around cost no action.
+    de: |-
+      Dieses Paar ist gesund: Ein Ausfall ergibt eine Benachrichtigung „firing“. Bring **beide** Alertmanager dazu, für denselben Ausfall „firing“ zu senden.
+
+      Du hast **eine Aktion**, an einem beliebigen Knoten oder einer Verbindung, außer an **app** und ihren Verbindungen. {{do faults}}, um zu sehen, was du tun kannst.
+
+      {{do play goal}}, um deine Idee zu prüfen. Prüfen und Umschauen kosten keine Aktion.

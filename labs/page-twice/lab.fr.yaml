@@ -11,22 +11,10 @@ texts:
     fr: les deux serveurs Prometheus scrapent l'app
   - en: Cause a duplicate with one action
     fr: Un doublon en une action
-  - en: |-
-      This pair is healthy: one outage gives one notification. Make **both** Alertmanagers notify the webhook about the same outage.
-
-      You have **one action**, on any node or link except **app** and its links. {{do faults}} to see what you can do.
-
-      {{do play goal}} to test your idea. Testing and looking around cost no action.
-    fr: |-
-      Cette paire est saine : une panne donne une notification. Faites en sorte que **les deux** Alertmanager notifient le webhook de la même panne.
-
-      Vous avez **une action**, sur n'importe quel nœud ou liaison, sauf **app** et ses liaisons. {{do faults}} pour voir ce que vous pouvez faire.
-
-      {{do play goal}} pour tester votre idée. Les tests et l'observation ne coûtent aucune action.
   - en: Play an outage
     fr: Jouer une panne
-  - en: Both Alertmanagers notify the webhook
-    fr: Les deux Alertmanager notifient le webhook
+  - en: Both Alertmanagers send “firing”
+    fr: Les deux Alertmanagers envoient « firing »
   - en: Each Alertmanager sent its own notification about the same outage.
     fr: Chaque Alertmanager a envoyé sa propre notification pour la même panne.
   - en: One Alertmanager is not running, so at most one can notify. You need both.
@@ -49,3 +37,17 @@ texts:
     fr: "**Vous avez retenu la réponse du webhook.** Le premier Alertmanager n'écrit son entrée qu'après cette réponse. Le second avait alors cessé d'attendre."
   - en: An Alertmanager stays quiet only if it learns in time that its peer has notified. Otherwise it notifies, too, because a duplicate does less harm than a lost notification.
     fr: Un Alertmanager ne se tait que s'il apprend à temps que son pair a notifié. Sinon, il notifie lui aussi, car un doublon nuit moins qu'une notification perdue.
+  - en: You acted during the outage, and only “firing” notifications count. {{do play goal}} once more when the outage is over.
+    fr: Vous avez agi pendant la panne, et seul « firing » compte. Une fois la panne terminée, {{do play goal}}.
+  - en: |-
+      This pair is healthy: one outage gives one “firing” notification. Make **both** Alertmanagers send “firing” for the same outage.
+
+      You have **one action**, on any node or link except **app** and its links. {{do faults}} to see what you can do.
+
+      {{do play goal}} to test your idea. Testing and looking around cost no action.
+    fr: |-
+      Cette paire est saine : une panne donne une notification « firing ». Faites en sorte que **les deux** Alertmanagers envoient « firing » pour la même panne.
+
+      Vous avez **une action**, sur n'importe quel nœud ou liaison, sauf **app** et ses liaisons. {{do faults}} pour voir ce que vous pouvez faire.
+
+      {{do play goal}} pour tester votre idée. Les tests et l'observation ne coûtent aucune action.

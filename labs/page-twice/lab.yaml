@@ -69,7 +69,7 @@ steps:
   - id: goal
     title: Cause a duplicate with one action
     text: |-
-      This pair is healthy: one outage gives one notification. Make **both** Alertmanagers notify the webhook about the same outage.
+      This pair is healthy: one outage gives one “firing” notification. Make **both** Alertmanagers send “firing” for the same outage.
 
       You have **one action**, on any node or link except **app** and its links. {{do faults}} to see what you can do.
 
@@ -95,7 +95,7 @@ steps:
         say: "**You held back the answer of the webhook.** The first Alertmanager writes its log entry only after that answer. By then, the second one had stopped waiting."
     checks:
       - id: twice
-        title: Both Alertmanagers notify the webhook
+        title: Both Alertmanagers send “firing”
         points: 100
         all:
           - notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, from: alertmanager-1}
@@ -109,6 +109,8 @@ steps:
             say: One Prometheus is not running. That changes nothing, because the other one sends the same alert to both Alertmanagers.
           - when: {node: {name: webhook, state: away}}
             say: The webhook is not running, so it receives nothing.
+          - when: {event: {kind: move}}
+            say: You acted during the outage, and only “firing” notifications count. {{do play goal}} once more when the outage is over.
           - say: "The webhook did not receive a notification from each Alertmanager. Look for the reason of the one that sent none: {{do decisions NODE}}."
     hints:
       - {after: 60s, say: "{{do play goal}}, and watch the Alertmanager that sends nothing. It has the alert. What does it look at before it decides? {{do decisions NODE}}."}

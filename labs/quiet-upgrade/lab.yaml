@@ -8,7 +8,7 @@ objectives:
   - Plan the upgrade of three Alertmanagers from their files, while alerts are firing
 runtimes: [loopback, simulated]
 seed: 42
-picture: [log, phone]
+picture: [log, phone, releases]
 
 timings:
   workshop:

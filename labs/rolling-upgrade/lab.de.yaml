@@ -53,8 +53,8 @@ texts:
     de: alertmanager-2 neu starten
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
-    de: '{{from}} hat PageSlow {{elapsed}} nach seinem Start gesendet. Er durfte schon benachrichtigen, hatte AppDown aber noch nicht wieder erhalten.'
+  - en: '{{from}} sent PageSlow after its start. It was ready to notify, but had not received AppDown again.'
+    de: '{{from}} hat PageSlow nach seinem Start gesendet. Er durfte schon benachrichtigen, hatte AppDown aber noch nicht wieder erhalten.'
   - en: No Alertmanager is running, so nobody can notify. {{do again}}, and restart only alertmanager-2.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. {{do again}} und starte nur alertmanager-2 neu.
   - en: app-1 is running again, so there is no alert. {{do again}}.
@@ -71,16 +71,16 @@ texts:
     de: "AppDown ist gerade angekommen und kommt in {{slow}} wieder. Jetzt ist der Moment: {{do restart alertmanager-2}}. Dann {{do continue}}."
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
     de: Nach einem Neustart wartet Alertmanager {{settling}}, bevor er benachrichtigt. In dieser Zeit darf AppDown nicht ankommen.
-  - en: '**alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.'
-    de: '**alertmanager-1** hatte die ganze Zeit beide Alarme und hielt PageSlow zurück. Gleich nach dem Neustart sahen beide Alertmanager einander wieder.'
+  - en: You restarted only **alertmanager-2**. Its peer, **alertmanager-1**, kept running.
+    de: Du hast nur **alertmanager-2** neu gestartet. Sein Peer **alertmanager-1** lief weiter.
   - en: The healthy Alertmanager
     de: Der andere Alertmanager
   - en: Why did alertmanager-1 not prevent the notification?
     de: Warum hat alertmanager-1 die Benachrichtigung nicht verhindert?
-  - en: Gossip was too slow after the restart
-    de: Gossip war nach dem Neustart zu langsam
-  - en: alertmanager-1 had forgotten AppDown
-    de: alertmanager-1 hatte AppDown vergessen
+  - en: It sent AppDown to its peer too late
+    de: Er schickte AppDown zu spät an seinen Peer
+  - en: It lost AppDown when its peer left
+    de: Er verlor AppDown, als sein Peer ging
   - en: Alertmanagers gossip silences and sent notifications, but never alerts. Faster gossip would change nothing.
     de: Per Gossip teilen Alertmanager Silences und gesendete Benachrichtigungen, aber nie Alarme. Schnelleres Gossip würde nichts ändern.
   - en: alertmanager-1 still has AppDown. {{do alerts alertmanager-1}} to see it.
@@ -143,12 +143,14 @@ texts:
     de: Ein Alarm während der Wartezeit
   - en: Who sends the notification?
     de: Wer sendet die Benachrichtigung?
+  - en: The other Alertmanager, during the delay
+    de: Der andere Alertmanager, während der Verzögerung
   - en: The other Alertmanager
     de: Der andere Alertmanager
-  - en: Nobody until the delay is over
-    de: Niemand, bis die Wartezeit vorbei ist
-  - en: Nobody, because Prometheus keeps the alert until then
-    de: Niemand, denn Prometheus behält den Alarm so lange
+  - en: The other Alertmanager, after the delay
+    de: Der andere Alertmanager, nach der Verzögerung
+  - en: The restarted Alertmanager, after the delay
+    de: Der neu gestartete Alertmanager, nach der Verzögerung
   - en: Only the restarted Alertmanager is quiet. That is why you restart them one after the other.
     de: Nur der neu gestartete Alertmanager ist still. Deshalb startest du sie nacheinander neu.
   - en: Prometheus sends every alert to both Alertmanagers, whether they notify or not.
@@ -195,12 +197,10 @@ texts:
     de: alertmanager-2 ist mit seinen Silences und seinem Benachrichtigungsprotokoll gestartet, aber ohne Alarme.
   - en: "{{do stop app-1}}. Two rules watch this app: **AppDown** (critical) is evaluated only every {{slow}}, **PageSlow** (warning) more often. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*."
     de: "{{do stop app-1}}. Zwei Regeln überwachen diese App: **AppDown** (kritisch) wird nur alle {{slow}} ausgewertet, **PageSlow** (Warnung) öfter. Solange AppDown feuert, halten die Alertmanager PageSlow für dieselbe App zurück. Das heißt *Inhibition*."
-  - en: "Prometheus resends a firing alert after it evaluates the rule: AppDown only every {{slow}}, PageSlow more often. {{do chart}}: AppDown is the sawtooth line. Change nothing, and wait until AppDown arrives at **alertmanager-2**."
-    de: "Prometheus sendet einen feuernden Alarm erneut, nachdem es die Regel ausgewertet hat: AppDown nur alle {{slow}}, PageSlow öfter. {{do chart}}: AppDown ist die Sägezahnlinie. Ändere nichts und warte, bis AppDown bei **alertmanager-2** ankommt."
   - en: Seconds since the last evaluation
     de: Sekunden seit der letzten Auswertung
-  - en: AppDown arrives every {{slow}}. In between, only PageSlow arrives.
-    de: AppDown kommt alle {{slow}}. Dazwischen kommt nur PageSlow.
+  - en: "Prometheus evaluates AppDown every {{slow}}, and sends it then. Each tooth of the sawtooth line is one such wait. In between, only PageSlow arrives."
+    de: "Prometheus wertet AppDown alle {{slow}} aus und schickt den Alarm dann. Jeder Zahn der Sägezahnlinie ist eine solche Wartezeit. Dazwischen kommt nur PageSlow."
   - en: |-
       Restart **alertmanager-2** at the worst moment: right after AppDown has arrived.
 
@@ -213,22 +213,8 @@ texts:
       1. Warte, bis das nächste AppDown ankommt. Das Lab hält dort von selbst an.
       2. {{do restart alertmanager-2}}.
       3. {{do continue}} und beobachte den Webhook.
-  - en: Alertmanagers do not share their alerts
-    de: Alertmanager teilen ihre Alarme nicht
-  - en: |-
-      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
-
-      1. Add the flag `--dispatch.start-delay` with the value `{{delay}}`: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
-      2. {{do restart alertmanager-2}}.
-
-      The step passes if no notification arrives for {{quiet}}.
-    de: |-
-      Nach einem Neustart muss **alertmanager-2** still bleiben, bis AppDown wieder angekommen ist. Das dauert bis zu {{slow}}, gib ihm also eine längere Startverzögerung.
-
-      1. Füge das Flag `--dispatch.start-delay` mit dem Wert `{{delay}}` hinzu: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
-      2. {{do restart alertmanager-2}}.
-
-      In den nächsten {{quiet}} darf keine Benachrichtigung kommen.
+  - en: It never sends AppDown to its peer
+    de: Er schickt AppDown nie an seinen Peer
   - en: Inhibition holds back the symptom while its cause is firing.
     de: Inhibition hält das Symptom zurück, solange seine Ursache feuert.
   - en: Prometheus resends an alert only when it evaluates the rule.
@@ -261,17 +247,113 @@ texts:
       Starte einen Alertmanager neu. Warte, bis beide 2 Mitglieder sehen und die Verzögerung vorbei ist. Dann kommt der nächste. Verschiedene Versionen dürfen so lange nebeneinander laufen.
 
       Alertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Mit den Standardwerten geschieht das alle 2 Minuten.
-  - en: While AppDown is firing, it inhibits PageSlow. Tonight both Alertmanagers are restarted, one after the other.
-    de: Solange AppDown feuert, unterdrückt es PageSlow. Heute Nacht werden beide Alertmanager nacheinander neu gestartet.
   - en: A restarted Alertmanager has no alerts. A start delay keeps it quiet until Prometheus has resent them.
     de: Ein neu gestarteter Alertmanager hat keine Alarme. Eine Startverzögerung hält ihn still, bis Prometheus sie erneut gesendet hat.
   - en: alertmanager-2 will be restarted while app-1 is still down.
     de: alertmanager-2 wird neu gestartet, während app-1 noch ausgefallen ist.
-  - en: We restarted alertmanager-2 with --dispatch.start-delay={{delay}}.
-    de: Wir haben alertmanager-2 mit --dispatch.start-delay={{delay}} neu gestartet.
-  - en: We restarted alertmanager-1 with the same flag.
-    de: Wir haben alertmanager-1 mit demselben Flag neu gestartet.
-  - en: Suppose that a third app fails during the start delay of one Alertmanager.
-    de: Angenommen, eine dritte App fällt während der Startverzögerung eines Alertmanagers aus.
   - en: This lists the alerts of alertmanager-2 that are not inhibited. Run it a few times right after the restart, and look for `PageSlow`.
     de: Das listet die Alarme von alertmanager-2, die nicht unterdrückt sind. Führe es gleich nach dem Neustart ein paar Mal aus und achte auf `PageSlow`.
+  - en: |-
+      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
+
+      1. Add the flag `--dispatch.start-delay` with the value `{{delay}}`: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
+      2. {{do restart alertmanager-2}}.
+
+      No notification may arrive for {{quiet}}. The delay must also be short enough to report a new failure in time.
+    de: |-
+      Nach einem Neustart muss **alertmanager-2** still bleiben, bis AppDown wieder angekommen ist. Das dauert bis zu {{slow}}, gib ihm also eine längere Startverzögerung.
+
+      1. Füge das Flag `--dispatch.start-delay` mit dem Wert `{{delay}}` hinzu: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
+      2. {{do restart alertmanager-2}}.
+
+      In den nächsten {{quiet}} darf keine Benachrichtigung kommen. Die Verzögerung muss auch kurz genug sein, um einen neuen Ausfall rechtzeitig zu melden.
+  - en: "You update Alertmanager.\nYour colleague's phone rings."
+    de: "Du aktualisierst Alertmanager.\nDas Telefon deiner Kollegin klingelt."
+  - en: Nothing new has failed. Why does a restart notify anybody?
+    de: Nichts Neues ist ausgefallen. Warum löst ein Neustart eine Benachrichtigung aus?
+  - en: Ask how the room updates its Alertmanagers. Most people believe that one at a time is enough.
+    de: Frag, wie die Gruppe ihre Alertmanager aktualisiert. Die meisten glauben, einer nach dem anderen genüge.
+  - en: A critical alert inhibits the warnings about the same instance.
+    de: Ein kritischer Alarm unterdrückt die Warnungen zur selben Instanz.
+  - en: Here AppDown is critical, and PageSlow is a warning. Unlike a silence, an inhibition is neither stored nor shared.
+    de: Hier ist AppDown kritisch und PageSlow eine Warnung. Anders als eine Silence wird eine Inhibition weder gespeichert noch geteilt.
+  - en: The flag exists since Alertmanager 0.30. Longer is not safer, because you depend on the peer during the delay.
+    de: Das Flag gibt es seit Alertmanager 0.30. Länger ist nicht sicherer, denn während der Verzögerung hängt alles am Peer.
+  - en: Both Prometheus servers send to both Alertmanagers. We will stop app-1.
+    de: Beide Prometheus-Server senden an beide Alertmanager. Wir werden app-1 stoppen.
+  - en: People test updates on a quiet cluster. In production, some alert is nearly always firing.
+    de: Updates werden gern an einem ruhigen Cluster getestet. In Produktion feuert fast immer irgendein Alarm.
+  - en: Two alerts fire, but PageSlow is inhibited. The webhook gets one notification.
+    de: Zwei Alarme feuern, aber PageSlow ist unterdrückt. Der Webhook bekommt eine Benachrichtigung.
+  - en: One problem causes one notification. Inhibited does not mean gone, because Prometheus keeps sending PageSlow.
+    de: Ein Problem ergibt eine Benachrichtigung. Unterdrückt heißt nicht weg, denn Prometheus sendet PageSlow weiter.
+  - en: What if one Alertmanager restarts now?
+    de: Was, wenn jetzt ein Alertmanager neu startet?
+  - en: Let the room vote. Many expect AppDown again, but the notification log survives the restart.
+    de: Lass abstimmen. Viele erwarten noch einmal AppDown, aber das Benachrichtigungsprotokoll übersteht den Neustart.
+  - en: Prometheus evaluates AppDown only every {{slow}}, and PageSlow much more often.
+    de: Prometheus wertet AppDown nur alle {{slow}} aus, PageSlow viel öfter.
+  - en: An alert is resent only after an evaluation. Many assume that Alertmanager can ask for alerts, but it has to wait.
+    de: Ein Alarm wird nur nach einer Auswertung erneut gesendet. Viele meinen, Alertmanager könne Alarme abfragen, aber er muss warten.
+  - en: alertmanager-2 has both alerts. We will restart it.
+    de: alertmanager-2 hat beide Alarme. Wir werden ihn neu starten.
+  - en: AppDown has just arrived, so this is the worst moment. A persistent volume does not help, because alerts are only in memory.
+    de: AppDown kam gerade an, also ist das der schlechteste Moment. Ein persistentes Volume hilft nicht, denn Alarme liegen nur im Speicher.
+  - en: Now alertmanager-2 has only PageSlow, so nothing inhibits it there.
+    de: Jetzt hat alertmanager-2 nur PageSlow, also wird es dort nicht unterdrückt.
+  - en: Ask why alertmanager-1 does not help. Many believe that gossip carries alerts, but it carries only silences and the notification log.
+    de: Frag, warum alertmanager-1 nicht hilft. Viele glauben, Gossip übertrage Alarme, aber es sind nur Silences und das Benachrichtigungsprotokoll.
+  - en: alertmanager-2 has sent PageSlow, which its peer still inhibits.
+    de: alertmanager-2 hat PageSlow gesendet, das sein Peer weiter unterdrückt.
+  - en: Deduplication has not failed. Nobody had sent PageSlow, so the notification log had no entry for it.
+    de: Die Deduplizierung hat nicht versagt. Niemand hatte PageSlow gesendet, also fehlte der Eintrag im Benachrichtigungsprotokoll.
+  - en: After the restart, it waited its turn, found no log entry and notified.
+    de: Nach dem Neustart wartete er, fand keinen Protokolleintrag und benachrichtigte.
+  - en: All this happened before AppDown arrived again. People rely on `group_wait`, but here it is much shorter than the interval of AppDown.
+    de: All das geschah, bevor AppDown wieder ankam. Viele verlassen sich auf `group_wait`, aber das ist hier viel kürzer als das Intervall von AppDown.
+  - en: For a second try, we will stop app-2.
+    de: Für einen zweiten Versuch werden wir app-2 stoppen.
+  - en: Repeating the test with app-1 would prove nothing. Its PageSlow is now in the notification log.
+    de: Den Test mit app-1 zu wiederholen, bewiese nichts. Ihr PageSlow steht jetzt im Benachrichtigungsprotokoll.
+  - en: PageSlow is inhibited again. We will add a flag to alertmanager-2.
+    de: PageSlow ist wieder unterdrückt. Wir werden alertmanager-2 ein Flag hinzufügen.
+  - en: Ask what it should wait for after a start. People say its peer, but it needs Prometheus.
+    de: Frag, worauf er nach dem Start warten soll. Viele sagen auf seinen Peer, aber er braucht Prometheus.
+  - en: We will restart alertmanager-2 with this start delay.
+    de: Wir werden alertmanager-2 mit dieser Startverzögerung neu starten.
+  - en: It must cover the resend delay plus the longest rule interval. Do not copy the lab's value. With the defaults, use `135s`.
+    de: Sie muss das Resend-Delay plus das längste Regelintervall abdecken. Übernimm nicht den Wert des Labs. Nimm mit den Standardwerten `135s`.
+  - en: This time, AppDown is back while the start delay still runs.
+    de: Diesmal ist AppDown zurück, während die Startverzögerung noch läuft.
+  - en: The flag does not make AppDown come sooner. It only postpones the decision until both alerts are there.
+    de: Das Flag lässt AppDown nicht früher kommen. Es verschiebt nur die Entscheidung, bis beide Alarme da sind.
+  - en: When the start delay ends, the warnings are inhibited. The webhook receives nothing.
+    de: Am Ende der Startverzögerung sind die Warnungen unterdrückt. Der Webhook bekommt nichts.
+  - en: People fear that alerts are lost during the delay. Alertmanager accepts them, and its peer can still notify.
+    de: Viele fürchten, dass während der Verzögerung Alarme verloren gehen. Alertmanager nimmt sie an, und sein Peer kann weiter benachrichtigen.
+  - en: Both see 2 members. We will restart alertmanager-1 with the same flag.
+    de: Beide sehen 2 Mitglieder. Wir werden alertmanager-1 mit demselben Flag neu starten.
+  - en: The first delay is over. Readiness alone is not enough, because nobody notifies while two delays overlap.
+    de: Die erste Verzögerung ist vorbei. Bereit zu sein genügt nicht, denn solange sich zwei Verzögerungen überlappen, benachrichtigt niemand.
+  - en: Both still inhibit PageSlow, and no new notification has arrived.
+    de: Beide unterdrücken PageSlow weiter, und es kam keine neue Benachrichtigung.
+  - en: The update is done, with two apps down. The flag is not only for updates, because a crash loses the alerts, too.
+    de: Das Update ist fertig, trotz zweier ausgefallener Apps. Das Flag ist nicht nur für Updates, denn auch ein Absturz verliert die Alarme.
+  - en: "Prometheus sends a firing alert again and again. {{do chart}}: AppDown is the sawtooth line. Answer the question, then wait until AppDown arrives at **alertmanager-2**."
+    de: "Prometheus sendet einen feuernden Alarm immer wieder. {{do chart}}: AppDown ist die Sägezahnlinie. Beantworte die Frage und warte dann, bis AppDown bei **alertmanager-2** ankommt."
+  - en: "The next AppDown"
+    de: "Das nächste AppDown"
+  - en: "When does Prometheus send AppDown again?"
+    de: "Wann sendet Prometheus AppDown erneut?"
+  - en: "After the next evaluation of its rule"
+    de: "Nach der nächsten Auswertung seiner Regel"
+  - en: "After the next failed scrape of app-1"
+    de: "Nach dem nächsten erfolglosen Scrape von app-1"
+  - en: "After the next request by Alertmanager"
+    de: "Nach der nächsten Anfrage von Alertmanager"
+  - en: "A scrape only stores samples. An alert comes from the rule that reads them."
+    de: "Ein Scrape speichert nur Messwerte. Ein Alarm kommt von der Regel, die sie liest."
+  - en: "Alertmanager never asks for alerts. It has to wait until Prometheus sends them."
+    de: "Alertmanager fragt nie nach Alarmen. Er muss warten, bis Prometheus sie sendet."
+  - en: "Yes. That is when the sawtooth line drops."
+    de: "Ja. In diesem Moment fällt die Sägezahnlinie."

@@ -53,8 +53,8 @@ texts:
     fr: Redémarrer alertmanager-2
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
-  - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
-    fr: '{{from}} a envoyé PageSlow {{elapsed}} après son démarrage. Il pouvait déjà notifier, mais n''avait pas encore reçu AppDown.'
+  - en: '{{from}} sent PageSlow after its start. It was ready to notify, but had not received AppDown again.'
+    fr: '{{from}} a envoyé PageSlow après son démarrage. Il pouvait déjà notifier, mais n''avait pas encore reçu AppDown.'
   - en: No Alertmanager is running, so nobody can notify. {{do again}}, and restart only alertmanager-2.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. {{do again}} et redémarrez seulement alertmanager-2.
   - en: app-1 is running again, so there is no alert. {{do again}}.
@@ -71,16 +71,16 @@ texts:
     fr: "AppDown vient d'arriver et revient dans {{slow}}. C'est le moment : {{do restart alertmanager-2}}, puis {{do continue}}."
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
     fr: Après un redémarrage, Alertmanager attend {{settling}} avant de notifier. AppDown ne doit pas arriver pendant ce temps.
-  - en: '**alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.'
-    fr: '**alertmanager-1** avait les deux alertes tout le temps et retenait PageSlow. Juste après le redémarrage, les deux Alertmanagers se voyaient de nouveau.'
+  - en: You restarted only **alertmanager-2**. Its peer, **alertmanager-1**, kept running.
+    fr: Vous n'avez redémarré que **alertmanager-2**. Son pair, **alertmanager-1**, a continué de tourner.
   - en: The healthy Alertmanager
     fr: L'autre Alertmanager
   - en: Why did alertmanager-1 not prevent the notification?
     fr: Pourquoi alertmanager-1 n'a-t-il pas empêché la notification ?
-  - en: Gossip was too slow after the restart
-    fr: Le gossip était trop lent après le redémarrage
-  - en: alertmanager-1 had forgotten AppDown
-    fr: alertmanager-1 avait oublié AppDown
+  - en: It sent AppDown to its peer too late
+    fr: Il a envoyé AppDown trop tard à son pair
+  - en: It lost AppDown when its peer left
+    fr: Il a perdu AppDown au départ de son pair
   - en: Alertmanagers gossip silences and sent notifications, but never alerts. Faster gossip would change nothing.
     fr: Par gossip, les Alertmanagers partagent les silences et les notifications envoyées, jamais les alertes. Un gossip plus rapide n'y changerait rien.
   - en: alertmanager-1 still has AppDown. {{do alerts alertmanager-1}} to see it.
@@ -143,12 +143,14 @@ texts:
     fr: Une alerte pendant l'attente
   - en: Who sends the notification?
     fr: Qui envoie la notification ?
+  - en: The other Alertmanager, during the delay
+    fr: L'autre Alertmanager, pendant le délai
   - en: The other Alertmanager
     fr: L'autre Alertmanager
-  - en: Nobody until the delay is over
-    fr: Personne avant la fin de l'attente
-  - en: Nobody, because Prometheus keeps the alert until then
-    fr: Personne, car Prometheus garde l'alerte jusque-là
+  - en: The other Alertmanager, after the delay
+    fr: L'autre Alertmanager, après le délai
+  - en: The restarted Alertmanager, after the delay
+    fr: L'Alertmanager redémarré, après le délai
   - en: Only the restarted Alertmanager is quiet. That is why you restart them one after the other.
     fr: Seul l'Alertmanager redémarré se tait. C'est pourquoi vous les redémarrez l'un après l'autre.
   - en: Prometheus sends every alert to both Alertmanagers, whether they notify or not.
@@ -195,12 +197,10 @@ texts:
     fr: alertmanager-2 a démarré avec ses silences et son journal des notifications, mais sans aucune alerte.
   - en: "{{do stop app-1}}. Two rules watch this app: **AppDown** (critical) is evaluated only every {{slow}}, **PageSlow** (warning) more often. While AppDown is firing, the Alertmanagers hold back PageSlow for the same app. This is called *inhibition*."
     fr: "{{do stop app-1}}. Deux règles surveillent cette app : **AppDown** (critique) n'est évaluée que toutes les {{slow}}, **PageSlow** (avertissement) plus souvent. Tant qu'AppDown est firing, les Alertmanagers retiennent PageSlow pour la même app. Cela s'appelle l'*inhibition*."
-  - en: "Prometheus resends a firing alert after it evaluates the rule: AppDown only every {{slow}}, PageSlow more often. {{do chart}}: AppDown is the sawtooth line. Change nothing, and wait until AppDown arrives at **alertmanager-2**."
-    fr: "Prometheus renvoie une alerte firing après avoir évalué sa règle : AppDown seulement toutes les {{slow}}, PageSlow plus souvent. {{do chart}} : AppDown est la ligne en dents de scie. Ne changez rien et attendez qu'AppDown arrive chez **alertmanager-2**."
   - en: Seconds since the last evaluation
     fr: Secondes depuis la dernière évaluation
-  - en: AppDown arrives every {{slow}}. In between, only PageSlow arrives.
-    fr: AppDown arrive toutes les {{slow}}. Entre-temps, seule PageSlow arrive.
+  - en: "Prometheus evaluates AppDown every {{slow}}, and sends it then. Each tooth of the sawtooth line is one such wait. In between, only PageSlow arrives."
+    fr: "Prometheus évalue AppDown toutes les {{slow}}, et l'envoie à ce moment. Chaque dent de la courbe en dents de scie est une telle attente. Entre-temps, seule PageSlow arrive."
   - en: |-
       Restart **alertmanager-2** at the worst moment: right after AppDown has arrived.
 
@@ -213,22 +213,8 @@ texts:
       1. Attendez que la prochaine AppDown arrive. Le lab se met alors en pause tout seul.
       2. {{do restart alertmanager-2}}.
       3. {{do continue}} et observez le webhook.
-  - en: Alertmanagers do not share their alerts
-    fr: Les Alertmanagers ne partagent pas leurs alertes
-  - en: |-
-      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
-
-      1. Add the flag `--dispatch.start-delay` with the value `{{delay}}`: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
-      2. {{do restart alertmanager-2}}.
-
-      The step passes if no notification arrives for {{quiet}}.
-    fr: |-
-      Après un redémarrage, **alertmanager-2** doit se taire jusqu'au retour d'AppDown. Cela prend jusqu'à {{slow}}, donnez-lui donc un délai de démarrage plus long.
-
-      1. Ajoutez l'option `--dispatch.start-delay` avec la valeur `{{delay}}` : {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
-      2. {{do restart alertmanager-2}}.
-
-      Aucune notification ne doit arriver dans les {{quiet}} qui suivent.
+  - en: It never sends AppDown to its peer
+    fr: Il n'envoie jamais AppDown à son pair
   - en: Inhibition holds back the symptom while its cause is firing.
     fr: L'inhibition retient le symptôme tant que sa cause est firing.
   - en: Prometheus resends an alert only when it evaluates the rule.
@@ -261,17 +247,113 @@ texts:
       Redémarrez un Alertmanager. Attendez que les deux voient 2 membres et que le délai soit écoulé, puis passez au suivant. Entre-temps, des versions différentes peuvent tourner côte à côte.
 
       Alertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, cela arrive toutes les 2 minutes.
-  - en: While AppDown is firing, it inhibits PageSlow. Tonight both Alertmanagers are restarted, one after the other.
-    fr: Tant que AppDown est active, elle inhibe PageSlow. Ce soir, les deux Alertmanagers sont redémarrés l'un après l'autre.
   - en: A restarted Alertmanager has no alerts. A start delay keeps it quiet until Prometheus has resent them.
     fr: Un Alertmanager redémarré n'a aucune alerte. Un délai de démarrage le fait taire jusqu'à ce que Prometheus les ait renvoyées.
   - en: alertmanager-2 will be restarted while app-1 is still down.
     fr: alertmanager-2 va être redémarré pendant que app-1 est encore en panne.
-  - en: We restarted alertmanager-2 with --dispatch.start-delay={{delay}}.
-    fr: Nous avons redémarré alertmanager-2 avec --dispatch.start-delay={{delay}}.
-  - en: We restarted alertmanager-1 with the same flag.
-    fr: Nous avons redémarré alertmanager-1 avec la même option.
-  - en: Suppose that a third app fails during the start delay of one Alertmanager.
-    fr: Supposons qu'une troisième application tombe pendant le délai de démarrage d'un Alertmanager.
   - en: This lists the alerts of alertmanager-2 that are not inhibited. Run it a few times right after the restart, and look for `PageSlow`.
     fr: Cela liste les alertes d'alertmanager-2 qui ne sont pas inhibées. Lancez-le plusieurs fois juste après le redémarrage, et cherchez `PageSlow`.
+  - en: |-
+      After a restart, **alertmanager-2** must stay quiet until AppDown has arrived again. That takes up to {{slow}}, so give it a longer start delay.
+
+      1. Add the flag `--dispatch.start-delay` with the value `{{delay}}`: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
+      2. {{do restart alertmanager-2}}.
+
+      No notification may arrive for {{quiet}}. The delay must also be short enough to report a new failure in time.
+    fr: |-
+      Après un redémarrage, **alertmanager-2** doit se taire jusqu'au retour d'AppDown. Cela prend jusqu'à {{slow}}, donnez-lui donc un délai de démarrage plus long.
+
+      1. Ajoutez l'option `--dispatch.start-delay` avec la valeur `{{delay}}` : {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
+      2. {{do restart alertmanager-2}}.
+
+      Aucune notification ne doit arriver dans les {{quiet}} qui suivent. Le délai doit aussi être assez court pour signaler à temps une nouvelle panne.
+  - en: "You update Alertmanager.\nYour colleague's phone rings."
+    fr: "Vous mettez à jour Alertmanager.\nLe téléphone d’un collègue sonne."
+  - en: Nothing new has failed. Why does a restart notify anybody?
+    fr: Aucune nouvelle panne. Pourquoi un redémarrage notifie-t-il quelqu’un ?
+  - en: Ask how the room updates its Alertmanagers. Most people believe that one at a time is enough.
+    fr: Demandez comment la salle met à jour ses Alertmanagers. La plupart pensent qu’un à la fois suffit.
+  - en: A critical alert inhibits the warnings about the same instance.
+    fr: Une alerte critique inhibe les avertissements de la même instance.
+  - en: Here AppDown is critical, and PageSlow is a warning. Unlike a silence, an inhibition is neither stored nor shared.
+    fr: Ici, AppDown est critique et PageSlow un avertissement. Contrairement à un silence, une inhibition n’est ni enregistrée ni partagée.
+  - en: The flag exists since Alertmanager 0.30. Longer is not safer, because you depend on the peer during the delay.
+    fr: L’option existe depuis Alertmanager 0.30. Plus long n’est pas plus sûr, car vous dépendez du pair pendant le délai.
+  - en: Both Prometheus servers send to both Alertmanagers. We will stop app-1.
+    fr: Les deux serveurs Prometheus envoient aux deux Alertmanagers. Nous allons arrêter app-1.
+  - en: People test updates on a quiet cluster. In production, some alert is nearly always firing.
+    fr: On teste les mises à jour sur un cluster calme. En production, une alerte est presque toujours firing.
+  - en: Two alerts fire, but PageSlow is inhibited. The webhook gets one notification.
+    fr: Deux alertes sont firing, mais PageSlow est inhibée. Le webhook reçoit une notification.
+  - en: One problem causes one notification. Inhibited does not mean gone, because Prometheus keeps sending PageSlow.
+    fr: Un problème donne une notification. Inhibée ne veut pas dire disparue, car Prometheus envoie toujours PageSlow.
+  - en: What if one Alertmanager restarts now?
+    fr: Et si un Alertmanager redémarrait maintenant ?
+  - en: Let the room vote. Many expect AppDown again, but the notification log survives the restart.
+    fr: Faites voter la salle. Beaucoup attendent encore AppDown, mais le journal des notifications survit au redémarrage.
+  - en: Prometheus evaluates AppDown only every {{slow}}, and PageSlow much more often.
+    fr: Prometheus n’évalue AppDown que toutes les {{slow}}, et PageSlow bien plus souvent.
+  - en: An alert is resent only after an evaluation. Many assume that Alertmanager can ask for alerts, but it has to wait.
+    fr: Une alerte n’est renvoyée qu’après une évaluation. Beaucoup pensent qu’Alertmanager peut demander les alertes, mais il doit attendre.
+  - en: alertmanager-2 has both alerts. We will restart it.
+    fr: alertmanager-2 a les deux alertes. Nous allons le redémarrer.
+  - en: AppDown has just arrived, so this is the worst moment. A persistent volume does not help, because alerts are only in memory.
+    fr: AppDown vient d’arriver, c’est donc le pire moment. Un volume persistant n’aide pas, car les alertes ne sont qu’en mémoire.
+  - en: Now alertmanager-2 has only PageSlow, so nothing inhibits it there.
+    fr: alertmanager-2 n’a plus que PageSlow, donc rien ne l’y inhibe.
+  - en: Ask why alertmanager-1 does not help. Many believe that gossip carries alerts, but it carries only silences and the notification log.
+    fr: Demandez pourquoi alertmanager-1 n’aide pas. Beaucoup croient que le gossip transporte les alertes, mais il ne porte que les silences et le journal des notifications.
+  - en: alertmanager-2 has sent PageSlow, which its peer still inhibits.
+    fr: alertmanager-2 a envoyé PageSlow, que son pair inhibe toujours.
+  - en: Deduplication has not failed. Nobody had sent PageSlow, so the notification log had no entry for it.
+    fr: La déduplication n’a pas échoué. Personne n’avait envoyé PageSlow, donc le journal des notifications n’en avait pas trace.
+  - en: After the restart, it waited its turn, found no log entry and notified.
+    fr: Après le redémarrage, il a attendu son tour, n’a trouvé aucune entrée et a notifié.
+  - en: All this happened before AppDown arrived again. People rely on `group_wait`, but here it is much shorter than the interval of AppDown.
+    fr: Tout cela a précédé le retour d’AppDown. On compte sur `group_wait`, mais il est ici bien plus court que l’intervalle d’AppDown.
+  - en: For a second try, we will stop app-2.
+    fr: Pour un second essai, nous allons arrêter app-2.
+  - en: Repeating the test with app-1 would prove nothing. Its PageSlow is now in the notification log.
+    fr: Refaire le test avec app-1 ne prouverait rien. Sa PageSlow figure déjà dans le journal des notifications.
+  - en: PageSlow is inhibited again. We will add a flag to alertmanager-2.
+    fr: PageSlow est de nouveau inhibée. Nous allons ajouter une option à alertmanager-2.
+  - en: Ask what it should wait for after a start. People say its peer, but it needs Prometheus.
+    fr: Demandez ce qu’il doit attendre au démarrage. On répond son pair, mais il a besoin de Prometheus.
+  - en: We will restart alertmanager-2 with this start delay.
+    fr: Nous allons redémarrer alertmanager-2 avec ce délai de démarrage.
+  - en: It must cover the resend delay plus the longest rule interval. Do not copy the lab's value. With the defaults, use `135s`.
+    fr: Il doit couvrir le délai de renvoi plus le plus long intervalle de règle. Ne copiez pas la valeur du lab. Avec les valeurs par défaut, prenez `135s`.
+  - en: This time, AppDown is back while the start delay still runs.
+    fr: Cette fois, AppDown est de retour avant la fin du délai de démarrage.
+  - en: The flag does not make AppDown come sooner. It only postpones the decision until both alerts are there.
+    fr: L’option ne fait pas arriver AppDown plus tôt. Elle repousse la décision jusqu’à ce que les deux alertes soient là.
+  - en: When the start delay ends, the warnings are inhibited. The webhook receives nothing.
+    fr: À la fin du délai de démarrage, les avertissements sont inhibés. Le webhook ne reçoit rien.
+  - en: People fear that alerts are lost during the delay. Alertmanager accepts them, and its peer can still notify.
+    fr: On craint de perdre des alertes pendant le délai. Alertmanager les accepte, et son pair peut toujours notifier.
+  - en: Both see 2 members. We will restart alertmanager-1 with the same flag.
+    fr: Les deux voient 2 membres. Nous allons redémarrer alertmanager-1 avec la même option.
+  - en: The first delay is over. Readiness alone is not enough, because nobody notifies while two delays overlap.
+    fr: Le premier délai est écoulé. Être prêt ne suffit pas, car personne ne notifie tant que deux délais se chevauchent.
+  - en: Both still inhibit PageSlow, and no new notification has arrived.
+    fr: Les deux inhibent toujours PageSlow, et aucune nouvelle notification n’est arrivée.
+  - en: The update is done, with two apps down. The flag is not only for updates, because a crash loses the alerts, too.
+    fr: La mise à jour est faite, avec deux apps en panne. L’option ne sert pas qu’aux mises à jour, car un plantage perd aussi les alertes.
+  - en: "Prometheus sends a firing alert again and again. {{do chart}}: AppDown is the sawtooth line. Answer the question, then wait until AppDown arrives at **alertmanager-2**."
+    fr: "Prometheus renvoie régulièrement une alerte firing. {{do chart}} : AppDown est la ligne en dents de scie. Répondez à la question, puis attendez qu'AppDown arrive chez **alertmanager-2**."
+  - en: "The next AppDown"
+    fr: "La prochaine AppDown"
+  - en: "When does Prometheus send AppDown again?"
+    fr: "Quand Prometheus renvoie-t-il AppDown ?"
+  - en: "After the next evaluation of its rule"
+    fr: "Après la prochaine évaluation de sa règle"
+  - en: "After the next failed scrape of app-1"
+    fr: "Après le prochain scrape en échec d'app-1"
+  - en: "After the next request by Alertmanager"
+    fr: "Après la prochaine requête d'Alertmanager"
+  - en: "A scrape only stores samples. An alert comes from the rule that reads them."
+    fr: "Un scrape ne fait que stocker des échantillons. Une alerte vient de la règle qui les lit."
+  - en: "Alertmanager never asks for alerts. It has to wait until Prometheus sends them."
+    fr: "Alertmanager ne demande jamais les alertes. Il doit attendre que Prometheus les envoie."
+  - en: "Yes. That is when the sawtooth line drops."
+    fr: "Oui. C'est à ce moment que la ligne en dents de scie retombe."

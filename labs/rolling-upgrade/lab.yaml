@@ -68,15 +68,27 @@ ready:
     eventually: {within: 40s}
 
 demo:
-  intro: While AppDown is firing, it inhibits PageSlow. Tonight both Alertmanagers are restarted, one after the other.
+  scenes:
+    - id: motive
+      headline: "You update Alertmanager.\nYour colleague's phone rings."
+      say: Nothing new has failed. Why does a restart notify anybody?
+      notes: Ask how the room updates its Alertmanagers. Most people believe that one at a time is enough.
+    - id: inhibition
+      file: {name: config.yml, lines: [_matchers, "equal:"]}
+      say: A critical alert inhibits the warnings about the same instance.
+      notes: Here AppDown is critical, and PageSlow is a warning. Unlike a silence, an inhibition is neither stored nor shared.
   summary: A restarted Alertmanager has no alerts. A start delay keeps it quiet until Prometheus has resent them.
+  remember:
+    - A restart can let an inhibited alert through.
+    - Gossip shares silences and the notification log, but never alerts.
+    - In a safe rolling restart, each start delay ends before the next restart.
+  notes: The flag exists since Alertmanager 0.30. Longer is not safer, because you depend on the peer during the delay.
 
 narration:
   - on: {kind: node.started, at: alertmanager-1}
     when: {not: {any: [{event: {kind: node.killed, at: alertmanager-1}}, {event: {kind: node.wiped, at: alertmanager-1}}]}}
     once: false
     say: alertmanager-1 started with its silences and its notification log, but without any alerts.
-    demo: false
   - on: {kind: node.started, at: alertmanager-2}
     when: {not: {any: [{event: {kind: node.killed, at: alertmanager-2}}, {event: {kind: node.wiped, at: alertmanager-2}}]}}
     once: false
@@ -115,13 +127,23 @@ steps:
         pass: PageSlow is firing, but nobody is notified. One notification is enough for one problem.
         fail:
           - say: PageSlow is not suppressed on both Alertmanagers. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app-1]
+          say: Both Prometheus servers send to both Alertmanagers. We will stop app-1.
+          notes: People test updates on a quiet cluster. In production, some alert is nearly always firing.
+        - id: inhibited
+          at: end
+          alerts: [AppDown, PageSlow]
+          say: Two alerts fire, but PageSlow is inhibited. The webhook gets one notification.
+          notes: One problem causes one notification. Inhibited does not mean gone, because Prometheus keeps sending PageSlow.
 
   - id: predict
     title: What will the webhook receive?
     text: >-
       Tonight both Alertmanagers get a new version. You restart them one after the other, so one is always running. **app-1** is still down.
-    demo:
-      lead: alertmanager-2 will be restarted while app-1 is still down.
     kind: predict
     solve:
       - answer: {id: guess, value: symptom}
@@ -140,27 +162,59 @@ steps:
           truth: {choice: symptom, check: c4}
           was: {nothing: nothing, AppDown once more: cause, PageSlow: symptom}
         pass: Noted. Let's try it.
+    demo:
+      scenes:
+        - id: guess
+          ask: guess
+          headline: What if one Alertmanager restarts now?
+          lead: alertmanager-2 will be restarted while app-1 is still down.
+          notes: Let the room vote. Many expect AppDown again, but the notification log survives the restart.
 
   - id: arrow
     title: See how often AppDown arrives
     text: >-
-      Prometheus resends a firing alert after it evaluates the rule: AppDown only every {{slow}}, PageSlow more often. {{do chart}}: AppDown is the sawtooth line. Change nothing, and wait until AppDown arrives at **alertmanager-2**.
+      Prometheus sends a firing alert again and again. {{do chart}}: AppDown is the sawtooth line. Answer the question, then wait until AppDown arrives at **alertmanager-2**.
     takeaway: Prometheus resends an alert only when it evaluates the rule.
     kind: observe
     evidence: charts   # the story shows an alert only when it is new
     charts:
       - {title: Seconds since the last evaluation, at: prometheus-1, expr: 'max by (alertname) (time() - timestamp(ALERTS))'}
+    # The step ends right after AppDown has arrived, which is the moment for the next step's restart.
+    anchor: {kind: answer, match: {id: resend}}
     solve:
+      - answer: {id: resend, value: evaluation}
       - run_until: {check: c3}
     checks:
+      - id: resend
+        title: The next AppDown
+        points: 0
+        answer:
+          id: resend
+          ask: When does Prometheus send AppDown again?
+          choices:
+            evaluation: After the next evaluation of its rule
+            scrape: After the next failed scrape of app-1
+            request: After the next request by Alertmanager
+          is: evaluation
+          wrong:
+            scrape: A scrape only stores samples. An alert comes from the rule that reads them.
+            request: Alertmanager never asks for alerts. It has to wait until Prometheus sends them.
+        pass: Yes. That is when the sawtooth line drops.
       - id: c3
         title: AppDown arrives at alertmanager-2
         points: 5
         event: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown, instance: "app-1:8080"}}
         eventually: {within: {workshop: 75s, classroom: 15s}}
-        pass: AppDown arrives every {{slow}}. In between, only PageSlow arrives.
+        pass: Prometheus evaluates AppDown every {{slow}}, and sends it then. Each tooth of the sawtooth line is one such wait. In between, only PageSlow arrives.
         fail:
           - say: AppDown did not arrive. {{do again}}.
+    demo:
+      scenes:
+        - id: rhythm
+          at: end
+          file: {lines: [evaluation_interval, "  interval:", "alert:"], at: [prometheus-1]}
+          say: Prometheus evaluates AppDown only every {{slow}}, and PageSlow much more often.
+          notes: An alert is resent only after an evaluation. Many assume that Alertmanager can ask for alerts, but it has to wait.
 
   - id: restart
     evidence: resends
@@ -181,6 +235,7 @@ steps:
     solve:
       - restart: {node: alertmanager-2}
       - run_until: {check: c4}
+    moment: {on: {kind: notify.wait, at: alertmanager-2}, after: 300ms}
     checks:
       - id: c4
         title: What the webhook receives
@@ -188,7 +243,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: PageSlow, instance: "app-1:8080"}, from: alertmanager-2}
         eventually: {within: {workshop: 45s, classroom: 8s}}
         tolerance: 2s
-        pass: "{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again."
+        pass: "{{from}} sent PageSlow after its start. It was ready to notify, but had not received AppDown again."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: Both Alertmanagers are stopped, so nobody can notify. Start both, then restart only alertmanager-2.
@@ -204,14 +259,41 @@ steps:
     pauses:
       - on: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown}}
         say: "AppDown has just arrived and comes again in {{slow}}. {{do restart alertmanager-2}} now, then {{do continue}}."
-        demo: false
     hints:
       - {after: 45s, say: "After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time."}
+    demo:
+      scenes:
+        - id: plan
+          before: restart
+          point: [alertmanager-2]
+          alerts: [AppDown, PageSlow]
+          say: alertmanager-2 has both alerts. We will restart it.
+          notes: AppDown has just arrived, so this is the worst moment. A persistent volume does not help, because alerts are only in memory.
+        - id: symptom-first
+          on: {kind: notify.wait, at: alertmanager-2}
+          after: 300ms
+          point: [alertmanager-2]
+          alerts: [AppDown, PageSlow]
+          say: Now alertmanager-2 has only PageSlow, so nothing inhibits it there.
+          notes: Ask why alertmanager-1 does not help. Many believe that gossip carries alerts, but it carries only silences and the notification log.
+        - id: sent
+          at: end
+          point: [webhook]
+          alerts: [AppDown, PageSlow]
+          say: alertmanager-2 has sent PageSlow, which its peer still inhibits.
+          notes: Deduplication has not failed. Nobody had sent PageSlow, so the notification log had no entry for it.
+        - id: timeline
+          show: story
+          rows: [alertmanager-2, webhook]
+          alerts: [PageSlow]
+          range: {workshop: 45s, classroom: 7s}
+          say: After the restart, it waited its turn, found no log entry and notified.
+          notes: All this happened before AppDown arrived again. People rely on `group_wait`, but here it is much shorter than the interval of AppDown.
 
   - id: peer
     title: The other Alertmanager
     text: >-
-      **alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.
+      You restarted only **alertmanager-2**. Its peer, **alertmanager-1**, kept running.
     takeaway: Gossip shares silences and the notification log, but never alerts.
     kind: explain
     solve:
@@ -224,9 +306,9 @@ steps:
           id: peer
           ask: Why did alertmanager-1 not prevent the notification?
           choices:
-            own-alerts: Alertmanagers do not share their alerts
-            slow-gossip: Gossip was too slow after the restart
-            forgotten: alertmanager-1 had forgotten AppDown
+            own-alerts: It never sends AppDown to its peer
+            slow-gossip: It sent AppDown to its peer too late
+            forgotten: It lost AppDown when its peer left
           is: own-alerts
           wrong:
             slow-gossip: Alertmanagers gossip silences and sent notifications, but never alerts. Faster gossip would change nothing.
@@ -237,6 +319,8 @@ steps:
             gossip was too slow after the restart: slow-gossip
             the healthy member had forgotten AppDown: forgotten
         pass: Yes. alertmanager-1 sent nothing, so the notification log had no entry for PageSlow. alertmanager-2 found no entry and notified.
+    demo:
+      scenes: []
 
   - id: second
     title: Break the second app
@@ -260,6 +344,14 @@ steps:
         pass: The situation is the same as before the first restart.
         fail:
           - say: PageSlow for app-2 is not suppressed on both Alertmanagers. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app-2]
+          alerts: [PageSlow]
+          say: For a second try, we will stop app-2.
+          notes: Repeating the test with app-1 would prove nothing. Its PageSlow is now in the notification log.
 
   - id: upgrade-1
     title: Restart alertmanager-2 safely
@@ -269,10 +361,8 @@ steps:
       1. Add the flag `--dispatch.start-delay` with the value `{{delay}}`: {{do flag alertmanager-2 dispatch.start-delay=$delay}}.
       2. {{do restart alertmanager-2}}.
 
-      The step passes if no notification arrives for {{quiet}}.
+      No notification may arrive for {{quiet}}. The delay must also be short enough to report a new failure in time.
     takeaway: A start delay gives Prometheus time to resend every alert.
-    demo:
-      lead: We restarted alertmanager-2 with --dispatch.start-delay={{delay}}.
     kind: repair
     production: >-
       prometheus-alertmanager --dispatch.start-delay=135s --version && editor /etc/default/prometheus-alertmanager && systemctl restart prometheus-alertmanager
@@ -327,6 +417,34 @@ steps:
         pass: Each alert arrived once, whichever Alertmanager was killed.
     hints:
       - {after: 60s, say: "Add a new flag, and keep the others. Alertmanager reads its flags only when it starts."}
+    demo:
+      scenes:
+        - id: plan
+          before: args.set
+          point: [alertmanager-2]
+          alerts: [PageSlow]
+          say: PageSlow is inhibited again. We will add a flag to alertmanager-2.
+          notes: Ask what it should wait for after a start. People say its peer, but it needs Prometheus.
+        - id: flag
+          before: restart
+          file: {at: [alertmanager-2], name: flags}
+          say: We will restart alertmanager-2 with this start delay.
+          notes: It must cover the resend delay plus the longest rule interval. Do not copy the lab's value. With the defaults, use `135s`.
+        - id: back
+          on: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown}}
+          after: 300ms
+          point: [alertmanager-2]
+          alerts: [AppDown]
+          say: This time, AppDown is back while the start delay still runs.
+          notes: The flag does not make AppDown come sooner. It only postpones the decision until both alerts are there.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-2, webhook]
+          alerts: [PageSlow]
+          range: {workshop: 135s, classroom: 18s}
+          say: When the start delay ends, the warnings are inhibited. The webhook receives nothing.
+          notes: People fear that alerts are lost during the delay. Alertmanager accepts them, and its peer can still notify.
 
   - id: upgrade-2
     title: Restart alertmanager-1 safely
@@ -336,8 +454,6 @@ steps:
       1. Add the flag `--dispatch.start-delay` with the value `{{delay}}`: {{do flag alertmanager-1 dispatch.start-delay=$delay}}.
       2. {{do restart alertmanager-1}}.
     takeaway: In a safe rolling restart, each start delay ends before the next restart.
-    demo:
-      lead: We restarted alertmanager-1 with the same flag.
     kind: repair
     production: >-
       prometheus-alertmanager --dispatch.start-delay=135s --version && editor /etc/default/prometheus-alertmanager && sleep 135 && curl -fsS http://alertmanager-2:9093/metrics | grep -x 'alertmanager_cluster_members 2' && systemctl restart prometheus-alertmanager
@@ -399,14 +515,26 @@ steps:
         points: 0
         drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
         pass: Each alert arrived once, whichever Alertmanager was killed.
+    demo:
+      scenes:
+        - id: plan
+          before: args.set
+          point: [alertmanager-1]
+          cards: members
+          say: Both see 2 members. We will restart alertmanager-1 with the same flag.
+          notes: The first delay is over. Readiness alone is not enough, because nobody notifies while two delays overlap.
+        - id: quiet
+          at: end
+          point: [webhook]
+          alerts: [PageSlow]
+          say: Both still inhibit PageSlow, and no new notification has arrived.
+          notes: The update is done, with two apps down. The flag is not only for updates, because a crash loses the alerts, too.
 
   - id: cost
     title: What does the flag cost?
     text: >-
       During its start delay, an Alertmanager sends no notifications. Suppose that you restart one of the two, and a third app fails during that delay.
     takeaway: During a start delay, only the other Alertmanager can notify.
-    demo:
-      lead: Suppose that a third app fails during the start delay of one Alertmanager.
     kind: explain
     solve:
       - answer: {id: cost, value: peer}
@@ -418,9 +546,9 @@ steps:
           id: cost
           ask: Who sends the notification?
           choices:
-            peer: The other Alertmanager
-            nobody: Nobody until the delay is over
-            prometheus: Nobody, because Prometheus keeps the alert until then
+            peer: The other Alertmanager, during the delay
+            nobody: The other Alertmanager, after the delay
+            prometheus: The restarted Alertmanager, after the delay
           is: peer
           wrong:
             nobody: Only the restarted Alertmanager is quiet. That is why you restart them one after the other.
@@ -430,6 +558,8 @@ steps:
             nobody tells before the time is over: nobody
             Prometheus keeps the alert until then: prometheus
         pass: Yes. But if you restart both at the same time, nobody notifies until the delay is over.
+    demo:
+      scenes: []
 
 finish:
   text: |-

@@ -109,8 +109,8 @@ texts:
     de: Wer schließt ihn?
   - en: The incident is still shown as open. Who closes it?
     de: Der Vorfall wird noch als offen angezeigt. Wer schließt ihn?
-  - en: A person has to do it
-    de: Ein Mensch muss es tun
+  - en: The engineer, because no “resolved” ever arrives
+    de: Die Bereitschaft, weil nie ein „resolved“ ankommt
   - en: The “resolved” notification, once the silence ends
     de: Die Benachrichtigung „resolved“, sobald die Silence endet
   - en: The Alertmanagers, when they compare their logs
@@ -201,8 +201,6 @@ texts:
     de: "Vergleiche zwei Zeiten: wann Prometheus aufhört, „resolved“ zu schicken, und wann die Silence endet."
   - en: A silence for AppDown is still active. Expire it.
     de: Eine Silence für AppDown ist noch aktiv. Beende sie.
-  - en: Silences travel by gossip. What happens to a silence that is created while the link is cut?
-    de: Silences reisen per Gossip. Was wird aus einer Silence, die bei getrennter Verbindung angelegt wird?
   - en: A silence works only where it has arrived, and it holds back “resolved”, too.
     de: Eine Silence wirkt nur dort, wo sie angekommen ist, und sie hält auch „resolved“ zurück.
   - en: The app is about to fail, and both Alertmanagers will receive its alert.
@@ -211,3 +209,67 @@ texts:
     de: Angenommen, ein Alarm ist für zwei Stunden stummgeschaltet, und die App ist nach zehn Minuten zurück.
   - en: The same alert is `active` on alertmanager-1 and `suppressed` on alertmanager-2. Only that one has the silence.
     de: Derselbe Alarm ist auf alertmanager-1 `active` und auf alertmanager-2 `suppressed`. Nur dieser hat die Silence.
+  - en: "You silenced the alert.\nThe phone rings anyway."
+    de: "Du hast eine Silence angelegt.\nDas Telefon klingelt trotzdem."
+  - en: Why did the silence not work?
+    de: Warum hat die Silence nicht gewirkt?
+  - en: Ask who has been paged during planned work. People suspect a typo in the matcher, but here it is correct.
+    de: Frag, wer schon bei geplanten Arbeiten alarmiert wurde. Viele vermuten einen Tippfehler im Matcher, aber hier stimmt er.
+  - en: Two Alertmanagers name each other as peers, on port 9094.
+    de: Zwei Alertmanager nennen einander als Peer, auf Port 9094.
+  - en: Silences travel between these ports by gossip. Many imagine a shared database, but each Alertmanager has its own copy.
+    de: Silences reisen per Gossip zwischen diesen Ports. Viele denken an eine gemeinsame Datenbank, aber jeder Alertmanager hat seine eigene Kopie.
+  - en: Before planned work, check the silence on every Alertmanager. Letting it run out seems harmless, but can leave an incident open.
+    de: Prüfe die Silence vor geplanten Arbeiten auf jedem Alertmanager. Sie auslaufen zu lassen wirkt harmlos, kann aber einen Vorfall offen lassen.
+  - en: We will cut their link, and then silence AppDown on alertmanager-2.
+    de: Wir werden ihre Verbindung trennen und dann auf alertmanager-2 eine Silence für AppDown anlegen.
+  - en: Ask whether the request will fail. People expect an error, but Alertmanager does not wait for its peers.
+    de: Frag, ob die Anfrage scheitern wird. Viele erwarten einen Fehler, aber Alertmanager wartet nicht auf seine Peers.
+  - en: Only alertmanager-2 has the silence. It could not cross the cut link.
+    de: Nur alertmanager-2 hat die Silence. Sie kam nicht über die getrennte Verbindung.
+  - en: Its web page shows the silence as active. People take that for the state of the whole cluster.
+    de: Seine Webseite zeigt die Silence als aktiv. Viele halten das für den Zustand des ganzen Clusters.
+  - en: "Only alertmanager-2 has the silence.\nIs that enough?"
+    de: "Nur alertmanager-2 hat die Silence.\nGenügt das?"
+  - en: Let the room vote. Some say neither, because they take a silence for a veto.
+    de: Lass abstimmen. Manche sagen keiner, weil sie eine Silence für ein Veto halten.
+  - en: We will stop the app for our planned work.
+    de: Wir werden die App für unsere geplante Arbeit stoppen.
+  - en: Many think that a silence keeps the rule from firing. Prometheus knows nothing about silences.
+    de: Viele glauben, eine Silence hindere die Regel am Feuern. Prometheus weiß nichts von Silences.
+  - en: The alert fires, and both Alertmanagers have it.
+    de: Der Alarm feuert, und beide Alertmanager haben ihn.
+  - en: A silence does not refuse an alert. Each Alertmanager checks its own silences before it notifies.
+    de: Eine Silence weist keinen Alarm ab. Jeder Alertmanager prüft seine eigenen Silences, bevor er benachrichtigt.
+  - en: The alert is silenced on alertmanager-2, but alertmanager-1 has notified.
+    de: Auf alertmanager-2 ist der Alarm stummgeschaltet, aber alertmanager-1 hat benachrichtigt.
+  - en: Somebody will say that we chose the wrong Alertmanager. With the silence on alertmanager-1, the other one would have notified.
+    de: Jemand wird sagen, wir hätten den falschen Alertmanager gewählt. Mit der Silence auf alertmanager-1 hätte der andere benachrichtigt.
+  - en: We will restore the link.
+    de: Wir werden die Verbindung wiederherstellen.
+  - en: Ask which side wins. Some fear that the side without the silence deletes it.
+    de: Frag, welche Seite gewinnt. Manche fürchten, dass die Seite ohne Silence sie löscht.
+  - en: The peers merge their silences. That does not take back the notification, so the incident stays open.
+    de: Die Peers führen ihre Silences zusammen. Das nimmt die Benachrichtigung nicht zurück, der Vorfall bleibt also offen.
+  - en: Both now silence the alert. We will start the app again.
+    de: Jetzt schalten beide den Alarm stumm. Wir werden die App wieder starten.
+  - en: Ask whether “resolved” will arrive. Most people say yes, because “firing” did.
+    de: Frag, ob „resolved“ ankommen wird. Die meisten sagen ja, weil „firing“ ankam.
+  - en: A silence holds back “resolved”, too. People blame the split, but a healthy cluster does the same.
+    de: Eine Silence hält auch „resolved“ zurück. Viele geben der Trennung die Schuld, aber ein gesunder Cluster tut dasselbe.
+  - en: We will end the silence on alertmanager-1.
+    de: Wir werden die Silence auf alertmanager-1 beenden.
+  - en: We created it on the other one. A silence does not belong to one Alertmanager, so any peer can end it.
+    de: Angelegt haben wir sie auf dem anderen. Eine Silence gehört keinem Alertmanager, also kann jeder Peer sie beenden.
+  - en: "“Resolved” was silenced at first. It arrives only now, long after the app started."
+    de: "„Resolved“ war zuerst stummgeschaltet. Es kommt erst jetzt an, lange nach dem Start der App."
+  - en: It looks as if Alertmanager had queued the notification. In fact, Prometheus resends a resolved alert for 15 minutes.
+    de: Es sieht aus, als hätte Alertmanager die Benachrichtigung aufgehoben. Tatsächlich wiederholt Prometheus einen beendeten Alarm 15 Minuten lang.
+  - en: What if the silence lasts longer?
+    de: Was, wenn die Silence länger dauert?
+  - en: Let the room vote. After the last timeline, most people expect “resolved” when the silence ends.
+    de: Lass abstimmen. Nach der letzten Zeitleiste erwarten die meisten „resolved“ am Ende der Silence.
+  - en: Prometheus resends “resolved” for only 15 minutes.
+    de: Prometheus wiederholt „resolved“ nur 15 Minuten lang.
+  - en: After two hours, nothing is left to send. People check `send_resolved`, but that setting cannot help.
+    de: Nach zwei Stunden gibt es nichts mehr zu senden. Viele prüfen `send_resolved`, aber diese Einstellung hilft nicht.

@@ -109,8 +109,8 @@ texts:
     fr: Qui le ferme ?
   - en: The incident is still shown as open. Who closes it?
     fr: L'incident est toujours affiché comme ouvert. Qui le ferme ?
-  - en: A person has to do it
-    fr: Une personne doit le faire
+  - en: The engineer, because no “resolved” ever arrives
+    fr: La personne d'astreinte, car aucun « resolved » n'arrive
   - en: The “resolved” notification, once the silence ends
     fr: La notification « resolved », à la fin du silence
   - en: The Alertmanagers, when they compare their logs
@@ -201,8 +201,6 @@ texts:
     fr: "Comparez deux moments : quand Prometheus cesse d'envoyer « resolved », et quand le silence se termine."
   - en: A silence for AppDown is still active. Expire it.
     fr: Un silence pour AppDown est encore actif. Faites-le expirer.
-  - en: Silences travel by gossip. What happens to a silence that is created while the link is cut?
-    fr: Les silences voyagent par gossip. Que devient un silence créé pendant que la liaison est coupée ?
   - en: A silence works only where it has arrived, and it holds back “resolved”, too.
     fr: Un silence n'agit que là où il est arrivé, et il retient aussi « resolved ».
   - en: The app is about to fail, and both Alertmanagers will receive its alert.
@@ -211,3 +209,67 @@ texts:
     fr: Supposons qu'une alerte soit mise en silence pour deux heures, et que l'application revienne après dix minutes.
   - en: The same alert is `active` on alertmanager-1 and `suppressed` on alertmanager-2. Only that one has the silence.
     fr: La même alerte est `active` sur alertmanager-1 et `suppressed` sur alertmanager-2. Seul ce dernier a le silence.
+  - en: "You silenced the alert.\nThe phone rings anyway."
+    fr: "Vous avez créé un silence.\nLe téléphone sonne quand même."
+  - en: Why did the silence not work?
+    fr: Pourquoi le silence n’a-t-il pas agi ?
+  - en: Ask who has been paged during planned work. People suspect a typo in the matcher, but here it is correct.
+    fr: Demandez qui a déjà été alerté pendant une maintenance. On soupçonne une faute dans le matcher, mais ici il est correct.
+  - en: Two Alertmanagers name each other as peers, on port 9094.
+    fr: Deux Alertmanagers se désignent comme pairs, sur le port 9094.
+  - en: Silences travel between these ports by gossip. Many imagine a shared database, but each Alertmanager has its own copy.
+    fr: Les silences passent par gossip entre ces ports. Beaucoup imaginent une base commune, mais chaque Alertmanager a sa propre copie.
+  - en: Before planned work, check the silence on every Alertmanager. Letting it run out seems harmless, but can leave an incident open.
+    fr: Avant une maintenance, vérifiez le silence sur chaque Alertmanager. Le laisser expirer paraît anodin, mais peut laisser un incident ouvert.
+  - en: We will cut their link, and then silence AppDown on alertmanager-2.
+    fr: Nous allons couper leur lien, puis créer un silence pour AppDown sur alertmanager-2.
+  - en: Ask whether the request will fail. People expect an error, but Alertmanager does not wait for its peers.
+    fr: Demandez si la requête échouera. On attend une erreur, mais Alertmanager n’attend pas ses pairs.
+  - en: Only alertmanager-2 has the silence. It could not cross the cut link.
+    fr: Seul alertmanager-2 a le silence. Il n’a pas pu franchir le lien coupé.
+  - en: Its web page shows the silence as active. People take that for the state of the whole cluster.
+    fr: Sa page web affiche le silence comme actif. On prend cela pour l’état de tout le cluster.
+  - en: "Only alertmanager-2 has the silence.\nIs that enough?"
+    fr: "Seul alertmanager-2 a le silence.\nEst-ce suffisant ?"
+  - en: Let the room vote. Some say neither, because they take a silence for a veto.
+    fr: Faites voter la salle. Certains disent aucun, car ils prennent un silence pour un veto.
+  - en: We will stop the app for our planned work.
+    fr: Nous allons arrêter l’app pour notre maintenance.
+  - en: Many think that a silence keeps the rule from firing. Prometheus knows nothing about silences.
+    fr: Beaucoup croient qu’un silence empêche la règle de se déclencher. Prometheus ignore tout des silences.
+  - en: The alert fires, and both Alertmanagers have it.
+    fr: L’alerte se déclenche, et les deux Alertmanagers l’ont.
+  - en: A silence does not refuse an alert. Each Alertmanager checks its own silences before it notifies.
+    fr: Un silence ne refuse pas une alerte. Chaque Alertmanager consulte ses propres silences avant de notifier.
+  - en: The alert is silenced on alertmanager-2, but alertmanager-1 has notified.
+    fr: L’alerte est sous silence sur alertmanager-2, mais alertmanager-1 a notifié.
+  - en: Somebody will say that we chose the wrong Alertmanager. With the silence on alertmanager-1, the other one would have notified.
+    fr: Quelqu’un dira que nous avons choisi le mauvais Alertmanager. Avec le silence sur alertmanager-1, l’autre aurait notifié.
+  - en: We will restore the link.
+    fr: Nous allons rétablir le lien.
+  - en: Ask which side wins. Some fear that the side without the silence deletes it.
+    fr: Demandez quel côté l’emporte. Certains craignent que le côté sans silence le supprime.
+  - en: The peers merge their silences. That does not take back the notification, so the incident stays open.
+    fr: Les pairs fusionnent leurs silences. Cela ne retire pas la notification, donc l’incident reste ouvert.
+  - en: Both now silence the alert. We will start the app again.
+    fr: L’alerte est sous silence des deux côtés. Nous allons relancer l’app.
+  - en: Ask whether “resolved” will arrive. Most people say yes, because “firing” did.
+    fr: Demandez si « resolved » arrivera. La plupart disent oui, puisque « firing » est arrivé.
+  - en: A silence holds back “resolved”, too. People blame the split, but a healthy cluster does the same.
+    fr: Un silence retient aussi « resolved ». On accuse la coupure, mais un cluster sain fait de même.
+  - en: We will end the silence on alertmanager-1.
+    fr: Nous allons mettre fin au silence sur alertmanager-1.
+  - en: We created it on the other one. A silence does not belong to one Alertmanager, so any peer can end it.
+    fr: Nous l’avons créé sur l’autre. Un silence n’appartient à aucun Alertmanager, donc tout pair peut y mettre fin.
+  - en: "“Resolved” was silenced at first. It arrives only now, long after the app started."
+    fr: "« Resolved » était d’abord sous silence. Il n’arrive que maintenant, bien après le démarrage de l’app."
+  - en: It looks as if Alertmanager had queued the notification. In fact, Prometheus resends a resolved alert for 15 minutes.
+    fr: On dirait qu’Alertmanager a gardé la notification en attente. En fait, Prometheus renvoie une alerte résolue pendant 15 minutes.
+  - en: What if the silence lasts longer?
+    fr: Et si le silence dure plus longtemps ?
+  - en: Let the room vote. After the last timeline, most people expect “resolved” when the silence ends.
+    fr: Faites voter la salle. Après la dernière frise, la plupart attendent « resolved » à la fin du silence.
+  - en: Prometheus resends “resolved” for only 15 minutes.
+    fr: Prometheus ne renvoie « resolved » que pendant 15 minutes.
+  - en: After two hours, nothing is left to send. People check `send_resolved`, but that setting cannot help.
+    fr: Après deux heures, il ne reste rien à envoyer. On vérifie `send_resolved`, mais ce réglage n’y peut rien.

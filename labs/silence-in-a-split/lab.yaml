@@ -61,13 +61,25 @@ ready:
     eventually: {within: 40s}
 
 demo:
-  intro: Silences travel by gossip. What happens to a silence that is created while the link is cut?
+  scenes:
+    - id: motive
+      headline: "You silenced the alert.\nThe phone rings anyway."
+      say: Why did the silence not work?
+      notes: Ask who has been paged during planned work. People suspect a typo in the matcher, but here it is correct.
+    - id: peers
+      file: {name: flags, lines: ["cluster.peer="]}
+      say: Two Alertmanagers name each other as peers, on port 9094.
+      notes: Silences travel between these ports by gossip. Many imagine a shared database, but each Alertmanager has its own copy.
   summary: A silence works only where it has arrived, and it holds back “resolved”, too.
+  remember:
+    - A silence works only on the Alertmanagers that have it.
+    - Once the link is back, the silence reaches the other side by itself.
+    - If a silence lasts much longer than its alert, “resolved” never arrives.
+  notes: Before planned work, check the silence on every Alertmanager. Letting it run out seems harmless, but can leave an incident open.
 
 narration:
   - on: {kind: silence.merged, at: alertmanager-1}
     say: alertmanager-1 has received the silence from its peer.
-    demo: false
 
 steps:
   - id: cut
@@ -92,7 +104,6 @@ steps:
       - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
         when: {not: {event: {kind: silence.created, at: alertmanager-2}}}
         say: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then {{do continue}}.
-        demo: false
     checks:
       - id: made
         title: Where the silence arrives
@@ -122,13 +133,26 @@ steps:
     hints:
       - {after: 30s, say: "Gossip uses the link between the two Alertmanagers. {{do faults}} to see how to cut it."}
       - {after: 60s, say: "{{do silence alertmanager-2 alertname=AppDown 2h}}. The matcher is `alertname=\"AppDown\"`."}
+    demo:
+      scenes:
+        - id: plan
+          before: partition
+          link: [alertmanager-1, alertmanager-2]
+          point: [alertmanager-2]
+          cards: silences
+          say: We will cut their link, and then silence AppDown on alertmanager-2.
+          notes: Ask whether the request will fail. People expect an error, but Alertmanager does not wait for its peers.
+        - id: one-side
+          at: end
+          cards: silences
+          point: [alertmanager-1]
+          say: Only alertmanager-2 has the silence. It could not cross the cut link.
+          notes: Its web page shows the silence as active. People take that for the state of the whole cluster.
 
   - id: predict
     title: Predict
     text: >-
       The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
-    demo:
-      lead: The app is about to fail, and both Alertmanagers will receive its alert.
     kind: predict
     solve:
       - answer: {id: guess, value: first}
@@ -148,6 +172,13 @@ steps:
           truth: {choice: first, check: c2b}
           was: {nobody: none, alertmanager-1 alone: first, alertmanager-2 alone: second, both: both}
         pass: Saved. Now try it.
+    demo:
+      scenes:
+        - id: guess
+          ask: guess
+          headline: "Only alertmanager-2 has the silence.\nIs that enough?"
+          lead: The app is about to fail, and both Alertmanagers will receive its alert.
+          notes: Let the room vote. Some say neither, because they take a silence for a veto.
 
   - id: silence
     title: Stop the app
@@ -162,6 +193,7 @@ steps:
     solve:
       - stop: {node: app}
       - run_until: {check: c2b}
+    moment: {highlight: [alertmanager-1]}
     checks:
       - id: c2
         title: What alertmanager-1 does
@@ -207,6 +239,26 @@ steps:
           - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
             say: Only alertmanager-2 should have the silence.
           - say: alertmanager-2 notified, or did not have the silence all the time. {{do again}}, and only stop the app.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app]
+          cards: silences
+          say: We will stop the app for our planned work.
+          notes: Many think that a silence keeps the rule from firing. Prometheus knows nothing about silences.
+        - id: both-have-it
+          on: {kind: group.created}
+          after: 300ms
+          cards: alerts
+          say: The alert fires, and both Alertmanagers have it.
+          notes: A silence does not refuse an alert. Each Alertmanager checks its own silences before it notifies.
+        - id: notified
+          at: end
+          cards: alerts
+          point: [webhook]
+          say: The alert is silenced on alertmanager-2, but alertmanager-1 has notified.
+          notes: Somebody will say that we chose the wrong Alertmanager. With the silence on alertmanager-1, the other one would have notified.
 
   - id: heal
     title: Restore the link
@@ -243,6 +295,19 @@ steps:
           - when: {node: {name: app, state: running}}
             say: The app is running again, but the next step needs it stopped. {{do again}}, and only restore the link.
           - say: The webhook received another notification.
+    demo:
+      scenes:
+        - id: plan
+          before: heal
+          cards: silences
+          say: We will restore the link.
+          notes: Ask which side wins. Some fear that the side without the silence deletes it.
+        - id: merged
+          at: end
+          cards: silences
+          point: [alertmanager-1]
+          say: Once the link is back, the silence reaches the other side by itself.
+          notes: The peers merge their silences. That does not take back the notification, so the incident stays open.
 
   - id: repair
     title: Start the app again
@@ -274,6 +339,20 @@ steps:
                 - not: {am.silence: {at: any, covers: *appDown, state: active}}
             say: The webhook received “resolved”, because the silence had already ended. {{do again}}, and leave the silence as it is.
           - say: The webhook received “resolved”. {{do again}}, and only start app.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [app]
+          cards: alerts
+          say: Both now silence the alert. We will start the app again.
+          notes: Ask whether “resolved” will arrive. Most people say yes, because “firing” did.
+        - id: held-back
+          at: end
+          point: [webhook]
+          cards: silences
+          say: While the silence lasts, the webhook does not learn that the app is back.
+          notes: A silence holds back “resolved”, too. People blame the split, but a healthy cluster does the same.
 
   - id: expire
     title: Expire the silence
@@ -307,14 +386,27 @@ steps:
           - when: {am.silence: {at: any, covers: {alertname: AppDown}, state: active}}
             say: A silence for AppDown is still active. Expire it.
           - say: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: silence.expire
+          point: [alertmanager-1]
+          cards: silences
+          say: We will end the silence on alertmanager-1.
+          notes: We created it on the other one. A silence does not belong to one Alertmanager, so any peer can end it.
+        - id: timeline
+          at: end
+          show: story
+          rows: [app, alertmanager-1, webhook]
+          range: {workshop: 4m, classroom: 16s}
+          say: "“Resolved” was silenced at first. It arrives only now, long after the app started."
+          notes: It looks as if Alertmanager had queued the notification. In fact, Prometheus resends a resolved alert for 15 minutes.
 
   - id: open
     title: The open incident
     text: >-
       Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
     takeaway: If a silence lasts much longer than its alert, “resolved” never arrives.
-    demo:
-      lead: Suppose that an alert is silenced for two hours, and the app is back after ten minutes.
     kind: explain
     solve:
       - answer: {id: open, value: person}
@@ -326,7 +418,7 @@ steps:
           id: open
           ask: The incident is still shown as open. Who closes it?
           choices:
-            person: A person has to do it
+            person: The engineer, because no “resolved” ever arrives
             late: The “resolved” notification, once the silence ends
             logs: The Alertmanagers, when they compare their logs
           is: person
@@ -340,6 +432,18 @@ steps:
         pass: Right. If you silence an alert after its notification was sent, close the incident yourself.
     hints:
       - {after: 30s, say: "Compare two times: when Prometheus stops sending “resolved”, and when the silence ends."}
+    demo:
+      scenes:
+        - id: who
+          ask: open
+          headline: What if the silence lasts longer?
+          lead: Suppose that an alert is silenced for two hours, and the app is back after ten minutes.
+          notes: Let the room vote. After the last timeline, most people expect “resolved” when the silence ends.
+        - id: engineer
+          answer: open
+          headline: Prometheus resends “resolved” for only 15 minutes.
+          say: If a silence lasts much longer than its alert, “resolved” never arrives.
+          notes: After two hours, nothing is left to send. People check `send_resolved`, but that setting cannot help.
 
 finish:
   text: |-

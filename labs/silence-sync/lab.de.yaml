@@ -37,8 +37,8 @@ texts:
       2. Beobachte **alertmanager-1**.
   - en: You created the silence on alertmanager-2
     de: Du hast die Silence auf alertmanager-2 angelegt
-  - en: You created the silence on this Alertmanager.
-    de: Du hast die Silence auf diesem Alertmanager angelegt.
+  - en: Your request went to no other Alertmanager.
+    de: Deine Anfrage ging an keinen anderen Alertmanager.
   - en: You created this silence on alertmanager-1. {{do expire alertmanager-1}}. Then create it on alertmanager-2.
     de: Du hast diese Silence auf alertmanager-1 angelegt. {{do expire alertmanager-1}}. Leg sie dann auf alertmanager-2 an.
   - en: This silence starts later. Create one that starts now.
@@ -67,10 +67,10 @@ texts:
     de: Wie sie dorthin kam
   - en: How did alertmanager-1 get the silence?
     de: Wie hat alertmanager-1 die Silence bekommen?
-  - en: alertmanager-2 sent it directly (this is called gossip)
-    de: alertmanager-2 hat sie direkt geschickt (das heißt Gossip)
-  - en: Prometheus sent it
-    de: Prometheus hat sie geschickt
+  - en: alertmanager-2 sent it directly
+    de: alertmanager-2 hat sie direkt geschickt
+  - en: A Prometheus server passed it on
+    de: Ein Prometheus-Server gab sie weiter
   - en: Both Alertmanagers use the same disk
     de: Beide Alertmanager benutzen dieselbe Festplatte
   - en: There is no Prometheus in this exercise. {{do status}}. Which node is linked to alertmanager-1?
@@ -151,13 +151,57 @@ texts:
     de: "Jeder Alertmanager kann eine Silence ändern. Die neueste Änderung gilt."
   - en: "A silence that ends on one Alertmanager ends on its peers, too."
     de: "Endet eine Silence auf einem Alertmanager, endet sie auch auf seinen Peers."
-  - en: Two Alertmanagers form a cluster. They share their silences by gossip.
-    de: Zwei Alertmanager bilden einen Cluster. Sie teilen ihre Silences per Gossip.
-  - en: Any Alertmanager of a cluster can create or end a silence for all of them.
-    de: Jeder Alertmanager eines Clusters kann eine Silence für alle anlegen oder beenden.
-  - en: alertmanager-2 sends the new silence to its peer. This is called gossip.
-    de: alertmanager-2 schickt die neue Silence an seinen Peer. Das nennt man Gossip.
   - en: This asks alertmanager-1. It lists the silence for `InstanceDown`, although you created it on alertmanager-2.
     de: Das fragt alertmanager-1. Er listet die Silence für `InstanceDown` auf, obwohl du sie auf alertmanager-2 angelegt hast.
   - en: This asks alertmanager-1. Its list is empty at first, and then has a silence for `InstanceDown`.
     de: Das fragt alertmanager-1. Seine Liste ist zuerst leer und enthält dann eine Silence für `InstanceDown`.
+  - en: "Maintenance tonight.\nNobody should be paged."
+    de: "Heute Nacht ist Wartung.\nNiemand soll alarmiert werden."
+  - en: Which of your two Alertmanagers needs the silence?
+    de: Welcher deiner zwei Alertmanager braucht die Silence?
+  - en: A silence holds back notifications for a set time. Many people create it on each Alertmanager, to be safe.
+    de: Eine Silence hält Benachrichtigungen für eine bestimmte Zeit zurück. Viele legen sie sicherheitshalber auf jedem Alertmanager an.
+  - en: One request creates or ends a silence for the whole cluster.
+    de: Eine Anfrage erstellt oder beendet eine Silence für den ganzen Cluster.
+  - en: Return to the first question. Either one will do. People expect a guarantee, but while the link is cut, each side keeps its own list.
+    de: Komm auf die erste Frage zurück. Einer von beiden genügt. Viele erwarten eine Garantie, aber bei getrennter Verbindung führt jede Seite ihre eigene Liste.
+  - en: Neither has a silence. We will create one on alertmanager-2.
+    de: Keiner hat eine Silence. Wir werden eine auf alertmanager-2 anlegen.
+  - en: The two form a cluster, and the webhook stands for the person on call. People look for a primary that takes the writes, but there is none.
+    de: Die beiden bilden einen Cluster, und der Webhook steht für die Bereitschaft. Viele suchen einen Primary für Schreibzugriffe, aber es gibt keinen.
+  - en: The silence is on its way to the peer. This is called gossip.
+    de: Die Silence ist auf dem Weg zum Peer. Das nennt man Gossip.
+  - en: Our request has already succeeded. Many assume that it waits for the peer, but the copy follows a moment later.
+    de: Unsere Anfrage war schon erfolgreich. Viele glauben, dass sie auf den Peer wartet, aber die Kopie folgt erst kurz danach.
+  - en: Both copies have the same ID. The second is no mere reference, so it still works if alertmanager-2 fails.
+    de: Beide Kopien haben dieselbe ID. Die zweite ist kein bloßer Verweis und wirkt auch, wenn alertmanager-2 ausfällt.
+  - en: We will send an alert to alertmanager-1. Will it notify?
+    de: Wir werden alertmanager-1 einen Alarm senden. Wird er benachrichtigen?
+  - en: The alert is InstanceDown, which the silence matches. Some expect a notification, because they take the copy for a backup.
+    de: Der Alarm ist InstanceDown, und die Silence passt darauf. Manche erwarten eine Benachrichtigung, weil sie die Kopie für ein Backup halten.
+  - en: The alert is silenced, so the webhook receives nothing.
+    de: Die Silence deckt den Alarm ab, also bekommt der Webhook nichts.
+  - en: Only the notification is held back. People think that a silence ends the alert, but it keeps firing.
+    de: Nur die Benachrichtigung wird zurückgehalten. Viele glauben, dass eine Silence den Alarm beendet, aber er feuert weiter.
+  - en: Let the room vote. A shared disk is a common guess, but each Alertmanager has its own.
+    de: Lass abstimmen. Oft wird eine gemeinsame Platte vermutet, aber jeder Alertmanager hat seine eigene.
+  - en: This flag makes alertmanager-1 a peer of alertmanager-2.
+    de: Dieses Flag macht alertmanager-1 zum Peer von alertmanager-2.
+  - en: Once they have joined, gossip carries silences in both directions. It uses port 9094 with both TCP and UDP, and not the web port, as many assume.
+    de: Nach dem Beitritt trägt Gossip die Silences in beide Richtungen. Er nutzt Port 9094 mit TCP und UDP, und nicht den Web-Port, wie viele annehmen.
+  - en: We will expire the silence on alertmanager-1.
+    de: Wir werden die Silence auf alertmanager-1 beenden.
+  - en: The maintenance has ended early. Many think that only the Alertmanager that created a silence can end it.
+    de: Die Wartung ist früher fertig. Viele glauben, dass nur der Alertmanager eine Silence beenden kann, der sie angelegt hat.
+  - en: The silence has ended on both Alertmanagers.
+    de: Die Silence ist auf beiden Alertmanagern beendet.
+  - en: Gossip went the other way, and the newest change wins. Expiring is not deleting. By default, the silence stays in the list for five days.
+    de: Der Gossip lief in die andere Richtung, und die neueste Änderung gilt. Beenden ist kein Löschen. Standardmäßig bleibt die Silence fünf Tage in der Liste.
+  - en: We will test that with an alert to alertmanager-2.
+    de: Wir werden das mit einem Alarm an alertmanager-2 testen.
+  - en: We created the silence here and ended it on the peer. Some expect that the original outranks the copy.
+    de: Wir haben die Silence hier angelegt und auf dem Peer beendet. Manche erwarten, dass das Original Vorrang vor der Kopie hat.
+  - en: This time, the webhook is notified.
+    de: Diesmal wird der Webhook benachrichtigt.
+  - en: The silence has ended here, too. People assume that gossip also copies alerts, but alertmanager-1 never received this one.
+    de: Die Silence ist auch hier beendet. Viele glauben, dass Gossip auch Alarme kopiert, aber diesen hat alertmanager-1 nie bekommen.

@@ -37,8 +37,8 @@ texts:
       2. Observez **alertmanager-1**.
   - en: You created the silence on alertmanager-2
     fr: Vous avez créé le silence sur alertmanager-2
-  - en: You created the silence on this Alertmanager.
-    fr: Vous avez créé le silence sur cet Alertmanager.
+  - en: Your request went to no other Alertmanager.
+    fr: Votre requête n'est allée à aucun autre Alertmanager.
   - en: You created this silence on alertmanager-1. {{do expire alertmanager-1}}. Then create it on alertmanager-2.
     fr: Vous avez créé ce silence sur alertmanager-1. {{do expire alertmanager-1}}. Créez-le ensuite sur alertmanager-2.
   - en: This silence starts later. Create one that starts now.
@@ -67,10 +67,10 @@ texts:
     fr: Comment il y est arrivé
   - en: How did alertmanager-1 get the silence?
     fr: Comment alertmanager-1 a-t-il reçu le silence ?
-  - en: alertmanager-2 sent it directly (this is called gossip)
-    fr: alertmanager-2 l'a envoyé directement (cela s'appelle gossip)
-  - en: Prometheus sent it
-    fr: Prometheus l'a envoyé
+  - en: alertmanager-2 sent it directly
+    fr: alertmanager-2 l'a envoyé directement
+  - en: A Prometheus server passed it on
+    fr: Un serveur Prometheus l'a transmis
   - en: Both Alertmanagers use the same disk
     fr: Les deux Alertmanagers utilisent le même disque
   - en: There is no Prometheus in this exercise. {{do status}}. Which node is linked to alertmanager-1?
@@ -151,13 +151,57 @@ texts:
     fr: "Chaque Alertmanager peut modifier un silence. La dernière modification l'emporte."
   - en: "A silence that ends on one Alertmanager ends on its peers, too."
     fr: "Un silence terminé sur un Alertmanager se termine aussi sur ses pairs."
-  - en: Two Alertmanagers form a cluster. They share their silences by gossip.
-    fr: Deux Alertmanagers forment un cluster. Ils partagent leurs silences par gossip.
-  - en: Any Alertmanager of a cluster can create or end a silence for all of them.
-    fr: Chaque Alertmanager d'un cluster peut créer ou terminer un silence pour tous.
-  - en: alertmanager-2 sends the new silence to its peer. This is called gossip.
-    fr: alertmanager-2 envoie le nouveau silence à son pair. C'est le gossip.
   - en: This asks alertmanager-1. It lists the silence for `InstanceDown`, although you created it on alertmanager-2.
     fr: Ceci interroge alertmanager-1. Il liste le silence pour `InstanceDown`, bien que vous l'ayez créé sur alertmanager-2.
   - en: This asks alertmanager-1. Its list is empty at first, and then has a silence for `InstanceDown`.
     fr: Ceci interroge alertmanager-1. Sa liste est d'abord vide, puis contient un silence pour `InstanceDown`.
+  - en: "Maintenance tonight.\nNobody should be paged."
+    fr: "Maintenance cette nuit.\nPersonne ne doit être alerté."
+  - en: Which of your two Alertmanagers needs the silence?
+    fr: Lequel de vos deux Alertmanagers a besoin du silence ?
+  - en: A silence holds back notifications for a set time. Many people create it on each Alertmanager, to be safe.
+    fr: Un silence retient les notifications pendant une durée donnée. Par prudence, beaucoup le créent sur chaque Alertmanager.
+  - en: One request creates or ends a silence for the whole cluster.
+    fr: Une seule requête crée ou termine un silence pour tout le cluster.
+  - en: Return to the first question. Either one will do. People expect a guarantee, but while the link is cut, each side keeps its own list.
+    fr: Revenez à la première question. L’un ou l’autre suffit. On s’attend à une garantie, mais tant que le lien est coupé, chaque côté garde sa propre liste.
+  - en: Neither has a silence. We will create one on alertmanager-2.
+    fr: Aucun n’a de silence. Nous allons en créer un sur alertmanager-2.
+  - en: The two form a cluster, and the webhook stands for the person on call. People look for a primary that takes the writes, but there is none.
+    fr: Les deux forment un cluster, et le webhook représente la personne d’astreinte. On cherche souvent un primaire pour les écritures, mais il n’y en a pas.
+  - en: The silence is on its way to the peer. This is called gossip.
+    fr: Le silence est en route vers le pair. C’est ce qu’on appelle le gossip.
+  - en: Our request has already succeeded. Many assume that it waits for the peer, but the copy follows a moment later.
+    fr: Notre requête a déjà réussi. Beaucoup pensent qu’elle attend le pair, mais la copie suit un instant plus tard.
+  - en: Both copies have the same ID. The second is no mere reference, so it still works if alertmanager-2 fails.
+    fr: Les deux copies ont le même ID. La seconde n’est pas une simple référence, et reste donc valable si alertmanager-2 tombe.
+  - en: We will send an alert to alertmanager-1. Will it notify?
+    fr: Nous allons envoyer une alerte à alertmanager-1. Va-t-il notifier ?
+  - en: The alert is InstanceDown, which the silence matches. Some expect a notification, because they take the copy for a backup.
+    fr: L’alerte est InstanceDown, que le silence couvre. Certains attendent une notification, car ils prennent la copie pour une sauvegarde.
+  - en: The alert is silenced, so the webhook receives nothing.
+    fr: Le silence couvre l’alerte, donc le webhook ne reçoit rien.
+  - en: Only the notification is held back. People think that a silence ends the alert, but it keeps firing.
+    fr: Seule la notification est retenue. On croit souvent qu’un silence met fin à l’alerte, mais elle reste active.
+  - en: Let the room vote. A shared disk is a common guess, but each Alertmanager has its own.
+    fr: Faites voter la salle. On pense souvent à un disque partagé, mais chaque Alertmanager a le sien.
+  - en: This flag makes alertmanager-1 a peer of alertmanager-2.
+    fr: Cette option fait de alertmanager-1 un pair de alertmanager-2.
+  - en: Once they have joined, gossip carries silences in both directions. It uses port 9094 with both TCP and UDP, and not the web port, as many assume.
+    fr: Une fois le cluster formé, le gossip transporte les silences dans les deux sens. Il utilise le port 9094 en TCP et UDP, et non le port web, comme on le croit souvent.
+  - en: We will expire the silence on alertmanager-1.
+    fr: Nous allons faire expirer le silence sur alertmanager-1.
+  - en: The maintenance has ended early. Many think that only the Alertmanager that created a silence can end it.
+    fr: La maintenance a fini en avance. Beaucoup pensent que seul l’Alertmanager qui a créé un silence peut y mettre fin.
+  - en: The silence has ended on both Alertmanagers.
+    fr: Le silence est terminé sur les deux Alertmanagers.
+  - en: Gossip went the other way, and the newest change wins. Expiring is not deleting. By default, the silence stays in the list for five days.
+    fr: Le gossip est passé dans l’autre sens, et la dernière modification l’emporte. Expirer n’est pas supprimer. Par défaut, le silence reste cinq jours dans la liste.
+  - en: We will test that with an alert to alertmanager-2.
+    fr: Nous allons le vérifier avec une alerte pour alertmanager-2.
+  - en: We created the silence here and ended it on the peer. Some expect that the original outranks the copy.
+    fr: Nous avons créé le silence ici et l’avons terminé sur le pair. Certains pensent que l’original l’emporte sur la copie.
+  - en: This time, the webhook is notified.
+    fr: Cette fois, le webhook est notifié.
+  - en: The silence has ended here, too. People assume that gossip also copies alerts, but alertmanager-1 never received this one.
+    fr: Le silence est terminé ici aussi. On suppose souvent que le gossip copie aussi les alertes, mais alertmanager-1 n’a jamais reçu celle-ci.

@@ -55,8 +55,17 @@ invariants:
     say: The two Alertmanagers cannot reach each other, and this exercise needs both. Start any that is stopped, and restore the link if it is cut.
 
 demo:
-  intro: Two Alertmanagers form a cluster. They share their silences by gossip.
-  summary: Any Alertmanager of a cluster can create or end a silence for all of them.
+  scenes:
+    - id: motive
+      headline: "Maintenance tonight.\nNobody should be paged."
+      say: Which of your two Alertmanagers needs the silence?
+      notes: A silence holds back notifications for a set time. Many people create it on each Alertmanager, to be safe.
+  summary: One request creates or ends a silence for the whole cluster.
+  remember:
+    - Alertmanagers copy every silence to each other by gossip.
+    - Any Alertmanager can change a silence. The newest change wins.
+    - A silence that ends on one Alertmanager ends on its peers, too.
+  notes: Return to the first question. Either one will do. People expect a guarantee, but while the link is cut, each side keeps its own list.
 
 narration:
   - on: {kind: decision, at: alertmanager-1, reason: silenced}
@@ -64,11 +73,9 @@ narration:
     say: alertmanager-1 received the alert, but its silence covered it. So it did not notify.
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: active}}
     say: alertmanager-1 has the silence now.
-    demo: false
   - on: {kind: silence.merged, at: alertmanager-2, match: {state: expired}}
     when: {event: {kind: silence.expired, at: alertmanager-1, by: api}}
     say: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.
-    demo: false
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: expired}}
     when: {event: {kind: silence.expired, at: alertmanager-2, by: api}}
     say: alertmanager-1 knows that the silence has expired. alertmanager-2 told it by gossip.
@@ -99,7 +106,7 @@ steps:
         points: 20
         am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: active, origin: alertmanager-2}
         eventually: {within: 2s}
-        pass: You created the silence on this Alertmanager.
+        pass: Your request went to no other Alertmanager.
         fail:
           - when: {am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active, origin: alertmanager-1}}
             say: You created this silence on alertmanager-1. {{do expire alertmanager-1}}. Then create it on alertmanager-2.
@@ -120,10 +127,24 @@ steps:
       - on: {kind: gossip.send, at: alertmanager-2, to: alertmanager-1, match: {message: silence}}
         when: {event: {kind: silence.created, at: alertmanager-2}}
         say: alertmanager-2 has sent a gossip packet, and the lab has paused to show it. {{do continue}} to go on.
-        demo: alertmanager-2 sends the new silence to its peer. This is called gossip.
     hints:
       - {after: 60s, say: "The silence belongs on the second Alertmanager. {{do silence alertmanager-2 alertname=InstanceDown 2h}}."}
       - {after: 2 attempts, say: "Use one matcher only: `alertname=\"InstanceDown\"`. The silence has to start now.", cost: 5}
+    demo:
+      scenes:
+        - id: plan
+          before: silence.create
+          point: [alertmanager-2]
+          say: Neither has a silence. We will create one on alertmanager-2.
+          notes: The two form a cluster, and the webhook stands for the person on call. People look for a primary that takes the writes, but there is none.
+        - id: packet
+          on: {kind: gossip.send, at: alertmanager-2, to: alertmanager-1, match: {message: silence}}
+          say: The silence is on its way to the peer. This is called gossip.
+          notes: Our request has already succeeded. Many assume that it waits for the peer, but the copy follows a moment later.
+        - id: both-have-it
+          at: end
+          say: A silence is created on one Alertmanager, and both have it.
+          notes: Both copies have the same ID. The second is no mere reference, so it still works if alertmanager-2 fails.
 
   - id: look
     title: Find it on alertmanager-1
@@ -158,8 +179,8 @@ steps:
           id: how
           ask: How did alertmanager-1 get the silence?
           choices:
-            gossip: alertmanager-2 sent it directly (this is called gossip)
-            prometheus: Prometheus sent it
+            gossip: alertmanager-2 sent it directly
+            prometheus: A Prometheus server passed it on
             disk: Both Alertmanagers use the same disk
           is: gossip
           wrong:
@@ -169,6 +190,27 @@ steps:
         pass: Yes. An Alertmanager sends every new or changed silence to its peers by gossip.
     hints:
       - {after: 30s, say: "Remember the packet of the first step. Where did it start, and where did it go?"}
+    demo:
+      scenes:
+        - id: plan
+          before: play
+          point: [alertmanager-1]
+          say: We will send an alert to alertmanager-1. Will it notify?
+          notes: The alert is InstanceDown, which the silence matches. Some expect a notification, because they take the copy for a backup.
+        - id: silenced
+          on: {kind: decision, at: alertmanager-1, reason: silenced}
+          point: [webhook]
+          say: The alert is silenced, so the webhook receives nothing.
+          notes: Only the notification is held back. People think that a silence ends the alert, but it keeps firing.
+        - id: how
+          ask: how
+          cards: silences
+          notes: Let the room vote. A shared disk is a common guess, but each Alertmanager has its own.
+        - id: peer-flag
+          answer: how
+          file: {at: alertmanager-2, name: flags, lines: ["cluster.peer="]}
+          say: This flag makes alertmanager-1 a peer of alertmanager-2.
+          notes: Once they have joined, gossip carries silences in both directions. It uses port 9094 with both TCP and UDP, and not the web port, as many assume.
 
   - id: expire
     title: Expire it on alertmanager-1
@@ -215,6 +257,19 @@ steps:
           - say: The silence is still active on alertmanager-2. {{do again}}.
     hints:
       - {after: 45s, say: "The silence should end now. {{do expire alertmanager-1}}."}
+    demo:
+      scenes:
+        - id: plan
+          before: silence.expire
+          cards: silences
+          point: [alertmanager-1]
+          say: We will expire the silence on alertmanager-1.
+          notes: The maintenance has ended early. Many think that only the Alertmanager that created a silence can end it.
+        - id: ended
+          at: end
+          cards: silences
+          say: The silence has ended on both Alertmanagers.
+          notes: Gossip went the other way, and the newest change wins. Expiring is not deleting. By default, the silence stays in the list for five days.
 
   - id: verify
     title: Test the other Alertmanager
@@ -245,6 +300,19 @@ steps:
           - when: {am.silence: {at: alertmanager-2, covers: {alertname: InstanceDown, job: web}, state: active}}
             say: A silence for InstanceDown is active again. {{do again}}, and only send the alert.
           - say: alertmanager-2 sent no notification in time. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: alert.post
+          cards: silences
+          point: [alertmanager-2]
+          say: We will test that with an alert to alertmanager-2.
+          notes: We created the silence here and ended it on the peer. Some expect that the original outranks the copy.
+        - id: notified
+          check: c7
+          point: [webhook]
+          say: This time, the webhook is notified.
+          notes: The silence has ended here, too. People assume that gossip also copies alerts, but alertmanager-1 never received this one.
 
 finish:
   text: |-

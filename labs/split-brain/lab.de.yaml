@@ -103,24 +103,30 @@ texts:
     de: Der Webhook hat eine weitere Benachrichtigung bekommen.
   - en: A third Alertmanager?
     de: Ein dritter Alertmanager?
-  - en: A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
-    de: Eine Kollegin schlägt einen dritten Alertmanager vor, damit bei einer Trennung immer eine Seite die Mehrheit hat.
+  - en: |-
+      A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
+
+      {{do play third}}. The lab adds **alertmanager-3** to a copy of your cluster, splits it in two ways, and sends one alert to all three.
+    de: |-
+      Ein Kollege schlägt einen dritten Alertmanager vor, damit eine Seite einer Trennung immer die Mehrheit hat.
+
+      {{do play third}}. Das Labor fügt einer Kopie deines Clusters **alertmanager-3** hinzu, trennt sie auf zwei Arten und sendet allen dreien einen Alarm.
   - en: Alertmanagers need no majority. Even one that is alone notifies.
     de: Alertmanager brauchen keine Mehrheit. Auch einer allein benachrichtigt.
-  - en: Would it help?
-    de: Würde er helfen?
-  - en: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?
-    de: Einer von drei Alertmanagern ist von den anderen beiden getrennt. Verhindert die Mehrheit das Duplikat?
-  - en: Yes, two of three outvote the other one
-    de: Ja, zwei von drei überstimmen den anderen
-  - en: No, each side of the split notifies
-    de: Nein, jede Seite der Trennung benachrichtigt
-  - en: Yes, if each runs in its own data center
-    de: Ja, wenn jeder in einem eigenen Rechenzentrum läuft
+  - en: A larger cluster
+    de: Ein größerer Cluster
+  - en: Five Alertmanagers split into groups of three and two. How many notifications does one alert cause?
+    de: Fünf Alertmanager zerfallen in Gruppen von drei und zwei. Wie viele Benachrichtigungen löst ein Alarm aus?
+  - en: 1 notification
+    de: 1 Benachrichtigung
+  - en: 2 notifications
+    de: 2 Benachrichtigungen
+  - en: 3 notifications
+    de: 3 Benachrichtigungen
   - en: That works where the members elect a leader. Alertmanagers do not vote.
     de: Das funktioniert, wo die Mitglieder einen Leader wählen. Alertmanager stimmen nicht ab.
-  - en: An Alertmanager that cannot reach its peers sends its own notifications, wherever it runs.
-    de: Ein Alertmanager, der seine Peers nicht erreicht, benachrichtigt selbst, egal wo er läuft.
+  - en: The two in the smaller group still share their notification log, so one of them stays quiet.
+    de: Die beiden in der kleineren Gruppe teilen weiter ihr Benachrichtigungsprotokoll, also bleibt einer still.
   - en: Right. Alertmanagers do not vote. Each part of a split cluster notifies, because a duplicate does less harm than a missed alert.
     de: Richtig. Alertmanager stimmen nicht ab. Jeder Teil eines getrennten Clusters benachrichtigt, denn ein Duplikat schadet weniger als ein verpasster Alarm.
   - en: |-
@@ -149,11 +155,75 @@ texts:
     de: Hilft ein längerer Peer-Timeout?
   - en: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     de: Diesmal betrug ihr Abstand {{apart}}. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.
-  - en: Both Alertmanagers receive every alert. Only gossip keeps the second one from notifying, too.
-    de: Beide Alertmanager erhalten jeden Alarm. Nur Gossip hält den zweiten davon ab, auch zu benachrichtigen.
   - en: In a network split, each side notifies. Alertmanager prefers a duplicate to a lost alert.
     de: Bei einer Netztrennung benachrichtigt jede Seite. Alertmanager nimmt lieber ein Duplikat als einen verlorenen Alarm.
-  - en: The link between the Alertmanagers will be cut, and an app will fail. The second one waits {{turn}}.
-    de: Die Verbindung der Alertmanager wird getrennt, und eine App fällt aus. Der zweite wartet {{turn}}.
   - en: Both answer, but each reports `alertmanager_cluster_members 1` once it notices the split. A healthy pair reports 2.
     de: Beide antworten, aber jeder meldet `alertmanager_cluster_members 1`, sobald er die Trennung bemerkt. Ein gesundes Paar meldet 2.
+  - en: With one of three cut off, the webhook received 2 notifications. With all links cut, it received 3.
+    de: War einer von dreien abgetrennt, bekam der Webhook 2 Benachrichtigungen. Waren alle Verbindungen getrennt, bekam er 3.
+  - en: Split a cluster of three
+    de: Dreier-Cluster trennen
+  - en: One of three is cut off
+    de: Einer von dreien ist abgetrennt
+  - en: All three are cut off
+    de: Alle drei sind abgetrennt
+  - en: What the copy's webhook receives
+    de: Was der Webhook der Kopie bekommt
+  - en: "Notifications in the copy: {{count}}. Take back your changes to files and flags."
+    de: "Benachrichtigungen in der Kopie: {{count}}. Nimm deine Änderungen an Dateien und Flags zurück."
+  - en: "03:12. The shop is down.\nYour phone rings twice."
+    de: "03:12. Der Shop ist ausgefallen.\nDein Telefon klingelt zweimal."
+  - en: Why did one failure page you twice?
+    de: Warum hat dich ein Ausfall zweimal alarmiert?
+  - en: Ask who has had the same page twice. Most people blame the rule or the second Prometheus. Here there is only one of each.
+    de: Frag, wer schon denselben Alarm zweimal bekommen hat. Die meisten verdächtigen die Regel oder den zweiten Prometheus. Hier gibt es beides nur einmal.
+  - en: Prometheus sends to both Alertmanagers. They gossip over this link.
+    de: Prometheus sendet an beide Alertmanager. Ihr Gossip läuft über diese Verbindung.
+  - en: Position 0 notifies first and tells its peer. Many take it for a leader, but the position only sets a delay.
+    de: Position 0 benachrichtigt zuerst und sagt es dem Peer. Viele halten sie für einen Leader, aber die Position bestimmt nur eine Wartezeit.
+  - en: The time between two duplicates tells you their cause. No setting prevents them in a split, so alert on `alertmanager_cluster_members` and repair the network.
+    de: Der Abstand zweier Duplikate verrät ihre Ursache. Keine Einstellung verhindert sie bei einer Trennung. Alarmiere also auf `alertmanager_cluster_members` und repariere das Netz.
+  - en: Suppose that this link breaks, and then an app fails.
+    de: Angenommen, diese Verbindung reißt ab, und dann fällt eine App aus.
+  - en: Take a show of hands for 0, 1 and 2. People who know etcd often say 0, because neither side has a majority.
+    de: Lass für 0, 1 und 2 abstimmen. Wer etcd kennt, sagt oft 0, weil keine Seite eine Mehrheit hat.
+  - en: We will cut this link, and then stop app-1.
+    de: Wir werden diese Verbindung trennen und dann app-1 stoppen.
+  - en: A firewall rule on port 9094 does this in real life. It is not an outage, because both Alertmanagers keep running.
+    de: In der Praxis genügt dafür eine Firewall-Regel auf Port 9094. Das ist kein Ausfall, denn beide Alertmanager laufen weiter.
+  - en: The alert fires, and both Alertmanagers have it.
+    de: Der Alarm feuert, und beide Alertmanager haben ihn.
+  - en: The cut changes nothing so far. Many believe that alerts travel by gossip, but each copy came from Prometheus.
+    de: Bis hierher ändert die Trennung nichts. Viele glauben, dass Alarme per Gossip reisen, aber jede Kopie kam von Prometheus.
+  - en: alertmanager-1 has notified. alertmanager-2 waits its turn behind the cut link.
+    de: alertmanager-1 hat benachrichtigt. alertmanager-2 wartet hinter der getrennten Verbindung.
+  - en: It waits {{turn}}, and then looks into its own notification log. It does not ask its peer, as people often assume.
+    de: Er wartet {{turn}} und schaut dann in sein eigenes Benachrichtigungsprotokoll. Anders als oft vermutet, fragt er seinen Peer nicht.
+  - en: alertmanager-2 has notified, too. That is the duplicate.
+    de: Auch alertmanager-2 hat benachrichtigt. Das ist das Duplikat.
+  - en: This is no bug. For all it knows, its peer has crashed and nobody has been told.
+    de: Das ist kein Fehler. Aus seiner Sicht kann der Peer abgestürzt sein, ohne dass jemand Bescheid weiß.
+  - en: The log entry was lost, so the duplicate came one peer timeout later.
+    de: Der Protokolleintrag ging verloren, also kam das Duplikat ein Peer-Timeout später.
+  - en: Follow the row of alertmanager-2. Somebody will suggest a longer timeout. That only delays the duplicate.
+    de: Folge der Zeile von alertmanager-2. Jemand wird ein längeres Timeout vorschlagen. Das verzögert das Duplikat nur.
+  - en: By now, each Alertmanager sees only itself. We will stop app-2.
+    de: Inzwischen sieht jeder Alertmanager nur sich selbst. Wir werden app-2 stoppen.
+  - en: Ask who waits this time. Many expect the old order, but each one now has position 0.
+    de: Frag, wer diesmal wartet. Viele erwarten die alte Reihenfolge, aber jetzt hat jeder Position 0.
+  - en: The wait of the previous timeline is gone. Noticing the split does not cure it, because a cut link looks like a crashed peer.
+    de: Die Wartezeit der vorigen Zeitleiste fehlt. Die Trennung zu bemerken hilft nicht, denn sie sieht aus wie ein abgestürzter Peer.
+  - en: We will restore the link, and change nothing else.
+    de: Wir werden die Verbindung wiederherstellen und sonst nichts ändern.
+  - en: The repair is in the network, and not in a file. People expect that a restart is needed.
+    de: Die Reparatur liegt im Netz, nicht in einer Datei. Viele erwarten, dass ein Neustart nötig ist.
+  - en: They merge their notification logs. The feared burst of old notifications does not come.
+    de: Sie führen ihre Benachrichtigungsprotokolle zusammen. Der befürchtete Schwall alter Benachrichtigungen bleibt aus.
+  - en: Would more Alertmanagers help?
+    de: Würden mehr Alertmanager helfen?
+  - en: Let the room vote. The usual answer is one notification, from the larger group.
+    de: Lass abstimmen. Die übliche Antwort ist eine Benachrichtigung, von der größeren Gruppe.
+  - en: One notification for each part of the cluster.
+    de: Eine Benachrichtigung für jeden Teil des Clusters.
+  - en: The lab has just tried three in a copy. Two parts sent 2 notifications, and three parts sent 3. An odd number gains nothing.
+    de: Das Lab hat es eben in einer Kopie mit dreien versucht. Zwei Teile sendeten 2 Benachrichtigungen, drei Teile 3. Eine ungerade Zahl bringt nichts.

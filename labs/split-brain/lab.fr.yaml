@@ -103,24 +103,30 @@ texts:
     fr: Le webhook a reçu une autre notification.
   - en: A third Alertmanager?
     fr: Un troisième Alertmanager ?
-  - en: A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
-    fr: Une collègue propose d'ajouter un troisième Alertmanager, pour qu'un côté ait toujours la majorité en cas de coupure.
+  - en: |-
+      A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
+
+      {{do play third}}. The lab adds **alertmanager-3** to a copy of your cluster, splits it in two ways, and sends one alert to all three.
+    fr: |-
+      Un collègue propose un troisième Alertmanager, pour qu'un côté d'une coupure ait toujours la majorité.
+
+      {{do play third}}. Le labo ajoute **alertmanager-3** à une copie de votre cluster, la coupe de deux façons et envoie une alerte aux trois.
   - en: Alertmanagers need no majority. Even one that is alone notifies.
     fr: Les Alertmanagers n'ont pas besoin de majorité. Même isolé, chacun notifie.
-  - en: Would it help?
-    fr: Est-ce que cela aiderait ?
-  - en: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?
-    fr: Un des trois Alertmanagers est coupé des deux autres. La majorité évite-t-elle le doublon ?
-  - en: Yes, two of three outvote the other one
-    fr: Oui, deux sur trois mettent l'autre en minorité
-  - en: No, each side of the split notifies
-    fr: Non, chaque côté de la coupure notifie
-  - en: Yes, if each runs in its own data center
-    fr: Oui, si chacun tourne dans son propre centre de données
+  - en: A larger cluster
+    fr: Un cluster plus grand
+  - en: Five Alertmanagers split into groups of three and two. How many notifications does one alert cause?
+    fr: Cinq Alertmanagers se séparent en groupes de trois et de deux. Combien de notifications une alerte cause-t-elle ?
+  - en: 1 notification
+    fr: 1 notification
+  - en: 2 notifications
+    fr: 2 notifications
+  - en: 3 notifications
+    fr: 3 notifications
   - en: That works where the members elect a leader. Alertmanagers do not vote.
     fr: Cela marche quand les membres élisent un chef. Les Alertmanagers ne votent pas.
-  - en: An Alertmanager that cannot reach its peers sends its own notifications, wherever it runs.
-    fr: Un Alertmanager qui n'atteint pas ses pairs envoie ses propres notifications, où qu'il soit.
+  - en: The two in the smaller group still share their notification log, so one of them stays quiet.
+    fr: Les deux du petit groupe partagent encore leur journal des notifications, donc l'un d'eux se tait.
   - en: Right. Alertmanagers do not vote. Each part of a split cluster notifies, because a duplicate does less harm than a missed alert.
     fr: Exact. Les Alertmanagers ne votent pas. Chaque partie d'un cluster coupé notifie, car un doublon est moins grave qu'une alerte manquée.
   - en: |-
@@ -149,11 +155,75 @@ texts:
     fr: Un délai des pairs plus long aide-t-il ?
   - en: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     fr: Cette fois, leur écart était de {{apart}}. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.
-  - en: Both Alertmanagers receive every alert. Only gossip keeps the second one from notifying, too.
-    fr: Les deux Alertmanagers reçoivent chaque alerte. Seul le gossip empêche le second de notifier aussi.
   - en: In a network split, each side notifies. Alertmanager prefers a duplicate to a lost alert.
     fr: Lors d'une coupure du réseau, chaque côté notifie. Alertmanager préfère un doublon à une alerte perdue.
-  - en: The link between the Alertmanagers will be cut, and an app will fail. The second one waits {{turn}}.
-    fr: La liaison entre les Alertmanagers va être coupée, et une application va tomber. Le second attend {{turn}}.
   - en: Both answer, but each reports `alertmanager_cluster_members 1` once it notices the split. A healthy pair reports 2.
     fr: Les deux répondent, mais chacun indique `alertmanager_cluster_members 1` dès qu'il remarque la coupure. Une paire saine indique 2.
+  - en: With one of three cut off, the webhook received 2 notifications. With all links cut, it received 3.
+    fr: Avec un des trois isolé, le webhook a reçu 2 notifications. Avec toutes les liaisons coupées, il en a reçu 3.
+  - en: Split a cluster of three
+    fr: Couper un cluster de trois
+  - en: One of three is cut off
+    fr: Un des trois est isolé
+  - en: All three are cut off
+    fr: Les trois sont isolés
+  - en: What the copy's webhook receives
+    fr: Ce que reçoit le webhook de la copie
+  - en: "Notifications in the copy: {{count}}. Take back your changes to files and flags."
+    fr: "Notifications dans la copie : {{count}}. Annulez vos modifications des fichiers et des options."
+  - en: "03:12. The shop is down.\nYour phone rings twice."
+    fr: "03:12. La boutique est en panne.\nVotre téléphone sonne deux fois."
+  - en: Why did one failure page you twice?
+    fr: Pourquoi une seule panne vous a-t-elle alerté deux fois ?
+  - en: Ask who has had the same page twice. Most people blame the rule or the second Prometheus. Here there is only one of each.
+    fr: Demandez qui a déjà reçu deux fois la même alerte. On accuse souvent la règle ou le second Prometheus. Ici, il n’y en a qu’un de chaque.
+  - en: Prometheus sends to both Alertmanagers. They gossip over this link.
+    fr: Prometheus envoie aux deux Alertmanagers. Leur gossip passe par ce lien.
+  - en: Position 0 notifies first and tells its peer. Many take it for a leader, but the position only sets a delay.
+    fr: La position 0 notifie en premier et prévient son pair. Beaucoup y voient un leader, mais la position ne fixe qu’un délai.
+  - en: The time between two duplicates tells you their cause. No setting prevents them in a split, so alert on `alertmanager_cluster_members` and repair the network.
+    fr: L’écart entre deux doublons révèle leur cause. Aucun réglage ne les évite lors d’une coupure. Surveillez donc `alertmanager_cluster_members` et réparez le réseau.
+  - en: Suppose that this link breaks, and then an app fails.
+    fr: Supposons que ce lien tombe, puis qu’une application tombe en panne.
+  - en: Take a show of hands for 0, 1 and 2. People who know etcd often say 0, because neither side has a majority.
+    fr: Faites voter pour 0, 1 et 2. Ceux qui connaissent etcd disent souvent 0, car aucun côté n’a la majorité.
+  - en: We will cut this link, and then stop app-1.
+    fr: Nous allons couper ce lien, puis arrêter app-1.
+  - en: A firewall rule on port 9094 does this in real life. It is not an outage, because both Alertmanagers keep running.
+    fr: En pratique, une règle de pare-feu sur le port 9094 suffit. Ce n’est pas une panne, car les deux Alertmanagers tournent toujours.
+  - en: The alert fires, and both Alertmanagers have it.
+    fr: L’alerte se déclenche, et les deux Alertmanagers l’ont.
+  - en: The cut changes nothing so far. Many believe that alerts travel by gossip, but each copy came from Prometheus.
+    fr: Jusqu’ici, la coupure ne change rien. Beaucoup croient que les alertes passent par le gossip, mais chaque copie vient de Prometheus.
+  - en: alertmanager-1 has notified. alertmanager-2 waits its turn behind the cut link.
+    fr: alertmanager-1 a notifié. alertmanager-2 attend son tour derrière le lien coupé.
+  - en: It waits {{turn}}, and then looks into its own notification log. It does not ask its peer, as people often assume.
+    fr: Il attend {{turn}}, puis consulte son propre journal des notifications. Contrairement à une idée répandue, il n’interroge pas son pair.
+  - en: alertmanager-2 has notified, too. That is the duplicate.
+    fr: alertmanager-2 a notifié lui aussi. Voilà le doublon.
+  - en: This is no bug. For all it knows, its peer has crashed and nobody has been told.
+    fr: Ce n’est pas un bug. Pour lui, son pair a peut-être planté sans prévenir personne.
+  - en: The log entry was lost, so the duplicate came one peer timeout later.
+    fr: L’entrée du journal s’est perdue, donc le doublon est arrivé un délai de pair plus tard.
+  - en: Follow the row of alertmanager-2. Somebody will suggest a longer timeout. That only delays the duplicate.
+    fr: Suivez la ligne de alertmanager-2. Quelqu’un proposera un délai plus long. Cela ne fait que retarder le doublon.
+  - en: By now, each Alertmanager sees only itself. We will stop app-2.
+    fr: Désormais, chaque Alertmanager ne voit que lui-même. Nous allons arrêter app-2.
+  - en: Ask who waits this time. Many expect the old order, but each one now has position 0.
+    fr: Demandez qui attend cette fois. Beaucoup s’attendent à l’ancien ordre, mais chacun a maintenant la position 0.
+  - en: The wait of the previous timeline is gone. Noticing the split does not cure it, because a cut link looks like a crashed peer.
+    fr: L’attente de la frise précédente a disparu. Remarquer la coupure ne la corrige pas, car elle ressemble à un pair planté.
+  - en: We will restore the link, and change nothing else.
+    fr: Nous allons rétablir le lien, sans rien changer d’autre.
+  - en: The repair is in the network, and not in a file. People expect that a restart is needed.
+    fr: La réparation se fait dans le réseau, pas dans un fichier. On croit souvent qu’il faut redémarrer.
+  - en: They merge their notification logs. The feared burst of old notifications does not come.
+    fr: Ils fusionnent leurs journaux de notifications. La rafale redoutée d’anciennes notifications ne vient pas.
+  - en: Would more Alertmanagers help?
+    fr: Davantage d’Alertmanagers aideraient-ils ?
+  - en: Let the room vote. The usual answer is one notification, from the larger group.
+    fr: Faites voter la salle. La réponse habituelle est une notification, envoyée par le plus grand groupe.
+  - en: One notification for each part of the cluster.
+    fr: Une notification par partie du cluster.
+  - en: The lab has just tried three in a copy. Two parts sent 2 notifications, and three parts sent 3. An odd number gains nothing.
+    fr: Le lab vient d’en essayer trois dans une copie. Deux parties ont envoyé 2 notifications, et trois parties 3. Un nombre impair n’apporte rien.

@@ -64,22 +64,36 @@ ready:
     eventually: {within: 60s}
 
 demo:
-  intro: Both Alertmanagers receive every alert. Only gossip keeps the second one from notifying, too.
+  scenes:
+    - id: motive
+      headline: "03:12. The shop is down.\nYour phone rings twice."
+      say: Why did one failure page you twice?
+      notes: Ask who has had the same page twice. Most people blame the rule or the second Prometheus. Here there is only one of each.
+    - id: setup
+      link: [alertmanager-1, alertmanager-2]
+      say: Prometheus sends to both Alertmanagers. They gossip over this link.
+      notes: Position 0 notifies first and tells its peer. Many take it for a leader, but the position only sets a delay.
   summary: In a network split, each side notifies. Alertmanager prefers a duplicate to a lost alert.
+  remember:
+    - Before the split is noticed, the duplicate comes one peer timeout later.
+    - Once the split is noticed, both Alertmanagers notify at the same time.
+    - Alertmanagers need no majority. Even one that is alone notifies.
+  notes: The time between two duplicates tells you their cause. No setting prevents them in a split, so alert on `alertmanager_cluster_members` and repair the network.
 
 narration:
   - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
-    when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
+    when:
+      all:
+        - node: {name: [alertmanager-1, alertmanager-2], state: running}
+        - not: {event: {kind: member.failed}}
+        - not: {event: {kind: member.left}}
     say: The link is cut. Each Alertmanager still believes that its peer is there.
-    demo: false
   - on: {kind: member.failed}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: An Alertmanager has given up on its peer.
-    demo: false
   - on: {kind: member.joined}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: The Alertmanagers have found each other again. They exchange their silences and notification logs.
-    demo: false
 
 steps:
   - id: predict
@@ -88,8 +102,6 @@ steps:
       Both Alertmanagers receive every alert. The one at position 0 notifies first. The other one waits {{turn}} and notifies only if its peer has not.
 
       In the next step you cut the link between them and stop an app right away. What will the webhook receive?
-    demo:
-      lead: The link between the Alertmanagers will be cut, and an app will fail. The second one waits {{turn}}.
     kind: predict
     solve:
       - answer: {id: messages, value: "2"}
@@ -105,6 +117,13 @@ steps:
         points: 5
         answer: {id: distance, ask: "How many seconds apart will the first and the last arrive?", range: [0, 120], truth: {apart: c1}}
         pass: Saved. The next step shows the result.
+    demo:
+      scenes:
+        - id: count
+          ask: messages
+          lead: Suppose that this link breaks, and then an app fails.
+          link: [alertmanager-1, alertmanager-2]
+          notes: Take a show of hands for 0, 1 and 2. People who know etcd often say 0, because neither side has a majority.
 
   - id: cut
     title: Cut the link, then stop an app
@@ -125,7 +144,7 @@ steps:
       - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
         when: {node: {name: app-1, state: running}}
         say: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then {{do continue}}.
-        demo: false
+    moment: {highlight: [alertmanager-1, alertmanager-2]}
     checks:
       - id: c1
         title: What the webhook receives
@@ -153,6 +172,38 @@ steps:
       values: {workshop: [1s, 5s, 10s, 15s, 30s, 45s], classroom: [1s, 2s, 3s, 5s, 10s, 15s]}
       do: [{partition: {a: alertmanager-1, b: alertmanager-2}}, {stop: app-1}]
       for: {workshop: 2m, classroom: 25s}
+    demo:
+      scenes:
+        - id: plan
+          before: partition
+          point: [app-1]
+          link: [alertmanager-1, alertmanager-2]
+          say: We will cut this link, and then stop app-1.
+          notes: A firewall rule on port 9094 does this in real life. It is not an outage, because both Alertmanagers keep running.
+        - id: both-have-it
+          on: {kind: group.created}
+          after: 300ms
+          say: The alert fires, and both Alertmanagers have it.
+          notes: The cut changes nothing so far. Many believe that alerts travel by gossip, but each copy came from Prometheus.
+        - id: first
+          on: {kind: notification.received}
+          after: 300ms
+          point: [alertmanager-2]
+          say: alertmanager-1 has notified. alertmanager-2 waits its turn behind the cut link.
+          notes: It waits {{turn}}, and then looks into its own notification log. It does not ask its peer, as people often assume.
+        - id: second
+          on: {kind: notification.received}
+          after: 300ms
+          cards: alerts
+          point: [webhook]
+          say: alertmanager-2 has notified, too. That is the duplicate.
+          notes: This is no bug. For all it knows, its peer has crashed and nobody has been told.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          say: The log entry was lost, so the duplicate came one peer timeout later.
+          notes: Follow the row of alertmanager-2. Somebody will suggest a longer timeout. That only delays the duplicate.
 
   - id: alone
     title: Wait until they notice
@@ -176,6 +227,8 @@ steps:
           - say: The Alertmanagers still see each other. {{do again}}.
     hints:
       - {after: 180s, say: "The link between the two Alertmanagers has to stay cut, and both have to run."}
+    demo:
+      scenes: []
 
   - id: noticed
     title: Stop the other app
@@ -186,6 +239,7 @@ steps:
     solve:
       - stop: {node: app-2}
       - run_until: {check: c3}
+    moment: {highlight: [alertmanager-1, alertmanager-2]}
     checks:
       - id: c3
         title: What the webhook receives
@@ -196,6 +250,21 @@ steps:
         pass: This time they arrived {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
         fail:
           - say: 2 notifications about app-2 were expected, and the webhook received {{count}}. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          cards: members
+          point: [app-2]
+          say: By now, each Alertmanager sees only itself. We will stop app-2.
+          notes: Ask who waits this time. Many expect the old order, but each one now has position 0.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          alerts: [app-2]
+          say: Once the split is noticed, both Alertmanagers notify at the same time.
+          notes: The wait of the previous timeline is gone. Noticing the split does not cure it, because a cut link looks like a crashed peer.
 
   - id: heal
     title: Restore the link
@@ -231,29 +300,86 @@ steps:
           - when: {event: {kind: node.stopped}}
             say: You stopped a node, which can cause a notification, too. {{do again}} and only restore the link.
           - say: The webhook received another notification.
+    demo:
+      scenes:
+        - id: plan
+          before: heal
+          cards: members
+          link: [alertmanager-1, alertmanager-2]
+          say: We will restore the link, and change nothing else.
+          notes: The repair is in the network, and not in a file. People expect that a restart is needed.
+        - id: joined
+          at: end
+          cards: members
+          say: The Alertmanagers reconnect by themselves, and do not repeat their notifications.
+          notes: They merge their notification logs. The feared burst of old notifications does not come.
 
   - id: third
     title: A third Alertmanager?
-    text: A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
+    text: |-
+      A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
+
+      {{do play third}}. The lab adds **alertmanager-3** to a copy of your cluster, splits it in two ways, and sends one alert to all three.
     takeaway: Alertmanagers need no majority. Even one that is alone notifies.
-    kind: explain
+    kind: do
+    play:
+      title: Split a cluster of three
+      do:
+        - drill:
+            trials:
+              - title: One of three is cut off
+                clones: {alertmanager-3: alertmanager-2}
+                do:
+                  - start: alertmanager-3
+                  - wait: {workshop: 20s, classroom: 5s}
+                  - partition: {a: alertmanager-1, b: alertmanager-3}
+                  - partition: {a: alertmanager-2, b: alertmanager-3}
+                  - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: Trial}, lasts: 5m}
+                anchor: {kind: alert.received, match: {alertname: Trial}}
+                checks:
+                  - id: parts
+                    notification: {receiver: webhook, status: firing}
+                    count: {min: 2, max: 2, window: {workshop: [0s, 70s], classroom: [0s, 12s]}}
+                    fail: [{say: "Notifications in the copy: {{count}}. Take back your changes to files and flags."}]
+              - title: All three are cut off
+                clones: {alertmanager-3: alertmanager-2}
+                do:
+                  - start: alertmanager-3
+                  - wait: {workshop: 20s, classroom: 5s}
+                  - partition: {a: alertmanager-1, b: alertmanager-2}
+                  - partition: {a: alertmanager-1, b: alertmanager-3}
+                  - partition: {a: alertmanager-2, b: alertmanager-3}
+                  - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: Trial}, lasts: 5m}
+                anchor: {kind: alert.received, match: {alertname: Trial}}
+                checks:
+                  - id: parts
+                    notification: {receiver: webhook, status: firing}
+                    count: {min: 3, max: 3, window: {workshop: [0s, 70s], classroom: [0s, 12s]}}
+                    fail: [{say: "Notifications in the copy: {{count}}. Take back your changes to files and flags."}]
     solve:
+      - play: {}
+      - run_until: {check: three}
       - answer: {id: third, value: more}
     checks:
+      - id: three
+        title: What the copy's webhook receives
+        points: 0
+        drill: passed
+        pass: With one of three cut off, the webhook received 2 notifications. With all links cut, it received 3.
       - id: e1
-        title: Would it help?
+        title: A larger cluster
         points: 15
         answer:
           id: third
-          ask: One of three Alertmanagers is cut off from the other two. Does the majority prevent the duplicate?
+          ask: Five Alertmanagers split into groups of three and two. How many notifications does one alert cause?
           choices:
-            vote: Yes, two of three outvote the other one
-            more: No, each side of the split notifies
-            place: Yes, if each runs in its own data center
+            vote: 1 notification
+            more: 2 notifications
+            place: 3 notifications
           is: more
           wrong:
             vote: That works where the members elect a leader. Alertmanagers do not vote.
-            place: An Alertmanager that cannot reach its peers sends its own notifications, wherever it runs.
+            place: The two in the smaller group still share their notification log, so one of them stays quiet.
           was:
             "yes, two of three would have outvoted the other": vote
             "no, and there would be up to three messages": more
@@ -261,6 +387,17 @@ steps:
         pass: Right. Alertmanagers do not vote. Each part of a split cluster notifies, because a duplicate does less harm than a missed alert.
     hints:
       - {after: 30s, say: "Each Alertmanager notified when it was alone. Did it ask anybody first?"}
+    demo:
+      scenes:
+        - id: majority
+          ask: third
+          headline: Would more Alertmanagers help?
+          notes: Let the room vote. The usual answer is one notification, from the larger group.
+        - id: no-majority
+          answer: third
+          headline: One notification for each part of the cluster.
+          say: Alertmanagers need no majority. Even one that is alone notifies.
+          notes: The lab has just tried three in a copy. Two parts sent 2 notifications, and three parts sent 3. An odd number gains nothing.
 
 finish:
   text: |-

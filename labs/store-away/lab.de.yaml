@@ -47,7 +47,7 @@ texts:
     de: Einen Alarm wählen
   - en: Failed samples
     de: Fehlgeschlagene Messwerte
-  - en: Pending samples
+  - en: Queued samples
     de: Wartende Messwerte
   - en: The metric
     de: Die Metrik
@@ -121,8 +121,8 @@ texts:
     de: Prometheus sendet nur Messwerte, die neuer sind als sein Start
   - en: They were only in memory, so Prometheus has lost them
     de: Sie waren nur im Arbeitsspeicher, also hat Prometheus sie verloren
-  - en: The store refuses samples that are so old
-    de: Der Speicher lehnt so alte Messwerte ab
+  - en: The store refuses samples that are older than a few seconds
+    de: Der Speicher lehnt Messwerte ab, die älter als wenige Sekunden sind
   - en: prometheus-1 still has them. Its own gap is shorter than the gap in the store.
     de: prometheus-1 hat sie noch. Seine eigene Lücke ist kürzer als die im Speicher.
   - en: The store accepted old samples after the first outage, and its log has no refusal.
@@ -155,30 +155,28 @@ texts:
       Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. {{do chart}}, and compare all three charts of **prometheus-1**.
 
       - Failed samples are those that it could not send and will not retry.
-      - Pending samples are those in its send queue, which has a fixed size.
+      - Queued samples are those in its send queue.
       - The lag is the time of its newest sample minus that of the newest sample it has sent.
     de: |-
       Niemand hat den Ausfall bemerkt, also willst du einen Alarm. Jeder Server scrapt auch seine eigenen Metriken. {{do chart}} und vergleiche alle drei Diagramme von **prometheus-1**.
 
       - Fehlgeschlagene Messwerte konnte er nicht senden, und er versucht es nicht erneut.
-      - Wartende Messwerte stehen in seiner Warteschlange, die eine feste Größe hat.
+      - Wartende Messwerte stehen in seiner Warteschlange.
       - Der Rückstand ist die Zeit seines neuesten Messwerts minus die des neuesten gesendeten.
   - en: Which one keeps growing during an outage of an hour?
     de: Welche wächst bei einem Ausfall von einer Stunde immer weiter?
   - en: Lag in seconds
     de: Rückstand in Sekunden
-  - en: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
-    de: Der Wert wächst hier, aber nur, bis die Warteschlange voll ist. Unter Last ist er auch hoch, wenn der Speicher läuft.
+  - en: It grows only until the queue is full. And on a busy server it is high even while the store works.
+    de: Der Wert wächst nur, bis die Warteschlange voll ist. Auf einem ausgelasteten Server ist er auch hoch, wenn der Speicher läuft.
   - en: Right. The lag grows for as long as the outage lasts, so alert when it stays above 120 seconds for 5 minutes. An alert on failed samples would miss this outage.
     de: Richtig. Der Rückstand wächst, solange der Ausfall dauert. Alarmiere also, wenn er 5 Minuten lang über 120 Sekunden liegt. Ein Alarm auf fehlgeschlagene Messwerte würde diesen Ausfall verpassen.
-  - en: Two lines grow. Which one has an upper limit?
-    de: Zwei Linien steigen. Welche hat eine Obergrenze?
   - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
     de: Dem Speicher fehlen Messwerte, die prometheus-1 hat. Sie warteten, als der Server endete.
   - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
     de: Dem Speicher fehlen weniger als 5 Messwerte von prometheus-1 (Replikat a). Nur ungesendete Messwerte können verloren gehen, und beim Stoppen versucht ein Server noch, sie zu senden. Fünf Scrapes dauern 10 Sekunden.
-  - en: Wait until the store is back and the servers have caught up
-    de: Warten, bis der Speicher zurück ist und die Server aufgeholt haben
+  - en: Restart both at once, after the store has caught up
+    de: Beide zugleich neu starten, nachdem der Speicher aufgeholt hat
   - en: |-
       While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
 
@@ -215,3 +213,5 @@ texts:
     de: "Die Zeile mit `samples_retried_total` erscheint, sobald eine Anfrage gescheitert ist. Führe den Befehl zweimal aus: Die Zahl wächst, weil Prometheus es weiter versucht."
   - en: The result is empty until the store lacks 5 samples of a server. Then it has `"replica":"a"`, and the last number says how many are missing.
     de: Das Ergebnis ist leer, bis dem Speicher 5 Messwerte eines Servers fehlen. Dann enthält es `"replica":"a"`, und die letzte Zahl sagt, wie viele fehlen.
+  - en: Which line is still rising at its right end?
+    de: Welche Linie steigt an ihrem rechten Ende noch?

@@ -47,7 +47,7 @@ texts:
     fr: Choisir une alerte
   - en: Failed samples
     fr: Échantillons en échec
-  - en: Pending samples
+  - en: Queued samples
     fr: Échantillons en attente
   - en: The metric
     fr: La métrique
@@ -121,8 +121,8 @@ texts:
     fr: Prometheus n'envoie que les échantillons postérieurs à son démarrage
   - en: They were only in memory, so Prometheus has lost them
     fr: Ils n'étaient qu'en mémoire, et Prometheus les a perdus
-  - en: The store refuses samples that are so old
-    fr: Le stockage refuse des échantillons aussi anciens
+  - en: The store refuses samples that are older than a few seconds
+    fr: Le stockage refuse les échantillons vieux de plus de quelques secondes
   - en: prometheus-1 still has them. Its own gap is shorter than the gap in the store.
     fr: prometheus-1 les a encore. Son propre trou est plus court que celui du stockage.
   - en: The store accepted old samples after the first outage, and its log has no refusal.
@@ -155,30 +155,28 @@ texts:
       Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. {{do chart}}, and compare all three charts of **prometheus-1**.
 
       - Failed samples are those that it could not send and will not retry.
-      - Pending samples are those in its send queue, which has a fixed size.
+      - Queued samples are those in its send queue.
       - The lag is the time of its newest sample minus that of the newest sample it has sent.
     fr: |-
       Personne n'a remarqué la panne : vous voulez donc une alerte. Chaque serveur collecte aussi ses propres métriques. {{do chart}}, et comparez les trois graphiques de **prometheus-1**.
 
       - Les échantillons en échec sont ceux qu'il a renoncé à envoyer.
-      - Les échantillons en attente sont dans sa file d'envoi, de taille fixe.
+      - Les échantillons en attente sont dans sa file d'envoi.
       - Le retard est l'heure de son dernier échantillon moins celle du dernier envoyé.
   - en: Which one keeps growing during an outage of an hour?
     fr: Laquelle ne cesse de croître pendant une panne d'une heure ?
   - en: Lag in seconds
     fr: Retard en secondes
-  - en: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
-    fr: La valeur croît ici, mais seulement jusqu'à remplir la file. Et sur un serveur chargé, elle est élevée même si le stockage fonctionne.
+  - en: It grows only until the queue is full. And on a busy server it is high even while the store works.
+    fr: Il n'augmente que jusqu'à ce que la file soit pleine. Et sur un serveur chargé, il est élevé même quand le stockage fonctionne.
   - en: Right. The lag grows for as long as the outage lasts, so alert when it stays above 120 seconds for 5 minutes. An alert on failed samples would miss this outage.
     fr: 'Exact. Le retard croît tant que dure la panne : alertez donc quand il dépasse 120 secondes pendant 5 minutes. Une alerte sur les échantillons en échec manquerait cette panne.'
-  - en: Two lines grow. Which one has an upper limit?
-    fr: Deux lignes montent. Laquelle a un plafond ?
   - en: The store lacks samples that prometheus-1 has. They were waiting when the server ended.
     fr: Il manque au stockage des échantillons que prometheus-1 possède. Ils attendaient quand le serveur s'est arrêté.
   - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
     fr: Il manque au stockage moins de 5 échantillons de prometheus-1 (réplica a). Seuls les échantillons non envoyés peuvent se perdre, et un serveur qui s'arrête tente encore de les envoyer. Cinq collectes prennent 10 secondes.
-  - en: Wait until the store is back and the servers have caught up
-    fr: Attendre que le stockage revienne et que les serveurs rattrapent leur retard
+  - en: Restart both at once, after the store has caught up
+    fr: Redémarrer les deux ensemble, une fois le stockage à jour
   - en: |-
       While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
 
@@ -215,3 +213,5 @@ texts:
     fr: "La ligne `samples_retried_total` apparaît dès qu'une requête a échoué. Lancez la commande deux fois : le nombre grandit, car Prometheus réessaie."
   - en: The result is empty until the store lacks 5 samples of a server. Then it has `"replica":"a"`, and the last number says how many are missing.
     fr: Le résultat est vide tant qu'il ne manque pas 5 échantillons d'un serveur. Il contient alors `"replica":"a"`, et le dernier nombre dit combien il en manque.
+  - en: Which line is still rising at its right end?
+    fr: Quelle ligne monte encore à son extrémité droite ?

@@ -54,7 +54,7 @@ demo:
 
 narration:
   - on: {kind: node.stopping, node_kind: prometheus}
-    when: {node: {name: store, state: away}}
+    when: {all: [{node: {name: store, state: away}}, {not: {event: {kind: flags.changed}}}]}
     say: Before it ends, Prometheus tries for up to a minute to send what is waiting. If you kill it, it ends at once.
     once: false
 
@@ -97,7 +97,11 @@ steps:
       - id: waiting
         title: The servers without their store
         points: 10
-        metric: {at: [prometheus-1, prometheus-2], name: prometheus_remote_storage_samples_pending, op: ">=", value: 92}
+        prom.query: # long enough for the next step's chart to show a full queue
+          at: [prometheus-1, prometheus-2]
+          expr: 'max(prometheus_remote_storage_highest_timestamp_in_seconds) - max(prometheus_remote_storage_queue_highest_sent_timestamp_seconds > 0)'
+          op: ">="
+          value: 12
         eventually: {within: 30m}
         pass: Both keep scraping, and both keep trying to send.
         fail:
@@ -109,7 +113,7 @@ steps:
       Nobody has noticed the outage, so you want an alert. Each server also scrapes its own metrics. {{do chart}}, and compare all three charts of **prometheus-1**.
 
       - Failed samples are those that it could not send and will not retry.
-      - Pending samples are those in its send queue, which has a fixed size.
+      - Queued samples are those in its send queue.
       - The lag is the time of its newest sample minus that of the newest sample it has sent.
     takeaway: The remote-write lag reveals an outage that the count of failed samples misses.
     demo:
@@ -119,7 +123,7 @@ steps:
     production: promtool query instant http://prometheus-1:9090 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right prometheus_remote_storage_queue_highest_sent_timestamp_seconds'
     charts:
       - {title: Failed samples, at: prometheus-1, expr: prometheus_remote_storage_samples_failed_total}
-      - {title: Pending samples, at: prometheus-1, expr: prometheus_remote_storage_samples_pending}
+      - {title: Queued samples, at: prometheus-1, expr: prometheus_remote_storage_samples_pending}
       - {title: Lag in seconds, at: prometheus-1, expr: 'prometheus_remote_storage_highest_timestamp_in_seconds - ignoring(remote_name, url) group_right () (prometheus_remote_storage_queue_highest_sent_timestamp_seconds > 0)'}
     solve:
       - answer: {id: signal, value: lag}
@@ -130,14 +134,14 @@ steps:
         answer:
           id: signal
           ask: Which one keeps growing during an outage of an hour?
-          choices: {failed: Failed samples, pending: Pending samples, lag: Lag in seconds}
+          choices: {failed: Failed samples, pending: Queued samples, lag: Lag in seconds}
           is: lag
           wrong:
             failed: Read its chart. A sample counts as failed only when Prometheus gives up, and it is still trying.
-            pending: It grows here, but only until the queue is full. And on a busy server it is high even while the store works.
+            pending: It grows only until the queue is full. And on a busy server it is high even while the store works.
         pass: Right. The lag grows for as long as the outage lasts, so alert when it stays above 120 seconds for 5 minutes. An alert on failed samples would miss this outage.
     hints:
-      - {after: 45s, say: "Two lines grow. Which one has an upper limit?"}
+      - {after: 45s, say: "Which line is still rising at its right end?"}
 
   - id: back
     page: log
@@ -213,13 +217,15 @@ steps:
       - start: {node: prometheus-1}
       - start: {node: store}
       - run_until: {check: lost}
+    moment: {highlight: [prometheus-1]}
     checks:
       - id: lost
         title: Samples that only prometheus-1 has
         points: 25
         all:
           # Only the store knows the label. It is not named, because the student has to stop it.
-          - prom.query: {at: any, expr: 'app:samples:count{replica="a"} - count_over_time(up[6h])', op: ">=", value: 5}
+          # Three new samples end the gap, so that the held picture shows it.
+          - prom.query: {at: any, expr: 'app:samples:count{replica="a"} - count_over_time(up[6h]) and count_over_time(up[8s]) >= 3', op: ">=", value: 5}
           - event: {kind: node.started, at: prometheus-1}
           - node: {name: [prometheus-1, prometheus-2, app], state: running}
           - not: {event: {kind: node.wiped}}
@@ -269,7 +275,7 @@ steps:
           choices:
             start: Prometheus sends only samples that are newer than its start
             memory: They were only in memory, so Prometheus has lost them
-            old: The store refuses samples that are so old
+            old: The store refuses samples that are older than a few seconds
           is: start
           wrong:
             memory: prometheus-1 still has them. Its own gap is shorter than the gap in the store.
@@ -295,7 +301,7 @@ steps:
           id: plan
           ask: With which plan do these ten minutes reach the store?
           choices:
-            wait: Wait until the store is back and the servers have caught up
+            wait: Restart both at once, after the store has caught up
             turns: Restart one server, and the other one five minutes later
             gently: Restart both now, with a normal stop instead of a kill
           is: wait

@@ -8,6 +8,9 @@ remote_write:
 - url: http://store:9090/api/v1/write
   queue_config:
     batch_send_deadline: 1s
+    # Tiny, so that the queue fills in seconds.
+    capacity: 20
+    max_samples_per_send: 20
 
 rule_files:
 - rules.yml

@@ -81,14 +81,14 @@ texts:
     de: TCP an Port 9094
   - en: TCP to port 9093
     de: TCP an Port 9093
-  - en: Traffic from the Alertmanagers to the webhook
-    de: Verkehr von den Alertmanagern zum Webhook
+  - en: UDP to port 9093
+    de: UDP zu Port 9093
   - en: The Alertmanagers join each other by TCP, and they have found each other.
     de: Die Alertmanager treten einander per TCP bei, und sie haben sich gefunden.
   - en: Alerts come in on that port, and gossip does not use it. The first rule opens it for Prometheus.
     de: Über diesen Port kommen Alarme herein, und Gossip benutzt ihn nicht. Die erste Regel öffnet ihn für Prometheus.
-  - en: The notifications arrived. This policy limits only what comes in.
-    de: Die Benachrichtigungen sind angekommen. Diese Policy begrenzt nur, was hereinkommt.
+  - en: Nothing listens for UDP on that port. Which port does gossip use?
+    de: Auf diesem Port lauscht nichts auf UDP. Welchen Port nutzt Gossip?
   - en: Right. A port without a protocol means TCP only. Alertmanager gossips small entries by UDP, so they were dropped.
     de: Richtig. Ein Port ohne Protokoll heißt nur TCP. Alertmanager verbreitet kleine Einträge per UDP, also wurden sie verworfen.
   - en: "{{do show kubernetes statefulsets.yaml}}. Port 9094 stands twice in the StatefulSet, but only once in the policy."
@@ -145,10 +145,10 @@ texts:
     de: Warum führte jeder Alertmanager seinen Peer noch auf?
   - en: When a ping by UDP fails, it tries TCP
     de: Wenn ein Ping per UDP scheitert, versucht er TCP
-  - en: It never checks a peer again after joining
-    de: Nach dem Beitritt prüft er einen Peer nie wieder
-  - en: Kubernetes tells it which pods are ready
-    de: Kubernetes sagt ihm, welche Pods bereit sind
+  - en: After a join by TCP, it never checks again
+    de: Nach dem Beitritt über TCP prüft er nie wieder
+  - en: It asks Kubernetes for ready pods by TCP
+    de: Er fragt Kubernetes über TCP nach bereiten Pods
   - en: It pings a peer every second, and drops one that does not answer.
     de: Er pingt jede Sekunde einen Peer an und streicht einen, der nicht antwortet.
   - en: Kubernetes only asks each pod for /-/ready. The Alertmanagers check each other themselves.
@@ -159,14 +159,14 @@ texts:
     de: Die einfachen Benachrichtigungen
   - en: Why were some alerts notified only once?
     de: Warum wurden manche Alarme nur einmal gemeldet?
-  - en: The peers also exchange their whole state by TCP from time to time
-    de: Die Peers tauschen ab und zu auch ihren ganzen Zustand per TCP aus
-  - en: The policy lets some UDP packets through
-    de: Die Policy lässt manche UDP-Pakete durch
-  - en: The webhook drops some duplicates
-    de: Der Webhook verwirft manche Duplikate
-  - en: In this lab it dropped all of them. The entries had another way.
-    de: In diesem Lab hat sie alle verworfen. Die Einträge hatten einen anderen Weg.
+  - en: The peers sometimes exchange all entries by TCP
+    de: Die Peers tauschen ab und zu alle Einträge über TCP aus
+  - en: The peers resend an unconfirmed entry by TCP
+    de: Die Peers senden einen unbestätigten Eintrag erneut über TCP
+  - en: The webhook drops a duplicate that comes too soon
+    de: Der Webhook verwirft ein Duplikat, das zu früh kommt
+  - en: Nobody confirms an update, so its sender never learns that it was lost. Which kind of message did arrive?
+    de: Niemand bestätigt ein Update, also erfährt sein Absender nie vom Verlust. Welche Art von Nachricht kam an?
   - en: The webhook shows everything that it receives. For those alerts, alertmanager-1 sent nothing.
     de: Der Webhook zeigt alles, was er empfängt. Für diese Alarme hat alertmanager-1 nichts gesendet.
   - en: Right. Each peer starts this push/pull exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it sends no duplicate.
@@ -225,11 +225,19 @@ texts:
     de: Wir haben in der Policy UDP zu Port 9094 erlaubt.
   - en: We sent five new alerts.
     de: Wir haben fünf neue Alarme gesendet.
-  - en: For a whole day, no UDP packet passed between the Alertmanagers.
-    de: Einen ganzen Tag lang kam kein UDP-Paket zwischen den Alertmanagern durch.
   - en: Compare the counters for each `msg_type`. Which type is sent, but never received?
     de: Vergleiche die Zähler für jeden `msg_type`. Welcher Typ wird gesendet, aber nie empfangen?
   - en: Each line names a `msg_type` of gossip that alertmanager-1 has never received. A healthy pair that has notified prints no line.
     de: Jede Zeile nennt einen `msg_type` des Gossips, den alertmanager-1 nie empfangen hat. Bei einem gesunden Paar, das schon benachrichtigt hat, kommt keine Zeile.
   - en: The place is the last line of `policy.yaml`, in the `ports` of the second rule.
     de: Die Stelle ist die letzte Zeile von `policy.yaml`, in den `ports` der zweiten Regel.
+  - en: UDP to port 9094 is still blocked. An entry without “protocol” means TCP, even if it names a UDP port.
+    de: UDP zu Port 9094 ist noch gesperrt. Ein Eintrag ohne „protocol“ bedeutet TCP, auch wenn er einen UDP-Port nennt.
+  - en: Both Alertmanagers see each other, but log entries arrive late.
+    de: Beide Alertmanager sehen einander, aber Protokolleinträge kommen zu spät an.
+  - en: Port 9093 is for alerts, and 9094 for gossip. Both are listed, so most people think that the policy is complete.
+    de: Port 9093 ist für Alarme, 9094 für Gossip. Beide stehen da, also halten die meisten die Policy für vollständig.
+  - en: The entry has no `protocol`. Many take that to allow every protocol.
+    de: Der Eintrag hat kein `protocol`. Viele glauben, das erlaube jedes Protokoll.
+  - en: Before the repair, no UDP packet passed between the Alertmanagers.
+    de: Vor der Reparatur kam kein UDP-Paket zwischen den Alertmanagern durch.

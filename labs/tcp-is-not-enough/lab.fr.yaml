@@ -81,14 +81,14 @@ texts:
     fr: TCP vers le port 9094
   - en: TCP to port 9093
     fr: TCP vers le port 9093
-  - en: Traffic from the Alertmanagers to the webhook
-    fr: Le trafic des Alertmanagers vers le webhook
+  - en: UDP to port 9093
+    fr: UDP vers le port 9093
   - en: The Alertmanagers join each other by TCP, and they have found each other.
     fr: Les Alertmanagers se rejoignent par TCP, et ils se sont trouvés.
   - en: Alerts come in on that port, and gossip does not use it. The first rule opens it for Prometheus.
     fr: Les alertes entrent par ce port, et le gossip ne l'utilise pas. La première règle l'ouvre à Prometheus.
-  - en: The notifications arrived. This policy limits only what comes in.
-    fr: Les notifications sont arrivées. Cette politique ne limite que ce qui entre.
+  - en: Nothing listens for UDP on that port. Which port does gossip use?
+    fr: Rien n'écoute en UDP sur ce port. Quel port le gossip utilise-t-il ?
   - en: Right. A port without a protocol means TCP only. Alertmanager gossips small entries by UDP, so they were dropped.
     fr: Exact. Un port sans protocole signifie TCP seulement. Alertmanager diffuse les petites entrées par UDP, elles ont donc été rejetées.
   - en: "{{do show kubernetes statefulsets.yaml}}. Port 9094 stands twice in the StatefulSet, but only once in the policy."
@@ -145,10 +145,10 @@ texts:
     fr: Pourquoi chaque Alertmanager listait-il encore son pair ?
   - en: When a ping by UDP fails, it tries TCP
     fr: Quand un ping par UDP échoue, il essaie TCP
-  - en: It never checks a peer again after joining
-    fr: Il ne vérifie plus jamais un pair après l'avoir rejoint
-  - en: Kubernetes tells it which pods are ready
-    fr: Kubernetes lui dit quels pods sont prêts
+  - en: After a join by TCP, it never checks again
+    fr: Après l'avoir rejoint par TCP, il ne vérifie plus jamais
+  - en: It asks Kubernetes for ready pods by TCP
+    fr: Il demande par TCP à Kubernetes les pods prêts
   - en: It pings a peer every second, and drops one that does not answer.
     fr: Il envoie un ping à un pair chaque seconde, et retire celui qui ne répond pas.
   - en: Kubernetes only asks each pod for /-/ready. The Alertmanagers check each other themselves.
@@ -159,14 +159,14 @@ texts:
     fr: Les notifications uniques
   - en: Why were some alerts notified only once?
     fr: Pourquoi certaines alertes n'ont-elles été notifiées qu'une fois ?
-  - en: The peers also exchange their whole state by TCP from time to time
-    fr: Les pairs échangent aussi de temps en temps tout leur état par TCP
-  - en: The policy lets some UDP packets through
-    fr: La politique laisse passer certains paquets UDP
-  - en: The webhook drops some duplicates
-    fr: Le webhook écarte certains doublons
-  - en: In this lab it dropped all of them. The entries had another way.
-    fr: Dans ce lab, elle les a tous rejetés. Les entrées avaient un autre chemin.
+  - en: The peers sometimes exchange all entries by TCP
+    fr: Les pairs échangent parfois toutes les entrées par TCP
+  - en: The peers resend an unconfirmed entry by TCP
+    fr: Les pairs renvoient par TCP une entrée non confirmée
+  - en: The webhook drops a duplicate that comes too soon
+    fr: Le webhook écarte un doublon qui arrive trop tôt
+  - en: Nobody confirms an update, so its sender never learns that it was lost. Which kind of message did arrive?
+    fr: Personne ne confirme une mise à jour, donc son expéditeur ignore sa perte. Quel type de message est bien arrivé ?
   - en: The webhook shows everything that it receives. For those alerts, alertmanager-1 sent nothing.
     fr: Le webhook montre tout ce qu'il reçoit. Pour ces alertes, alertmanager-1 n'a rien envoyé.
   - en: Right. Each peer starts this push/pull exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it sends no duplicate.
@@ -225,11 +225,19 @@ texts:
     fr: Nous avons autorisé UDP vers le port 9094 dans la politique.
   - en: We sent five new alerts.
     fr: Nous avons envoyé cinq nouvelles alertes.
-  - en: For a whole day, no UDP packet passed between the Alertmanagers.
-    fr: Pendant toute une journée, aucun paquet UDP n'est passé entre les Alertmanagers.
   - en: Compare the counters for each `msg_type`. Which type is sent, but never received?
     fr: Comparez les compteurs pour chaque `msg_type`. Quel type est envoyé, mais jamais reçu ?
   - en: Each line names a `msg_type` of gossip that alertmanager-1 has never received. A healthy pair that has notified prints no line.
     fr: Chaque ligne nomme un `msg_type` du gossip qu'alertmanager-1 n'a jamais reçu. Une paire saine qui a déjà notifié n'affiche aucune ligne.
   - en: The place is the last line of `policy.yaml`, in the `ports` of the second rule.
     fr: L'endroit est la dernière ligne de `policy.yaml`, dans les `ports` de la deuxième règle.
+  - en: UDP to port 9094 is still blocked. An entry without “protocol” means TCP, even if it names a UDP port.
+    fr: UDP vers le port 9094 est toujours bloqué. Une entrée sans « protocol » signifie TCP, même si elle nomme un port UDP.
+  - en: Both Alertmanagers see each other, but log entries arrive late.
+    fr: Les deux Alertmanagers se voient, mais les entrées du journal arrivent en retard.
+  - en: Port 9093 is for alerts, and 9094 for gossip. Both are listed, so most people think that the policy is complete.
+    fr: Le port 9093 sert aux alertes, et 9094 au gossip. Les deux y figurent, donc la plupart croient que rien ne manque.
+  - en: The entry has no `protocol`. Many take that to allow every protocol.
+    fr: L’entrée n’a pas de `protocol`. Beaucoup croient que cela autorise tous les protocoles.
+  - en: Before the repair, no UDP packet passed between the Alertmanagers.
+    fr: Avant la réparation, aucun paquet UDP ne passait entre les Alertmanagers.

@@ -133,6 +133,7 @@ steps:
       - wait: {workshop: 15s, classroom: 3s}
       - alert.post: {at: [alertmanager-0, alertmanager-1], labels: {alertname: Test5}, lasts: {workshop: 18s, classroom: 6s}}
       - run_until: {check: c1}
+    moment: {highlight: [alertmanager-0, alertmanager-1]}
     checks:
       - id: c1
         title: The webhook is notified of the five alerts
@@ -164,6 +165,7 @@ steps:
       look: Each line names a `msg_type` of gossip that alertmanager-1 has never received. A healthy pair that has notified prints no line.
     solve:
       - answer: {id: what, value: udp}
+    moment: {highlight: [kubernetes]}
     checks:
       - id: e1
         title: The missing traffic
@@ -176,17 +178,29 @@ steps:
             udp: UDP to port 9094
             tcp: TCP to port 9094
             web: TCP to port 9093
-            out: Traffic from the Alertmanagers to the webhook
+            out: UDP to port 9093
           is: udp
           wrong:
             tcp: The Alertmanagers join each other by TCP, and they have found each other.
             web: Alerts come in on that port, and gossip does not use it. The first rule opens it for Prometheus.
             # [policies] Without Egress in policyTypes, all outbound connections are allowed.
-            out: The notifications arrived. This policy limits only what comes in.
+            out: Nothing listens for UDP on that port. Which port does gossip use?
         pass: Right. A port without a protocol means TCP only. Alertmanager gossips small entries by UDP, so they were dropped.
     hints:
       - {after: 45s, say: "Compare the counters for each `msg_type`. Which type is sent, but never received?"}
       - {after: 90s, say: "{{do show kubernetes statefulsets.yaml}}. Port 9094 stands twice in the StatefulSet, but only once in the policy."}
+    demo:
+      scenes:
+        - id: question
+          ask: what
+          lead: Both Alertmanagers see each other, but log entries arrive late.
+          file: {at: kubernetes, name: policy.yaml, lines: ["port:"]}
+          notes: Port 9093 is for alerts, and 9094 for gossip. Both are listed, so most people think that the policy is complete.
+        - id: answer
+          answer: what
+          file: {at: kubernetes, name: policy.yaml, lines: ["port: 9094"]}
+          say: Gossip uses UDP, but a port in a NetworkPolicy defaults to TCP.
+          notes: The entry has no `protocol`. Many take that to allow every protocol.
 
   - id: repair
     title: Repair the policy
@@ -195,8 +209,6 @@ steps:
 
       The policy has to stay strict. Prometheus may reach only port 9093, and **app** no port at all. Open no port that Alertmanager does not use.
     takeaway: Alertmanager peers need port 9094 open for both TCP and UDP.
-    demo:
-      lead: We allowed UDP to port 9094 in the policy.
     kind: repair
     production: kubectl apply -f policy.yaml && kubectl describe networkpolicy
     solve:
@@ -234,6 +246,11 @@ steps:
             say: Now UDP passes, but TCP does not. The Alertmanagers need TCP to join each other, so list the port twice.
           - when: {newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {surplus: true}}}
             say: The Alertmanagers may now reach ports that they do not need. Open only port 9094 between them.
+          - when:
+              all:
+                - event: {kind: config.reloaded, at: kubernetes}
+                - newest: {kind: pod.ingress, at: alertmanager-0, match: {from: alertmanager-1}, is: {open: "TCP 9094"}}
+            say: UDP to port 9094 is still blocked. An entry without “protocol” means TCP, even if it names a UDP port.
           - say: Port 9094 is not open between the Alertmanagers for both TCP and UDP yet.
       - id: survives
         title: A copy of your cluster survives failures
@@ -273,6 +290,9 @@ steps:
           - {port: 9094, protocol: UDP}
           ```
       - {after: 120s, cost: 2, shows: line, say: "The place is the last line of `policy.yaml`, in the `ports` of the second rule."}
+    demo:
+      lead: We allowed UDP to port 9094 in the policy.
+      show: picture
 
   - id: proof
     title: Test your policy
@@ -323,8 +343,6 @@ steps:
     title: Why was it so hard to see?
     text: For a whole day, no UDP packet passed between the Alertmanagers. Think about what still worked.
     takeaway: Pings and state exchanges over TCP can hide that UDP is blocked.
-    demo:
-      lead: For a whole day, no UDP packet passed between the Alertmanagers.
     kind: explain
     solve:
       - answer: {id: healthy, value: fallback}
@@ -338,8 +356,8 @@ steps:
           ask: Why did each Alertmanager still list its peer?
           choices:
             fallback: When a ping by UDP fails, it tries TCP
-            never: It never checks a peer again after joining
-            probe: Kubernetes tells it which pods are ready
+            never: After a join by TCP, it never checks again
+            probe: It asks Kubernetes for ready pods by TCP
           is: fallback
           wrong:
             never: It pings a peer every second, and drops one that does not answer.
@@ -352,14 +370,16 @@ steps:
           id: sometimes
           ask: Why were some alerts notified only once?
           choices:
-            exchange: The peers also exchange their whole state by TCP from time to time
-            leak: The policy lets some UDP packets through
-            webhook: The webhook drops some duplicates
+            exchange: The peers sometimes exchange all entries by TCP
+            leak: The peers resend an unconfirmed entry by TCP
+            webhook: The webhook drops a duplicate that comes too soon
           is: exchange
           wrong:
-            leak: In this lab it dropped all of them. The entries had another way.
+            leak: Nobody confirms an update, so its sender never learns that it was lost. Which kind of message did arrive?
             webhook: The webhook shows everything that it receives. For those alerts, alertmanager-1 sent nothing.
         pass: Right. Each peer starts this push/pull exchange every {{exchange}}. If one falls into the {{turn}} that alertmanager-1 waits, it sends no duplicate.
+    demo:
+      lead: Before the repair, no UDP packet passed between the Alertmanagers.
 
 finish:
   text: |-

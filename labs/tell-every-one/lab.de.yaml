@@ -67,12 +67,12 @@ texts:
     de: Wo die Zeit blieb
   - en: Why did it take another {{turn}}?
     de: Warum hat es noch einmal {{turn}} gedauert?
-  - en: alertmanager-2 is at position 1 and lets position 0 notify first
-    de: alertmanager-2 steht auf Position 1 und lässt Position 0 den Vortritt
-  - en: The load balancer held the alert back
-    de: Der Load Balancer hat den Alarm zurückgehalten
-  - en: The Alertmanagers had to agree who notifies
-    de: Die Alertmanager mussten sich einigen, wer benachrichtigt
+  - en: The sender waited for its peer to notify first
+    de: Der Absender ließ seinem Peer den Vortritt
+  - en: The sender waited for the balancer's next turn
+    de: Der Absender wartete auf die nächste Runde des Balancers
+  - en: The sender waited for its peer to confirm the alert
+    de: Der Absender wartete, dass sein Peer den Alarm bestätigt
   - en: The load balancer passed the alert on within a millisecond. Look at the position of the Alertmanager that received it.
     de: Der Load Balancer hat den Alarm innerhalb einer Millisekunde weitergegeben. Welche Position hat der Alertmanager, der ihn bekam?
   - en: They do not discuss it. Each Alertmanager knows its position. At which one is alertmanager-2?
@@ -143,8 +143,8 @@ texts:
     de: Der Load Balancer steht noch in der Liste. Entferne ihn, denn niemand kann sagen, an welchen Alertmanager er einen Alarm weitergibt.
   - en: prometheus-1 could not read the file and still uses the old one. {{do log prometheus-1}} to find the line.
     de: prometheus-1 konnte die Datei nicht lesen und benutzt noch die alte. {{do log prometheus-1}}, um die Zeile zu finden.
-  - en: prometheus-1 sends its alerts to one Alertmanager only. Add the other one to the list.
-    de: prometheus-1 schickt seine Alarme nur an einen Alertmanager. Trag auch den anderen in die Liste ein.
+  - en: prometheus-1 reads only one address in the list. Give each Alertmanager a line of its own.
+    de: prometheus-1 liest in der Liste nur eine Adresse. Gib jedem Alertmanager eine eigene Zeile.
   - en: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then {{do reload prometheus-1}}.
     de: In der Liste stehen nicht beide, alertmanager-1:9093 und alertmanager-2:9093. Vergleiche sie Buchstabe für Buchstabe und {{do reload prometheus-1}}.
   - en: "The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then {{do reload prometheus-1}}."
@@ -187,20 +187,20 @@ texts:
     de: Menschen sollen die Webseiten der Alertmanager unter einer einzigen Adresse erreichen, auch wenn einer der beiden ausfällt.
   - en: A load balancer is fine for silences, because gossip shares them.
     de: Für Silences ist ein Load Balancer in Ordnung, denn Gossip verteilt sie.
-  - en: Whether it is allowed here
-    de: Ob das hier erlaubt ist
-  - en: May this address belong to a load balancer?
-    de: Darf diese Adresse zu einem Load Balancer gehören?
-  - en: Yes, because gossip copies every silence to the other Alertmanager
-    de: Ja, denn Gossip kopiert jede Silence zum anderen Alertmanager
-  - en: No, because a silence would exist on one Alertmanager only
-    de: Nein, denn eine Silence gäbe es nur auf einem Alertmanager
-  - en: No, because nothing may reach Alertmanager through a load balancer
-    de: Nein, denn nichts darf Alertmanager über einen Load Balancer erreichen
+  - en: A silence through the balancer
+    de: Eine Silence über den Balancer
+  - en: Somebody creates a silence through a load balancer. Where does it take effect?
+    de: Jemand legt über einen Load Balancer eine Silence an. Wo wirkt sie?
+  - en: On both, whichever of them gets the request
+    de: Auf beiden, egal wer die Anfrage bekommt
+  - en: Only on the one that gets the request
+    de: Nur auf dem, der die Anfrage bekommt
+  - en: On both, but only if position 0 gets the request
+    de: Auf beiden, aber nur wenn Position 0 die Anfrage bekommt
   - en: Gossip copies each silence to the other Alertmanager within a moment. You saw it in the first exercise.
     de: Gossip kopiert jede Silence sofort zum anderen Alertmanager. Das hast du in der ersten Übung gesehen.
-  - en: Only alerts have to reach every Alertmanager. What do people do on these pages?
-    de: Nur Alarme müssen jeden Alertmanager erreichen. Was tun Menschen auf diesen Seiten?
+  - en: The position only decides who notifies first. Any Alertmanager can create a silence.
+    de: Die Position bestimmt nur, wer zuerst benachrichtigt. Jeder Alertmanager kann eine Silence anlegen.
   - en: Yes. People may use a load balancer. Alerts may not.
     de: Ja. Menschen dürfen einen Load Balancer benutzen. Alarme nicht.
   - en: |-
@@ -229,17 +229,89 @@ texts:
     de: Eine Kopie deines Clusters übersteht Ausfälle
   - en: Each alert arrived once, whichever Alertmanager was killed.
     de: Jeder Alarm kam einmal an, egal welcher Alertmanager abgeschossen wurde.
-  - en: Prometheus sends its alerts to a load balancer, which passes each request to one Alertmanager.
-    de: Prometheus schickt seine Alarme an einen Load Balancer, der jede Anfrage an einen Alertmanager weitergibt.
   - en: Alerts must reach every Alertmanager directly, never through a load balancer.
     de: Alarme müssen jeden Alertmanager direkt erreichen, nie über einen Load Balancer.
-  - en: An app is about to fail. How many get its alert right away?
-    de: Gleich fällt eine App aus. Wie viele erhalten ihren Alarm sofort?
-  - en: The group waited {{group_wait}}, and then the webhook had to wait another {{turn}}.
-    de: Die Gruppe wartete {{group_wait}}, und dann musste der Webhook weitere {{turn}} warten.
-  - en: We replaced the load balancer in prometheus.yml with the addresses of both Alertmanagers.
-    de: Wir haben in prometheus.yml den Load Balancer durch die Adressen beider Alertmanager ersetzt.
-  - en: People want one address for the web pages of both Alertmanagers.
-    de: Die Leute wollen eine Adresse für die Webseiten beider Alertmanager.
   - en: These are the addresses to which Prometheus sends each alert. With only `balancer:9093` here, it sends a single copy.
     de: An diese Adressen schickt Prometheus jeden Alarm. Steht hier nur `balancer:9093`, schickt er eine einzige Kopie.
+  - en: On separate machines, 127.0.0.1 and localhost lead to Prometheus itself. Use alertmanager-1:9093 and alertmanager-2:9093.
+    de: Auf getrennten Maschinen führen 127.0.0.1 und localhost zu Prometheus selbst. Verwende alertmanager-1:9093 und alertmanager-2:9093.
+  - en: "You add a load balancer.\nNow you are paged later."
+    de: "Du baust einen Load Balancer ein.\nJetzt wirst du später alarmiert."
+  - en: Why does it help web servers, but harm Alertmanagers?
+    de: Warum hilft er Webservern, schadet aber Alertmanagern?
+  - en: Ask who has one address for all Alertmanagers. Many do not realize that an ordinary Kubernetes service is a load balancer, too.
+    de: Frag, wer eine Adresse für alle Alertmanager hat. Vielen ist nicht klar, dass auch ein normaler Kubernetes-Service ein Load Balancer ist.
+  - en: A load balancer stands between Prometheus and the two Alertmanagers.
+    de: Zwischen Prometheus und den beiden Alertmanagern steht ein Load Balancer.
+  - en: It passes each request to one Alertmanager, and takes turns. This looks safe, because one of them always answers.
+    de: Er gibt jede Anfrage abwechselnd an einen Alertmanager weiter. Das wirkt sicher, weil immer einer antwortet.
+  - en: A test notification does not prove that the setup is right. Check that `/api/v1/alertmanagers` on Prometheus lists every Alertmanager.
+    de: Eine Testbenachrichtigung beweist nicht, dass der Aufbau stimmt. Prüfe, ob `/api/v1/alertmanagers` auf Prometheus jeden Alertmanager nennt.
+  - en: We will stop app-1.
+    de: Wir werden app-1 stoppen.
+  - en: How many Alertmanagers will have its alert right away?
+    de: Wie viele Alertmanager haben den Alarm sofort?
+  - en: Take a show of hands for 1 and 2. Many say 2, because they expect gossip to copy the alert.
+    de: Lass für 1 und 2 abstimmen. Viele sagen 2, weil sie erwarten, dass Gossip den Alarm kopiert.
+  - en: The alert fires, but only alertmanager-2 has it.
+    de: Der Alarm feuert, aber nur alertmanager-2 hat ihn.
+  - en: People suspect the gossip link, but it is healthy. It carries silences and log entries, and never alerts.
+    de: Viele verdächtigen die Gossip-Verbindung, aber sie ist intakt. Sie trägt Silences und Log-Einträge, aber nie Alarme.
+  - en: alertmanager-2 waits its turn, although alertmanager-1 has nothing to send.
+    de: alertmanager-2 wartet, bis er dran ist, obwohl alertmanager-1 nichts zu senden hat.
+  - en: Position 1 always lets position 0 go first. Many think that the two confer, but neither knows which alerts the other has.
+    de: Position 1 lässt Position 0 immer den Vortritt. Viele glauben an eine Absprache, aber keiner kennt die Alarme des anderen.
+  - en: That wait delays the notification by {{turn}}.
+    de: Dieses Warten verzögert die Benachrichtigung um {{turn}}.
+  - en: The notification still arrives, so the mistake often goes unnoticed. People blame a slow balancer, but it passed the alert on at once.
+    de: Die Benachrichtigung kommt trotzdem, daher fällt der Fehler oft nicht auf. Viele halten den Balancer für langsam, aber er gab den Alarm sofort weiter.
+  - en: We will stop app-2 to raise a second alert.
+    de: Wir werden app-2 stoppen, um einen zweiten Alarm auszulösen.
+  - en: So far, both Alertmanagers were healthy. People accept the delay, because they believe that the balancer helps in a crash.
+    de: Bisher liefen beide Alertmanager. Viele nehmen die Verzögerung hin, weil sie glauben, dass der Balancer bei einem Absturz hilft.
+  - en: Only {{holder}} has the new alert. We will kill it before it notifies.
+    de: Nur {{holder}} hat den neuen Alarm. Wir lassen ihn abstürzen, bevor er benachrichtigt.
+  - en: Ask whether the webhook will learn about app-2. Most expect the peer to take over at once.
+    de: Frag, ob der Webhook von app-2 erfährt. Die meisten erwarten, dass der Peer sofort übernimmt.
+  - en: The alert about app-2 still fires, but no Alertmanager has it.
+    de: Der Alarm zu app-2 feuert noch, aber kein Alertmanager hat ihn.
+  - en: The only copy was in memory. People expect a retry from the balancer, but that request had succeeded.
+    de: Die einzige Kopie lag im Arbeitsspeicher. Viele erwarten einen neuen Versuch des Balancers, aber die Anfrage war ja erfolgreich.
+  - en: The notification comes only when Prometheus sends the alert again.
+    de: Die Benachrichtigung kommt erst, als Prometheus den Alarm erneut sendet.
+  - en: The alert is not lost for good, as many fear. Prometheus resends it after at least {{repeated}}. By then it is older than `group_wait`, so that wait is skipped.
+    de: Der Alarm ist nicht für immer verloren, wie viele fürchten. Prometheus sendet ihn nach frühestens {{repeated}} erneut. Dann ist er älter als `group_wait`, also entfällt diese Wartezeit.
+  - en: We will make Prometheus bypass the balancer.
+    de: Wir werden Prometheus am Balancer vorbei senden lassen.
+  - en: Ask for a repair first. Somebody will suggest health checks on the balancer, but each request would still reach only one Alertmanager.
+    de: Frag zuerst nach einer Reparatur. Jemand wird Health Checks im Balancer vorschlagen, aber jede Anfrage erreichte weiter nur einen Alertmanager.
+  - en: Both Alertmanagers replace the balancer in the list. We will reload Prometheus.
+    de: Beide Alertmanager ersetzen den Balancer in der Liste. Wir werden Prometheus neu laden.
+  - en: People read this as a failover list, but Prometheus sends every alert to every entry. The port is 9093, not the gossip port.
+    de: Viele lesen das als Failover-Liste, aber Prometheus sendet jeden Alarm an jeden Eintrag. Der Port ist 9093, nicht der Gossip-Port.
+  - en: To test the repair, we will start {{holder}} and stop app-3.
+    de: Um die Reparatur zu testen, werden wir {{holder}} starten und app-3 stoppen.
+  - en: Ask how many notifications will arrive. Many fear that two copies of an alert mean two notifications.
+    de: Frag, wie viele Benachrichtigungen kommen. Viele fürchten, dass zwei Kopien eines Alarms zwei Benachrichtigungen bedeuten.
+  - en: This time, both Alertmanagers have the alert.
+    de: Diesmal haben beide Alertmanager den Alarm.
+  - en: The second copy looks like waste, but it is the redundancy. Now either Alertmanager may fail.
+    de: Die zweite Kopie wirkt wie Verschwendung, ist aber die Redundanz. Jetzt darf einer der beiden ausfallen.
+  - en: alertmanager-1 notifies as soon as the group's wait ends.
+    de: alertmanager-1 benachrichtigt, sobald die Wartezeit der Gruppe endet.
+  - en: The extra {{turn}} are gone. The feared duplicate does not come, because the log entry keeps alertmanager-2 quiet.
+    de: Die zusätzlichen {{turn}} sind weg. Das befürchtete Duplikat bleibt aus, weil der Log-Eintrag alertmanager-2 still hält.
+  - en: May people use a load balancer?
+    de: Dürfen Menschen einen Load Balancer nutzen?
+  - en: People want one address for the web pages. After this demo, many reject every load balancer.
+    de: Menschen wollen eine Adresse für die Webseiten. Nach dieser Demo lehnen viele jeden Load Balancer ab.
+  - en: "Gossip copies silences.\nIt does not copy alerts."
+    de: "Gossip kopiert Silences.\nAlarme kopiert er nicht."
+  - en: Recall the first exercise. Some think that only position 0 accepts a silence, but any Alertmanager does.
+    de: Erinnere an die erste Übung. Manche glauben, nur Position 0 nehme eine Silence an, aber das tut jeder Alertmanager.
+  - en: "prometheus-1 could not deliver its alerts to a running Alertmanager. {{do log prometheus-1}} to find the error."
+    de: "prometheus-1 konnte seine Alarme einem laufenden Alertmanager nicht zustellen. {{do log prometheus-1}}, um den Fehler zu finden."
+  - en: "No alert has arrived yet. A relabeling rule can drop alerts, and this step needs none."
+    de: "Noch ist kein Alarm angekommen. Eine Relabeling-Regel kann Alarme verwerfen, und dieser Schritt braucht keine."
+  - en: "The list is right. Wait until prometheus-1 sends its alerts again, which it does about every {{repeated}}."
+    de: "Die Liste stimmt. Warte, bis prometheus-1 seine Alarme erneut sendet. Das geschieht etwa alle {{repeated}}."

@@ -67,12 +67,12 @@ texts:
     fr: Où est passé le temps
   - en: Why did it take another {{turn}}?
     fr: Pourquoi a-t-il fallu {{turn}} de plus ?
-  - en: alertmanager-2 is at position 1 and lets position 0 notify first
-    fr: alertmanager-2 est en position 1 et laisse la position 0 notifier d'abord
-  - en: The load balancer held the alert back
-    fr: Le répartiteur de charge a retenu l'alerte
-  - en: The Alertmanagers had to agree who notifies
-    fr: Les Alertmanagers ont dû se mettre d'accord sur qui notifie
+  - en: The sender waited for its peer to notify first
+    fr: L'expéditeur a attendu que son pair notifie d'abord
+  - en: The sender waited for the balancer's next turn
+    fr: L'expéditeur a attendu le prochain tour du répartiteur
+  - en: The sender waited for its peer to confirm the alert
+    fr: L'expéditeur a attendu que son pair confirme l'alerte
   - en: The load balancer passed the alert on within a millisecond. Look at the position of the Alertmanager that received it.
     fr: Le répartiteur a transmis l'alerte en moins d'une milliseconde. Regardez la position de l'Alertmanager qui l'a reçue.
   - en: They do not discuss it. Each Alertmanager knows its position. At which one is alertmanager-2?
@@ -143,8 +143,8 @@ texts:
     fr: Le répartiteur est encore dans la liste. Retirez-le, car personne ne peut dire à quel Alertmanager il transmet une alerte.
   - en: prometheus-1 could not read the file and still uses the old one. {{do log prometheus-1}} to find the line.
     fr: prometheus-1 n'a pas pu lire le fichier et utilise encore l'ancien. {{do log prometheus-1}} pour trouver la ligne.
-  - en: prometheus-1 sends its alerts to one Alertmanager only. Add the other one to the list.
-    fr: prometheus-1 n'envoie ses alertes qu'à un seul Alertmanager. Ajoutez l'autre à la liste.
+  - en: prometheus-1 reads only one address in the list. Give each Alertmanager a line of its own.
+    fr: prometheus-1 ne lit qu'une adresse dans la liste. Donnez à chaque Alertmanager sa propre ligne.
   - en: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then {{do reload prometheus-1}}.
     fr: La liste ne contient pas à la fois alertmanager-1:9093 et alertmanager-2:9093. Comparez-la lettre par lettre, puis {{do reload prometheus-1}}.
   - en: "The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then {{do reload prometheus-1}}."
@@ -187,20 +187,20 @@ texts:
     fr: Les gens doivent atteindre les pages web des Alertmanagers à une seule adresse, même quand l'un des deux est en panne.
   - en: A load balancer is fine for silences, because gossip shares them.
     fr: Un répartiteur de charge convient aux silences, car le gossip les partage.
-  - en: Whether it is allowed here
-    fr: Si c'est permis ici
-  - en: May this address belong to a load balancer?
-    fr: Cette adresse peut-elle être celle d'un répartiteur de charge ?
-  - en: Yes, because gossip copies every silence to the other Alertmanager
-    fr: Oui, car le gossip copie chaque silence vers l'autre Alertmanager
-  - en: No, because a silence would exist on one Alertmanager only
-    fr: Non, car un silence n'existerait que sur un seul Alertmanager
-  - en: No, because nothing may reach Alertmanager through a load balancer
-    fr: Non, car rien ne doit atteindre Alertmanager par un répartiteur de charge
+  - en: A silence through the balancer
+    fr: Un silence via le répartiteur
+  - en: Somebody creates a silence through a load balancer. Where does it take effect?
+    fr: Quelqu'un crée un silence via un répartiteur de charge. Où prend-il effet ?
+  - en: On both, whichever of them gets the request
+    fr: Sur les deux, quel que soit celui qui reçoit la requête
+  - en: Only on the one that gets the request
+    fr: Seulement sur celui qui reçoit la requête
+  - en: On both, but only if position 0 gets the request
+    fr: Sur les deux, mais seulement si la position 0 reçoit la requête
   - en: Gossip copies each silence to the other Alertmanager within a moment. You saw it in the first exercise.
     fr: Le gossip copie aussitôt chaque silence vers l'autre Alertmanager. Vous l'avez vu dans le premier exercice.
-  - en: Only alerts have to reach every Alertmanager. What do people do on these pages?
-    fr: Seules les alertes doivent atteindre chaque Alertmanager. Que font les gens sur ces pages ?
+  - en: The position only decides who notifies first. Any Alertmanager can create a silence.
+    fr: La position décide seulement qui notifie en premier. Tout Alertmanager peut créer un silence.
   - en: Yes. People may use a load balancer. Alerts may not.
     fr: Oui. Les gens peuvent passer par un répartiteur de charge. Les alertes, non.
   - en: |-
@@ -229,17 +229,89 @@ texts:
     fr: Une copie de votre cluster résiste aux pannes
   - en: Each alert arrived once, whichever Alertmanager was killed.
     fr: Chaque alerte est arrivée une fois, quel que soit l'Alertmanager tué.
-  - en: Prometheus sends its alerts to a load balancer, which passes each request to one Alertmanager.
-    fr: Prometheus envoie ses alertes à un répartiteur de charge, qui transmet chaque requête à un seul Alertmanager.
   - en: Alerts must reach every Alertmanager directly, never through a load balancer.
     fr: Les alertes doivent atteindre chaque Alertmanager directement, jamais par un répartiteur de charge.
-  - en: An app is about to fail. How many get its alert right away?
-    fr: Une application va tomber. Combien reçoivent son alerte tout de suite ?
-  - en: The group waited {{group_wait}}, and then the webhook had to wait another {{turn}}.
-    fr: Le groupe a attendu {{group_wait}}, puis le webhook a dû attendre {{turn}} de plus.
-  - en: We replaced the load balancer in prometheus.yml with the addresses of both Alertmanagers.
-    fr: Nous avons remplacé le répartiteur dans prometheus.yml par les adresses des deux Alertmanagers.
-  - en: People want one address for the web pages of both Alertmanagers.
-    fr: On veut une seule adresse pour les pages web des deux Alertmanagers.
   - en: These are the addresses to which Prometheus sends each alert. With only `balancer:9093` here, it sends a single copy.
     fr: Prometheus envoie chaque alerte à ces adresses. S'il n'y a que `balancer:9093`, il envoie une seule copie.
+  - en: On separate machines, 127.0.0.1 and localhost lead to Prometheus itself. Use alertmanager-1:9093 and alertmanager-2:9093.
+    fr: Sur des machines séparées, 127.0.0.1 et localhost mènent à Prometheus lui-même. Utilisez alertmanager-1:9093 et alertmanager-2:9093.
+  - en: "You add a load balancer.\nNow you are paged later."
+    fr: "Vous ajoutez un répartiteur.\nVous êtes alerté plus tard."
+  - en: Why does it help web servers, but harm Alertmanagers?
+    fr: Pourquoi aide-t-il les serveurs web, mais nuit-il aux Alertmanagers ?
+  - en: Ask who has one address for all Alertmanagers. Many do not realize that an ordinary Kubernetes service is a load balancer, too.
+    fr: Demandez qui a une seule adresse pour tous ses Alertmanagers. Beaucoup ignorent qu’un service Kubernetes ordinaire est aussi un répartiteur de charge.
+  - en: A load balancer stands between Prometheus and the two Alertmanagers.
+    fr: Un répartiteur de charge se trouve entre Prometheus et les deux Alertmanagers.
+  - en: It passes each request to one Alertmanager, and takes turns. This looks safe, because one of them always answers.
+    fr: Il transmet chaque requête à un Alertmanager, à tour de rôle. Cela paraît sûr, car l’un des deux répond toujours.
+  - en: A test notification does not prove that the setup is right. Check that `/api/v1/alertmanagers` on Prometheus lists every Alertmanager.
+    fr: Une notification de test ne prouve pas que le montage est bon. Vérifiez que `/api/v1/alertmanagers` sur Prometheus liste chaque Alertmanager.
+  - en: We will stop app-1.
+    fr: Nous allons arrêter app-1.
+  - en: How many Alertmanagers will have its alert right away?
+    fr: Combien d’Alertmanagers auront tout de suite son alerte ?
+  - en: Take a show of hands for 1 and 2. Many say 2, because they expect gossip to copy the alert.
+    fr: Faites voter pour 1 et 2. Beaucoup disent 2, car ils pensent que le gossip copie l’alerte.
+  - en: The alert fires, but only alertmanager-2 has it.
+    fr: L’alerte se déclenche, mais seul alertmanager-2 l’a.
+  - en: People suspect the gossip link, but it is healthy. It carries silences and log entries, and never alerts.
+    fr: On soupçonne le lien de gossip, mais il est sain. Il transporte les silences et les entrées de journal, jamais les alertes.
+  - en: alertmanager-2 waits its turn, although alertmanager-1 has nothing to send.
+    fr: alertmanager-2 attend son tour, alors que alertmanager-1 n’a rien à envoyer.
+  - en: Position 1 always lets position 0 go first. Many think that the two confer, but neither knows which alerts the other has.
+    fr: La position 1 laisse toujours la priorité à la position 0. Beaucoup croient qu’ils se concertent, mais aucun ne connaît les alertes de l’autre.
+  - en: That wait delays the notification by {{turn}}.
+    fr: Cette attente retarde la notification de {{turn}}.
+  - en: The notification still arrives, so the mistake often goes unnoticed. People blame a slow balancer, but it passed the alert on at once.
+    fr: La notification arrive quand même, donc l’erreur passe souvent inaperçue. On accuse la lenteur du répartiteur, mais il a transmis l’alerte aussitôt.
+  - en: We will stop app-2 to raise a second alert.
+    fr: Nous allons arrêter app-2 pour déclencher une seconde alerte.
+  - en: So far, both Alertmanagers were healthy. People accept the delay, because they believe that the balancer helps in a crash.
+    fr: Jusqu’ici, les deux Alertmanagers étaient sains. On accepte le retard, en croyant que le répartiteur aide en cas de plantage.
+  - en: Only {{holder}} has the new alert. We will kill it before it notifies.
+    fr: Seul {{holder}} a la nouvelle alerte. Nous allons le tuer avant qu’il ne notifie.
+  - en: Ask whether the webhook will learn about app-2. Most expect the peer to take over at once.
+    fr: Demandez si le webhook saura pour app-2. La plupart pensent que le pair prend aussitôt le relais.
+  - en: The alert about app-2 still fires, but no Alertmanager has it.
+    fr: L’alerte sur app-2 est toujours active, mais aucun Alertmanager ne l’a.
+  - en: The only copy was in memory. People expect a retry from the balancer, but that request had succeeded.
+    fr: La seule copie était en mémoire. On attend un nouvel essai du répartiteur, mais cette requête avait réussi.
+  - en: The notification comes only when Prometheus sends the alert again.
+    fr: La notification n’arrive que lorsque Prometheus renvoie l’alerte.
+  - en: The alert is not lost for good, as many fear. Prometheus resends it after at least {{repeated}}. By then it is older than `group_wait`, so that wait is skipped.
+    fr: L’alerte n’est pas perdue pour de bon, comme on le craint. Prometheus la renvoie après au moins {{repeated}}. Elle est alors plus vieille que `group_wait`, donc cette attente est sautée.
+  - en: We will make Prometheus bypass the balancer.
+    fr: Nous allons faire contourner le répartiteur à Prometheus.
+  - en: Ask for a repair first. Somebody will suggest health checks on the balancer, but each request would still reach only one Alertmanager.
+    fr: Demandez d’abord une réparation. Quelqu’un proposera des contrôles de santé, mais chaque requête n’atteindrait toujours qu’un Alertmanager.
+  - en: Both Alertmanagers replace the balancer in the list. We will reload Prometheus.
+    fr: Les deux Alertmanagers remplacent le répartiteur dans la liste. Nous allons recharger Prometheus.
+  - en: People read this as a failover list, but Prometheus sends every alert to every entry. The port is 9093, not the gossip port.
+    fr: On y voit une liste de secours, mais Prometheus envoie chaque alerte à chaque entrée. Le port est 9093, pas celui du gossip.
+  - en: To test the repair, we will start {{holder}} and stop app-3.
+    fr: Pour tester la réparation, nous allons démarrer {{holder}} et arrêter app-3.
+  - en: Ask how many notifications will arrive. Many fear that two copies of an alert mean two notifications.
+    fr: Demandez combien de notifications arriveront. Beaucoup craignent que deux copies d’une alerte donnent deux notifications.
+  - en: This time, both Alertmanagers have the alert.
+    fr: Cette fois, les deux Alertmanagers ont l’alerte.
+  - en: The second copy looks like waste, but it is the redundancy. Now either Alertmanager may fail.
+    fr: La seconde copie semble du gaspillage, mais c’est la redondance. L’un ou l’autre peut maintenant tomber.
+  - en: alertmanager-1 notifies as soon as the group's wait ends.
+    fr: alertmanager-1 notifie dès la fin de l’attente du groupe.
+  - en: The extra {{turn}} are gone. The feared duplicate does not come, because the log entry keeps alertmanager-2 quiet.
+    fr: Les {{turn}} de plus ont disparu. Le doublon redouté ne vient pas, car l’entrée de journal fait taire alertmanager-2.
+  - en: May people use a load balancer?
+    fr: Et un répartiteur pour les utilisateurs ?
+  - en: People want one address for the web pages. After this demo, many reject every load balancer.
+    fr: Les utilisateurs veulent une seule adresse pour les pages web. Après cette démo, beaucoup rejettent tout répartiteur.
+  - en: "Gossip copies silences.\nIt does not copy alerts."
+    fr: "Le gossip copie les silences.\nIl ne copie pas les alertes."
+  - en: Recall the first exercise. Some think that only position 0 accepts a silence, but any Alertmanager does.
+    fr: Rappelez le premier exercice. Certains pensent que seule la position 0 accepte un silence, mais chaque Alertmanager le fait.
+  - en: "prometheus-1 could not deliver its alerts to a running Alertmanager. {{do log prometheus-1}} to find the error."
+    fr: "prometheus-1 n'a pas pu livrer ses alertes à un Alertmanager en marche. {{do log prometheus-1}} pour trouver l'erreur."
+  - en: "No alert has arrived yet. A relabeling rule can drop alerts, and this step needs none."
+    fr: "Aucune alerte n'est encore arrivée. Une règle de relabeling peut supprimer des alertes, et cette étape n'en a pas besoin."
+  - en: "The list is right. Wait until prometheus-1 sends its alerts again, which it does about every {{repeated}}."
+    fr: "La liste est correcte. Attendez que prometheus-1 renvoie ses alertes, ce qu'il fait environ toutes les {{repeated}}."

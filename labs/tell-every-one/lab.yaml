@@ -69,15 +69,34 @@ ready:
     eventually: {within: 60s}
 
 demo:
-  intro: Prometheus sends its alerts to a load balancer, which passes each request to one Alertmanager.
+  scenes:
+    - id: motive
+      headline: "You add a load balancer.\nNow you are paged later."
+      say: Why does it help web servers, but harm Alertmanagers?
+      notes: Ask who has one address for all Alertmanagers. Many do not realize that an ordinary Kubernetes service is a load balancer, too.
+    - id: setup
+      point: [balancer]
+      say: A load balancer stands between Prometheus and the two Alertmanagers.
+      notes: It passes each request to one Alertmanager, and takes turns. This looks safe, because one of them always answers.
   summary: Alerts must reach every Alertmanager directly, never through a load balancer.
+  remember:
+    - Gossip does not copy alerts from one Alertmanager to the other.
+    - If an alert's only copy is lost, the notification waits for a resend.
+    - Prometheus must send every alert directly to every Alertmanager.
+    - A load balancer is fine for silences, because gossip shares them.
+  notes: A test notification does not prove that the setup is right. Check that `/api/v1/alertmanagers` on Prometheus lists every Alertmanager.
 
 narration:
   - on: {kind: request.forwarded, at: balancer}
+    when:
+      all:
+        - node: {name: [alertmanager-1, alertmanager-2], state: running}
+        - not: {event: {kind: link.changed}}
+        - not: {event: {kind: config.changed}}
     say: The load balancer has passed the alert to one Alertmanager. The other one has not received it.
   - on: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
+    when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers, in_use: true}}
     say: prometheus-1 has read its configuration. It now sends each alert to every address in its list.
-    demo: false
 
 steps:
   - id: predict
@@ -86,13 +105,19 @@ steps:
       Somebody has put a load balancer in front of the two Alertmanagers, so that one of them always answers.
 
       prometheus-1 sends its alerts to **balancer**. The balancer passes each request to one Alertmanager, and takes turns. Now an app fails. How many Alertmanagers receive the alert right away?
-    demo:
-      lead: An app is about to fail. How many get its alert right away?
     kind: predict
     solve:
       - answer: {id: know, value: "1"}
     checks:
       - {id: q1, title: Alertmanagers with the alert, points: 5, answer: {id: know, ask: Alertmanagers that receive the alert, range: [0, 2], truth: {count: c1}}, pass: Noted.}
+    demo:
+      scenes:
+        - id: count
+          ask: know
+          point: [app-1]
+          lead: We will stop app-1.
+          say: How many Alertmanagers will have its alert right away?
+          notes: Take a show of hands for 1 and 2. Many say 2, because they expect gossip to copy the alert.
 
   - id: first
     title: Stop the first app
@@ -111,6 +136,7 @@ steps:
       - stop: {node: app-1}
       - run_until: {check: c1}
       - run_until: {check: c2}
+    moment: {on: {kind: notification.received}, highlight: [balancer]}
     checks:
       - id: c1
         title: Where the alert arrives
@@ -140,14 +166,34 @@ steps:
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-1}}
             say: The balancer passed the alert to alertmanager-1, and this lesson starts with alertmanager-2. {{do again}}.
           - say: The webhook received no notification in time. {{do again}}.
+    demo:
+      scenes:
+        - id: only-one
+          on: {kind: group.created}
+          after: 300ms
+          cards: alerts
+          point: [alertmanager-2]
+          say: The alert fires, but only alertmanager-2 has it.
+          notes: People suspect the gossip link, but it is healthy. It carries silences and log entries, and never alerts.
+        - id: waits
+          on: {kind: notify.wait, at: alertmanager-2}
+          after: 300ms
+          cards: alerts
+          point: [alertmanager-1]
+          say: alertmanager-2 waits its turn, although alertmanager-1 has nothing to send.
+          notes: Position 1 always lets position 0 go first. Many think that the two confer, but neither knows which alerts the other has.
+        - id: timeline
+          at: end
+          show: story
+          rows: [prometheus-1, alertmanager-2, webhook]
+          say: That wait delays the notification by {{turn}}.
+          notes: The notification still arrives, so the mistake often goes unnoticed. People blame a slow balancer, but it passed the alert on at once.
 
   - id: late
     title: Later than necessary
     text: |-
       In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
     takeaway: Position 1 waits for position 0, even if that one lacks the alert.
-    demo:
-      lead: The group waited {{group_wait}}, and then the webhook had to wait another {{turn}}.
     kind: explain
     solve:
       - answer: {id: late, value: position}
@@ -159,9 +205,9 @@ steps:
           id: late
           ask: Why did it take another {{turn}}?
           choices:
-            position: alertmanager-2 is at position 1 and lets position 0 notify first
-            balancer: The load balancer held the alert back
-            vote: The Alertmanagers had to agree who notifies
+            position: The sender waited for its peer to notify first
+            balancer: The sender waited for the balancer's next turn
+            vote: The sender waited for its peer to confirm the alert
           is: position
           wrong:
             balancer: The load balancer passed the alert on within a millisecond. Look at the position of the Alertmanager that received it.
@@ -170,6 +216,8 @@ steps:
         pass: Yes. But alertmanager-1, at position 0, did not have the alert at that time. So it sent nothing.
     hints:
       - {after: 30s, say: "{{do status}} to see each Alertmanager's position. Which of the two had the alert?"}
+    demo:
+      scenes: []
 
   - id: second
     title: Stop the second app
@@ -184,6 +232,7 @@ steps:
     solve:
       - stop: {node: app-2}
       - run_until: {check: h1}
+    moment: {highlight: [balancer]}
     checks:
       - id: h1
         title: Where the new alert arrives
@@ -196,6 +245,13 @@ steps:
           - when: {node: {name: app-3, state: stopped}}
             say: You stopped app-3, and a later step needs it. {{do again}} and stop app-2.
           - say: Exactly one Alertmanager should have received the alert. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app-2]
+          say: We will stop app-2 to raise a second alert.
+          notes: So far, both Alertmanagers were healthy. People accept the delay, because they believe that the balancer helps in a crash.
 
   - id: crash
     title: Kill an Alertmanager
@@ -235,7 +291,30 @@ steps:
             - node: {name: holder, state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}}
         say: Only {{holder}} has the new alert about app-2, and it has not notified yet. Kill {{holder}} now, then {{do continue}}.
-        demo: false
+    demo:
+      scenes:
+        - id: plan
+          before: kill
+          cards: alerts
+          alerts: [app-2]
+          point: [holder]
+          say: Only {{holder}} has the new alert. We will kill it before it notifies.
+          notes: Ask whether the webhook will learn about app-2. Most expect the peer to take over at once.
+        - id: lost
+          on: {kind: node.killed}
+          after: 1s
+          cards: alerts
+          alerts: [app-2]
+          say: The alert about app-2 still fires, but no Alertmanager has it.
+          notes: The only copy was in memory. People expect a retry from the balancer, but that request had succeeded.
+        - id: timeline
+          at: end
+          show: story
+          rows: [prometheus-1, alertmanager-1, alertmanager-2, webhook]
+          alerts: [app-2]
+          range: {workshop: 90s, classroom: 19s}
+          say: The notification comes only when Prometheus sends the alert again.
+          notes: The alert is not lost for good, as many fear. Prometheus resends it after at least {{repeated}}. By then it is older than `group_wait`, so that wait is skipped.
 
   - id: repair
     title: Give Prometheus both addresses
@@ -246,8 +325,6 @@ steps:
       2. In `prometheus.yml`, look below `alerting`. Replace `balancer` by the two Alertmanagers, one on each line. The port stays the same.
       3. {{do reload prometheus-1}}.
     takeaway: Prometheus must send every alert directly to every Alertmanager.
-    demo:
-      lead: We replaced the load balancer in prometheus.yml with the addresses of both Alertmanagers.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -261,11 +338,31 @@ steps:
         points: 15
         all:
           - metric: {at: prometheus-1, name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}
-          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
-          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
+          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}
+          # A right address is enough only if nothing can arrive. The drill then judges what arrives.
+          - any:
+              - newest: {kind: alert.received, at: alertmanager-1, is: {from: prometheus-1}, not_followed_by: config.reloaded}
+              - all:
+                  - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
+                  - any:
+                      - node: {name: alertmanager-1, state: away}
+                      - prom.query: &noAlert {at: prometheus-1, expr: 'count(ALERTS{alertstate="firing"}) or count(up) * 0', op: "==", value: 0}
+          - any:
+              - newest: {kind: alert.received, at: alertmanager-2, is: {from: prometheus-1}, not_followed_by: config.reloaded}
+              - all:
+                  - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
+                  - any:
+                      - node: {name: alertmanager-2, state: away}
+                      - prom.query: *noAlert
         eventually: {within: 15m}
         pass: prometheus-1 now sends its alerts to both, and no longer to the balancer.
         fail:
+          - &local
+            when:
+              any:
+                - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "127.0.0.1:"}
+                - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "localhost:"}
+            say: On separate machines, 127.0.0.1 and localhost lead to Prometheus itself. Use alertmanager-1:9093 and alertmanager-2:9093.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: ":9094"}}
             say: Port 9094 is for gossip. Alerts that are sent there are lost. Use the web port, 9093.
           - when:
@@ -281,23 +378,50 @@ steps:
               all:
                 - metric: {at: prometheus-1, name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 1}
                 - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "balancer:", in_use: true}}
-            say: prometheus-1 sends its alerts to one Alertmanager only. Add the other one to the list.
+            say: prometheus-1 reads only one address in the list. Give each Alertmanager a line of its own.
           - when:
               all:
                 - event: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
                 - not:
                     all:
-                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093"}
-                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}
+                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
+                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
             say: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then {{do reload prometheus-1}}.
+          - when:
+              any:
+                - all:
+                    - node: {name: alertmanager-1, state: running}
+                    - newest: {kind: alert.post_failed, match: {to: alertmanager-1}, not_followed_by: config.reloaded}
+                - all:
+                    - node: {name: alertmanager-2, state: running}
+                    - newest: {kind: alert.post_failed, match: {to: alertmanager-2}, not_followed_by: config.reloaded}
+            say: prometheus-1 could not deliver its alerts to a running Alertmanager. {{do log prometheus-1}} to find the error.
+          - when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alert_relabel_configs}}
+            say: No alert has arrived yet. A relabeling rule can drop alerts, and this step needs none.
+          - when: {metric: {at: prometheus-1, name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}}
+            say: The list is right. Wait until prometheus-1 sends its alerts again, which it does about every {{repeated}}.
+            progress: true
           - say: The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then {{do reload prometheus-1}}.
       - id: survives
         title: A copy of your cluster survives failures
         points: 0
         drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
         pass: Each alert arrived once, whichever Alertmanager was killed.
+        fail: [*local]
     hints:
       - {after: 40s, say: "The list is called `targets`. It has one line for each address. The first one is `- alertmanager-1:9093`."}
+    demo:
+      scenes:
+        - id: plan
+          before: config.set
+          point: [balancer]
+          say: We will make Prometheus bypass the balancer.
+          notes: Ask for a repair first. Somebody will suggest health checks on the balancer, but each request would still reach only one Alertmanager.
+        - id: lines
+          before: reload
+          file: {at: prometheus-1}
+          say: Both Alertmanagers replace the balancer in the list. We will reload Prometheus.
+          notes: People read this as a failover list, but Prometheus sends every alert to every entry. The port is 9093, not the gossip port.
 
   - id: third
     title: Stop the third app
@@ -317,6 +441,7 @@ steps:
       - stop: {node: app-3}
       - run_until: {check: c5}
       - run_until: {check: c6}
+    moment: {highlight: [prometheus-1]}
     checks:
       - id: c5
         title: Both Alertmanagers receive the alert
@@ -341,36 +466,68 @@ steps:
         pass: alertmanager-1 sent it {{elapsed}} after the stop. The extra {{turn}} are gone.
         fail:
           - say: alertmanager-1 is at position 0 and should have sent the notification by now. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [holder, app-3]
+          say: To test the repair, we will start {{holder}} and stop app-3.
+          notes: Ask how many notifications will arrive. Many fear that two copies of an alert mean two notifications.
+        - id: both-have-it
+          on: {kind: alert.received, match: {instance: "app-3:8080"}}
+          after: 300ms
+          cards: alerts
+          alerts: [app-3]
+          point: [alertmanager-1, alertmanager-2]
+          say: This time, both Alertmanagers have the alert.
+          notes: The second copy looks like waste, but it is the redundancy. Now either Alertmanager may fail.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          alerts: [app-3]
+          range: {workshop: 50s, classroom: 13s}
+          say: alertmanager-1 notifies as soon as the group's wait ends.
+          notes: The extra {{turn}} are gone. The feared duplicate does not come, because the log entry keeps alertmanager-2 quiet.
 
   - id: window
     title: A load balancer for people
     text: |-
       People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.
     takeaway: A load balancer is fine for silences, because gossip shares them.
-    demo:
-      lead: People want one address for the web pages of both Alertmanagers.
     kind: explain
     solve:
       - answer: {id: window, value: shared}
     checks:
       - id: e2
-        title: Whether it is allowed here
+        title: A silence through the balancer
         points: 10
         answer:
           id: window
-          ask: May this address belong to a load balancer?
+          ask: Somebody creates a silence through a load balancer. Where does it take effect?
           choices:
-            shared: Yes, because gossip copies every silence to the other Alertmanager
-            one-only: No, because a silence would exist on one Alertmanager only
-            never: No, because nothing may reach Alertmanager through a load balancer
+            shared: On both, whichever of them gets the request
+            one-only: Only on the one that gets the request
+            never: On both, but only if position 0 gets the request
           is: shared
           wrong:
             one-only: Gossip copies each silence to the other Alertmanager within a moment. You saw it in the first exercise.
-            never: Only alerts have to reach every Alertmanager. What do people do on these pages?
+            never: The position only decides who notifies first. Any Alertmanager can create a silence.
           was: {"yes, silences reach the other one by gossip": shared, "no, a silence would be made on one of them only": one-only, "no, nothing of an Alertmanager may be behind one": never}
         pass: Yes. People may use a load balancer. Alerts may not.
     hints:
       - {after: 30s, say: "On these pages people create silences. Does it matter which Alertmanager gets one?"}
+    demo:
+      scenes:
+        - id: people
+          ask: window
+          headline: May people use a load balancer?
+          notes: People want one address for the web pages. After this demo, many reject every load balancer.
+        - id: silences
+          answer: window
+          headline: "Gossip copies silences.\nIt does not copy alerts."
+          say: A load balancer is fine for silences, because gossip shares them.
+          notes: Recall the first exercise. Some think that only position 0 accepts a silence, but any Alertmanager does.
 
 finish:
   text: |-

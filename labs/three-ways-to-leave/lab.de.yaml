@@ -273,13 +273,79 @@ texts:
       Dieses Lab verlangsamt die Ausfallerkennung. Standardmäßig bemerkt der Peer einen Absturz nach etwa 6 Sekunden. Nur eine Benachrichtigung, die in dieser Zeit fällig ist, kommt zu spät.
   - en: What alertmanager-1 sends
     de: Was alertmanager-1 sendet
-  - en: alertmanager-1 is the first to notify. What if it stops, crashes or freezes just before it does?
-    de: alertmanager-1 benachrichtigt als Erster. Was, wenn er kurz davor stoppt, abstürzt oder einfriert?
   - en: A lost Alertmanager can delay or duplicate a notification, but its peer still sends it.
     de: Ein ausgefallener Alertmanager kann eine Benachrichtigung verzögern oder verdoppeln, doch sein Peer sendet sie.
-  - en: Both Alertmanagers will have an alert when alertmanager-1 is taken away. How many arrive?
-    de: Beide Alertmanager werden einen Alarm haben, wenn alertmanager-1 ausfällt. Wie viele kommen an?
-  - en: After the stop, alertmanager-2 notified at once. After the crash, it waited another {{turn}}.
-    de: Nach dem Stopp benachrichtigte alertmanager-2 sofort. Nach dem Absturz wartete er weitere {{turn}}.
   - en: Right after the stop, alertmanager-2 reports `cluster_members 1` and `peer_position 0`. Run it after the crash, too, and compare.
     de: Gleich nach dem Stopp meldet alertmanager-2 `cluster_members 1` und `peer_position 0`. Führe es auch nach dem Absturz aus und vergleiche.
+  - en: "A notification is due.\nIts Alertmanager disappears."
+    de: "Eine Benachrichtigung ist fällig.\nIhr Alertmanager verschwindet."
+  - en: Are you still paged after a stop, a crash or a freeze?
+    de: Wirst du nach einem Stopp, Absturz oder Einfrieren noch alarmiert?
+  - en: Examples are an upgrade, a lack of memory and a suspended virtual machine. Most teams test only the stop, and assume that the others are the same.
+    de: Beispiele sind ein Upgrade, Speichermangel und eine angehaltene virtuelle Maschine. Die meisten Teams testen nur den Stopp und halten den Rest für dasselbe.
+  - en: Prometheus watches three apps and sends to both Alertmanagers. alertmanager-1 has position 0.
+    de: Prometheus überwacht drei Apps und sendet an beide Alertmanager. alertmanager-1 hat Position 0.
+  - en: Position 0 notifies first, and position 1 waits another {{turn}}. People expect an election, but the order comes from the sorted peer names.
+    de: Position 0 benachrichtigt zuerst, Position 1 wartet weitere {{turn}}. Viele erwarten eine Wahl, aber die Reihenfolge folgt den sortierten Peer-Namen.
+  - en: Not every notification after a crash is late. This lab slows down failure detection. By default, the peer notices after about 6 seconds, and then has position 0.
+    de: Nicht jede Benachrichtigung nach einem Absturz kommt zu spät. Dieses Lab verlangsamt die Ausfallerkennung. Standardmäßig merkt es der Peer nach etwa 6 Sekunden und hat dann Position 0.
+  - en: Just before it notifies, alertmanager-1 will stop, crash, or freeze for a while.
+    de: Kurz vor dem Senden wird alertmanager-1 stoppen, abstürzen oder eine Weile einfrieren.
+  - en: How many notifications will arrive in each case?
+    de: Wie viele Benachrichtigungen kommen jeweils an?
+  - en: Take three votes and write them down. Many expect that the crash loses the notification, and that the freeze is harmless.
+    de: Lass dreimal abstimmen und schreib mit. Viele erwarten, dass der Absturz die Benachrichtigung verliert und das Einfrieren harmlos ist.
+  - en: We will stop app-1 to raise the first alert.
+    de: Wir werden app-1 stoppen, um den ersten Alarm auszulösen.
+  - en: Each test uses its own app and its own group. People expect an instant notification, but a new group waits {{group_wait}}.
+    de: Jeder Test hat seine eigene App und Gruppe. Viele erwarten sofort eine Benachrichtigung, aber eine neue Gruppe wartet {{group_wait}}.
+  - en: Both have the alert, and neither has sent it. We will stop alertmanager-1 properly.
+    de: Beide haben den Alarm, keiner hat ihn gesendet. Wir werden alertmanager-1 ordentlich stoppen.
+  - en: This is SIGTERM, as in an upgrade. Many think that it hands over its alerts, but the peer has its own copy from Prometheus.
+    de: Das ist SIGTERM, wie bei einem Upgrade. Viele glauben, dass er seine Alarme übergibt, aber der Peer hat seine eigene Kopie von Prometheus.
+  - en: alertmanager-2 already knows that it is alone.
+    de: alertmanager-2 weiß schon, dass er allein ist.
+  - en: Its peer announced that it leaves, so it has position 0 now. People expect a timeout here, but none is needed.
+    de: Sein Peer hat sich abgemeldet, also hat er jetzt Position 0. Viele erwarten hier ein Timeout, aber es braucht keines.
+  - en: After the stop, alertmanager-2 notifies as soon as the group's wait ends.
+    de: Nach dem Stopp benachrichtigt alertmanager-2, sobald die Wartezeit der Gruppe endet.
+  - en: One notification arrives on time. The bar is easily mistaken for a failover delay, but it is the normal `group_wait`.
+    de: Eine Benachrichtigung kommt pünktlich. Der Balken sieht nach Failover-Zeit aus, ist aber das normale `group_wait`.
+  - en: To test a crash, we will start alertmanager-1 again and stop app-2.
+    de: Für den Absturztest werden wir alertmanager-1 wieder starten und app-2 stoppen.
+  - en: Its fixed peer name gives it position 0 again. That is not the default. Without `--cluster.peer-name`, each start generates a new name.
+    de: Sein fester Peer-Name gibt ihm wieder Position 0. Das ist nicht der Standard. Ohne `--cluster.peer-name` erzeugt jeder Start einen neuen Namen.
+  - en: Both have the alert about app-2. We will kill alertmanager-1.
+    de: Beide haben den Alarm zu app-2. Wir werden alertmanager-1 abstürzen lassen.
+  - en: This is SIGKILL, so it cannot tell its peer. Many expect that the peer notices at once anyway.
+    de: Das ist SIGKILL, also kann er sich nicht abmelden. Viele erwarten, dass der Peer es trotzdem sofort merkt.
+  - en: alertmanager-1 is down, but alertmanager-2 still waits its turn.
+    de: alertmanager-1 ist weg, aber alertmanager-2 wartet trotzdem, bis er dran ist.
+  - en: Ask what it waits for. Most say for proof of the crash. But it still has position 1, and lets position 0 go first, as always.
+    de: Frag, worauf er wartet. Die meisten sagen, auf einen Beweis für den Absturz. Aber er hat noch Position 1 und lässt wie immer Position 0 den Vortritt.
+  - en: After the crash, alertmanager-2 waits another {{turn}} before it notifies.
+    de: Nach dem Absturz wartet alertmanager-2 weitere {{turn}}, bevor er benachrichtigt.
+  - en: The second bar is new. People take it for failure detection, but a missing log entry is all that the peer needs to send.
+    de: Der zweite Balken ist neu. Viele halten ihn für die Ausfallerkennung, aber zum Senden genügt dem Peer ein fehlender Log-Eintrag.
+  - en: To test a freeze, we will start alertmanager-1 again and stop app-3.
+    de: Um das Einfrieren zu testen, werden wir alertmanager-1 wieder starten und app-3 stoppen.
+  - en: A start is enough after a crash. People fear repeated notifications, but it gets the notification log from its peer.
+    de: Nach einem Absturz genügt ein Start. Viele fürchten Wiederholungen, aber er bekommt das Benachrichtigungsprotokoll von seinem Peer.
+  - en: Both have the alert about app-3. We will freeze alertmanager-1.
+    de: Beide haben den Alarm zu app-3. Wir werden alertmanager-1 einfrieren.
+  - en: This is SIGSTOP. It looks like a crash, but the process keeps its alert and its timers.
+    de: Das ist SIGSTOP. Es sieht aus wie ein Absturz, aber der Prozess behält seinen Alarm und seine Timer.
+  - en: alertmanager-2 has notified. We will now resume alertmanager-1.
+    de: alertmanager-2 hat benachrichtigt. Jetzt lassen wir alertmanager-1 weiterlaufen.
+  - en: Ask what alertmanager-1 does first. Most expect it to catch up on gossip, but its own flush is overdue, too.
+    de: Frag, was alertmanager-1 zuerst tut. Die meisten erwarten, dass er den Gossip nachholt, aber auch sein eigener Flush ist überfällig.
+  - en: alertmanager-1 has sent the same notification. That is a duplicate.
+    de: alertmanager-1 hat dieselbe Benachrichtigung gesendet. Das ist ein Duplikat.
+  - en: It flushed before it read its peer's log entry. This is a race, not a rule. If it reads the entry first, it sends nothing.
+    de: Sein Flush kam, bevor er den Log-Eintrag des Peers las. Das ist ein Wettlauf, keine Regel. Liest er den Eintrag zuerst, sendet er nichts.
+  - en: Compare the three results with the votes. People call the duplicate a bug, but Alertmanager prefers it to a lost notification.
+    de: Vergleiche die drei Ergebnisse mit der Abstimmung. Viele nennen das Duplikat einen Fehler, aber Alertmanager zieht es einem Verlust vor.
+  - en: The probe interval sets how often each Alertmanager checks on its peer.
+    de: Das Probe-Intervall bestimmt, wie oft jeder Alertmanager seinen Peer prüft.
+  - en: Probes detect the crash. Until then, position 1 waits for `--cluster.peer-timeout`, 15 seconds by default. Shorter is not always better, because a late log entry then causes a duplicate.
+    de: Probes erkennen den Absturz. Bis dahin wartet Position 1 `--cluster.peer-timeout` ab, standardmäßig 15 Sekunden. Kürzer ist nicht immer besser, denn ein später Log-Eintrag führt dann zum Duplikat.

@@ -273,13 +273,79 @@ texts:
       Ce lab ralentit la détection des pannes. Par défaut, le pair remarque un plantage après environ 6 secondes. Seule une notification due pendant ce temps arrive en retard.
   - en: What alertmanager-1 sends
     fr: Ce qu'envoie alertmanager-1
-  - en: alertmanager-1 is the first to notify. What if it stops, crashes or freezes just before it does?
-    fr: alertmanager-1 notifie le premier. Et s'il s'arrête, plante ou se fige juste avant ?
   - en: A lost Alertmanager can delay or duplicate a notification, but its peer still sends it.
     fr: Un Alertmanager perdu peut retarder ou doubler une notification, mais son pair l'envoie quand même.
-  - en: Both Alertmanagers will have an alert when alertmanager-1 is taken away. How many arrive?
-    fr: Les deux Alertmanagers auront une alerte quand alertmanager-1 disparaîtra. Combien en arrive-t-il ?
-  - en: After the stop, alertmanager-2 notified at once. After the crash, it waited another {{turn}}.
-    fr: Après l'arrêt, alertmanager-2 a notifié aussitôt. Après le plantage, il a attendu {{turn}} de plus.
   - en: Right after the stop, alertmanager-2 reports `cluster_members 1` and `peer_position 0`. Run it after the crash, too, and compare.
     fr: Juste après l'arrêt, alertmanager-2 indique `cluster_members 1` et `peer_position 0`. Relancez-la après le plantage, et comparez.
+  - en: "A notification is due.\nIts Alertmanager disappears."
+    fr: "Une notification doit partir.\nSon Alertmanager disparaît."
+  - en: Are you still paged after a stop, a crash or a freeze?
+    fr: Êtes-vous encore alerté après un arrêt, un plantage ou un gel ?
+  - en: Examples are an upgrade, a lack of memory and a suspended virtual machine. Most teams test only the stop, and assume that the others are the same.
+    fr: Pensez à une mise à jour, à un manque de mémoire et à une machine virtuelle suspendue. La plupart des équipes ne testent que l’arrêt, et supposent que le reste est pareil.
+  - en: Prometheus watches three apps and sends to both Alertmanagers. alertmanager-1 has position 0.
+    fr: Prometheus surveille trois applications et envoie aux deux Alertmanagers. alertmanager-1 a la position 0.
+  - en: Position 0 notifies first, and position 1 waits another {{turn}}. People expect an election, but the order comes from the sorted peer names.
+    fr: La position 0 notifie en premier, et la position 1 attend encore {{turn}}. On s’attend à une élection, mais l’ordre vient du tri des noms des pairs.
+  - en: Not every notification after a crash is late. This lab slows down failure detection. By default, the peer notices after about 6 seconds, and then has position 0.
+    fr: Un plantage ne retarde pas toutes les notifications. Ce lab ralentit la détection des pannes. Par défaut, le pair le remarque après environ 6 secondes, et prend la position 0.
+  - en: Just before it notifies, alertmanager-1 will stop, crash, or freeze for a while.
+    fr: Juste avant de notifier, alertmanager-1 va s’arrêter, planter ou se figer un moment.
+  - en: How many notifications will arrive in each case?
+    fr: Combien de notifications arriveront dans chaque cas ?
+  - en: Take three votes and write them down. Many expect that the crash loses the notification, and that the freeze is harmless.
+    fr: Faites voter trois fois et notez les résultats. Beaucoup pensent que le plantage perd la notification, et que le gel est sans effet.
+  - en: We will stop app-1 to raise the first alert.
+    fr: Nous allons arrêter app-1 pour déclencher la première alerte.
+  - en: Each test uses its own app and its own group. People expect an instant notification, but a new group waits {{group_wait}}.
+    fr: Chaque test a son application et son groupe. On attend une notification immédiate, mais un nouveau groupe patiente {{group_wait}}.
+  - en: Both have the alert, and neither has sent it. We will stop alertmanager-1 properly.
+    fr: Les deux ont l’alerte, et aucun ne l’a envoyée. Nous allons arrêter proprement alertmanager-1.
+  - en: This is SIGTERM, as in an upgrade. Many think that it hands over its alerts, but the peer has its own copy from Prometheus.
+    fr: C’est un SIGTERM, comme lors d’une mise à jour. Beaucoup pensent qu’il transmet ses alertes, mais le pair a sa propre copie, reçue de Prometheus.
+  - en: alertmanager-2 already knows that it is alone.
+    fr: alertmanager-2 sait déjà qu’il est seul.
+  - en: Its peer announced that it leaves, so it has position 0 now. People expect a timeout here, but none is needed.
+    fr: Son pair a annoncé son départ, il a donc maintenant la position 0. On s’attend ici à un délai, mais il n’en faut aucun.
+  - en: After the stop, alertmanager-2 notifies as soon as the group's wait ends.
+    fr: Après l’arrêt, alertmanager-2 notifie dès la fin de l’attente du groupe.
+  - en: One notification arrives on time. The bar is easily mistaken for a failover delay, but it is the normal `group_wait`.
+    fr: Une notification arrive à l’heure. La barre ressemble à un délai de bascule, mais c’est le `group_wait` normal.
+  - en: To test a crash, we will start alertmanager-1 again and stop app-2.
+    fr: Pour tester un plantage, nous allons redémarrer alertmanager-1 et arrêter app-2.
+  - en: Its fixed peer name gives it position 0 again. That is not the default. Without `--cluster.peer-name`, each start generates a new name.
+    fr: Son nom de pair fixe lui redonne la position 0. Ce n’est pas le cas par défaut. Sans `--cluster.peer-name`, chaque démarrage génère un nouveau nom.
+  - en: Both have the alert about app-2. We will kill alertmanager-1.
+    fr: Les deux ont l’alerte sur app-2. Nous allons tuer alertmanager-1.
+  - en: This is SIGKILL, so it cannot tell its peer. Many expect that the peer notices at once anyway.
+    fr: C’est un SIGKILL, il ne peut donc pas prévenir son pair. Beaucoup pensent que le pair le remarque quand même aussitôt.
+  - en: alertmanager-1 is down, but alertmanager-2 still waits its turn.
+    fr: alertmanager-1 est tombé, mais alertmanager-2 attend quand même son tour.
+  - en: Ask what it waits for. Most say for proof of the crash. But it still has position 1, and lets position 0 go first, as always.
+    fr: Demandez ce qu’il attend. La plupart répondent une preuve du plantage. Mais il a encore la position 1, et laisse comme toujours la priorité à la position 0.
+  - en: After the crash, alertmanager-2 waits another {{turn}} before it notifies.
+    fr: Après le plantage, alertmanager-2 attend encore {{turn}} avant de notifier.
+  - en: The second bar is new. People take it for failure detection, but a missing log entry is all that the peer needs to send.
+    fr: La seconde barre est nouvelle. On la prend pour la détection de la panne, mais une entrée de journal absente suffit au pair pour envoyer.
+  - en: To test a freeze, we will start alertmanager-1 again and stop app-3.
+    fr: Pour tester un gel, nous allons redémarrer alertmanager-1 et arrêter app-3.
+  - en: A start is enough after a crash. People fear repeated notifications, but it gets the notification log from its peer.
+    fr: Après un plantage, un démarrage suffit. On craint des notifications répétées, mais il reçoit le journal des notifications de son pair.
+  - en: Both have the alert about app-3. We will freeze alertmanager-1.
+    fr: Les deux ont l’alerte sur app-3. Nous allons figer alertmanager-1.
+  - en: This is SIGSTOP. It looks like a crash, but the process keeps its alert and its timers.
+    fr: C’est un SIGSTOP. Cela ressemble à un plantage, mais le processus garde son alerte et ses minuteries.
+  - en: alertmanager-2 has notified. We will now resume alertmanager-1.
+    fr: alertmanager-2 a notifié. Nous allons maintenant faire reprendre alertmanager-1.
+  - en: Ask what alertmanager-1 does first. Most expect it to catch up on gossip, but its own flush is overdue, too.
+    fr: Demandez ce que alertmanager-1 fait d’abord. La plupart pensent qu’il rattrape le gossip, mais son propre flush est lui aussi en retard.
+  - en: alertmanager-1 has sent the same notification. That is a duplicate.
+    fr: alertmanager-1 a envoyé la même notification. C’est un doublon.
+  - en: It flushed before it read its peer's log entry. This is a race, not a rule. If it reads the entry first, it sends nothing.
+    fr: Son flush a précédé la lecture de l’entrée de son pair. C’est une course, pas une règle. S’il lit l’entrée d’abord, il n’envoie rien.
+  - en: Compare the three results with the votes. People call the duplicate a bug, but Alertmanager prefers it to a lost notification.
+    fr: Comparez les trois résultats aux votes. On prend le doublon pour un bug, mais Alertmanager le préfère à une notification perdue.
+  - en: The probe interval sets how often each Alertmanager checks on its peer.
+    fr: L’intervalle des sondes fixe la fréquence à laquelle chaque Alertmanager vérifie son pair.
+  - en: Probes detect the crash. Until then, position 1 waits for `--cluster.peer-timeout`, 15 seconds by default. Shorter is not always better, because a late log entry then causes a duplicate.
+    fr: Les sondes détectent le plantage. D’ici là, la position 1 attend `--cluster.peer-timeout`, 15 secondes par défaut. Plus court n’est pas toujours mieux, car une entrée tardive cause alors un doublon.

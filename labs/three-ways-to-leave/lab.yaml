@@ -85,21 +85,34 @@ invariants:
     say: "You are too late: alertmanager-1 has already notified the webhook. {{do again}}, and act while the lab is paused."
 
 demo:
-  intro: alertmanager-1 is the first to notify. What if it stops, crashes or freezes just before it does?
+  scenes:
+    - id: motive
+      headline: "A notification is due.\nIts Alertmanager disappears."
+      say: Are you still paged after a stop, a crash or a freeze?
+      notes: Examples are an upgrade, a lack of memory and a suspended virtual machine. Most teams test only the stop, and assume that the others are the same.
+    - id: setup
+      say: Prometheus watches three apps and sends to both Alertmanagers. alertmanager-1 has position 0.
+      notes: Position 0 notifies first, and position 1 waits another {{turn}}. People expect an election, but the order comes from the sorted peer names.
   summary: A lost Alertmanager can delay or duplicate a notification, but its peer still sends it.
+  remember:
+    - After a proper stop, the peer takes over without delay.
+    - A crash can delay the notification, but the peer still sends it.
+    - A frozen Alertmanager can send a duplicate when it continues.
+  notes: Not every notification after a crash is late. This lab slows down failure detection. By default, the peer notices after about 6 seconds, and then has position 0.
 
 narration:
   - on: {kind: node.stopped, at: alertmanager-1}
-    when: {node: {name: alertmanager-2, state: running}}
+    when:
+      all:
+        - node: {name: alertmanager-2, state: running}
+        - not: {event: {kind: link.changed}}
     say: alertmanager-1 has left the cluster properly. alertmanager-2 moves to position 0 at once.
   - on: {kind: node.killed, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
     say: alertmanager-1 has crashed. Watch alertmanager-2.
-    demo: false
   - on: {kind: node.paused, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
     say: alertmanager-1 is frozen. Watch alertmanager-2.
-    demo: false
   - on: {kind: member.failed, at: alertmanager-2, match: {member: alertmanager-1}}
     once: false
     say: alertmanager-2 has noticed that alertmanager-1 does not answer. It moves to position 0.
@@ -108,6 +121,7 @@ narration:
       all:
         - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-2}
         - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}}
+        - newest: {kind: nflog.logged, at: alertmanager-2, not_followed_by: nflog.merged}
     say: alertmanager-1 continues where it stopped. It does not know yet that the webhook has been notified.
   - on: {kind: notification.received, at: webhook, match: {status: firing, instance: "app-3:8080"}}
     when:
@@ -115,11 +129,9 @@ narration:
         - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
         - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-2}
     say: Both Alertmanagers have notified the webhook about app-3.
-    demo: false
   - on: {kind: cluster.settled, at: alertmanager-1}
     once: false
     say: alertmanager-1 is ready again.
-    demo: false
 
 steps:
   - id: predict
@@ -132,8 +144,6 @@ steps:
       - **Pause** freezes it, and later it continues.
 
       How many notifications will the webhook receive each time?
-    demo:
-      lead: Both Alertmanagers will have an alert when alertmanager-1 is taken away. How many arrive?
     kind: predict
     solve:
       - answer: {id: stopped, value: "1"}
@@ -143,6 +153,14 @@ steps:
       - {id: q1, title: After a proper stop, points: 3, answer: {id: stopped, ask: Notifications after a proper stop, range: [0, 5], truth: {count: s1}}, pass: Noted.}
       - {id: q2, title: After a crash, points: 3, answer: {id: crashed, ask: Notifications after a crash, range: [0, 5], truth: {count: k2}}, pass: Noted.}
       - {id: q3, title: After a pause, points: 3, answer: {id: asleep, ask: "Notifications when it freezes, and continues later", range: [0, 5], truth: {count: [z2, z3b]}}, pass: Noted.}
+    demo:
+      scenes:
+        - id: count
+          ask: asleep
+          point: [alertmanager-1]
+          lead: Just before it notifies, alertmanager-1 will stop, crash, or freeze for a while.
+          say: How many notifications will arrive in each case?
+          notes: Take three votes and write them down. Many expect that the crash loses the notification, and that the freeze is harmless.
 
   - id: break-1
     title: Stop the first app
@@ -169,6 +187,13 @@ steps:
           - when: {any: [{node: {name: app-2, state: stopped}}, {node: {name: app-3, state: stopped}}]}
             say: You stopped another app, and a later step needs it. {{do again}} and stop app-1.
           - say: An Alertmanager has not received the alert. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [app-1]
+          say: We will stop app-1 to raise the first alert.
+          notes: Each test uses its own app and its own group. People expect an instant notification, but a new group waits {{group_wait}}.
 
   - id: stop
     title: Stop alertmanager-1
@@ -211,9 +236,29 @@ steps:
             - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}}
         say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then {{do continue}}.
-        demo: false
     hints:
       - {after: 30s, say: "This step needs a proper stop, not a kill or a pause. {{do stop alertmanager-1}}."}
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          cards: alerts
+          point: [alertmanager-1]
+          say: Both have the alert, and neither has sent it. We will stop alertmanager-1 properly.
+          notes: This is SIGTERM, as in an upgrade. Many think that it hands over its alerts, but the peer has its own copy from Prometheus.
+        - id: left
+          on: {kind: node.stopped, at: alertmanager-1}
+          after: 500ms
+          cards: members
+          point: [alertmanager-2]
+          say: alertmanager-2 already knows that it is alone.
+          notes: Its peer announced that it leaves, so it has position 0 now. People expect a timeout here, but none is needed.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          say: After the stop, alertmanager-2 notifies as soon as the group's wait ends.
+          notes: One notification arrives on time. The bar is easily mistaken for a failover delay, but it is the normal `group_wait`.
 
   - id: break-2
     title: Prepare the crash
@@ -245,6 +290,13 @@ steps:
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-2:8080"}}}]}
             say: alertmanager-1 was not ready when you stopped app-2. {{do again}} and start it first.
           - say: An Alertmanager has not received the alert about app-2. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [alertmanager-1, app-2]
+          say: To test a crash, we will start alertmanager-1 again and stop app-2.
+          notes: Its fixed peer name gives it position 0 again. That is not the default. Without `--cluster.peer-name`, each start generates a new name.
 
   - id: crash
     title: Kill alertmanager-1
@@ -284,7 +336,30 @@ steps:
             - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}}
         say: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then {{do continue}}.
-        demo: false
+    demo:
+      scenes:
+        - id: plan
+          before: kill
+          cards: alerts
+          alerts: [app-2]
+          point: [alertmanager-1]
+          say: Both have the alert about app-2. We will kill alertmanager-1.
+          notes: This is SIGKILL, so it cannot tell its peer. Many expect that the peer notices at once anyway.
+        - id: waits
+          on: {kind: notify.wait, at: alertmanager-2, match: {group: "{}:{alertname=\"AppDown\", instance=\"app-2:8080\"}"}}
+          after: 300ms
+          cards: alerts
+          alerts: [app-2]
+          point: [alertmanager-2]
+          say: alertmanager-1 is down, but alertmanager-2 still waits its turn.
+          notes: Ask what it waits for. Most say for proof of the crash. But it still has position 1, and lets position 0 go first, as always.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          alerts: [app-2]
+          say: After the crash, alertmanager-2 waits another {{turn}} before it notifies.
+          notes: The second bar is new. People take it for failure detection, but a missing log entry is all that the peer needs to send.
 
   - id: break-3
     title: Prepare the pause
@@ -314,6 +389,14 @@ steps:
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-3:8080"}}}]}
             say: alertmanager-1 was not ready when you stopped app-3. {{do again}} and start it first.
           - say: An Alertmanager has not received the alert about app-3. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          alerts: [app-2]
+          point: [alertmanager-1, app-3]
+          say: To test a freeze, we will start alertmanager-1 again and stop app-3.
+          notes: A start is enough after a crash. People fear repeated notifications, but it gets the notification log from its peer.
 
   - id: sleep
     title: Pause alertmanager-1
@@ -353,7 +436,22 @@ steps:
             - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}}}
         say: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then {{do continue}}.
-        demo: false
+    demo:
+      scenes:
+        - id: plan
+          before: pause
+          cards: alerts
+          alerts: [app-3]
+          point: [alertmanager-1]
+          say: Both have the alert about app-3. We will freeze alertmanager-1.
+          notes: This is SIGSTOP. It looks like a crash, but the process keeps its alert and its timers.
+        - id: notified
+          at: end
+          cards: alerts
+          alerts: [app-3]
+          point: [alertmanager-1]
+          say: alertmanager-2 has notified. We will now resume alertmanager-1.
+          notes: Ask what alertmanager-1 does first. Most expect it to catch up on gossip, but its own flush is overdue, too.
 
   - id: wake
     title: Resume alertmanager-1
@@ -399,7 +497,24 @@ steps:
       - on: {kind: scrape.failed} # comes soon after the step is shown, also when it is tried again
         when: {node: {name: alertmanager-1, state: paused}}
         say: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then {{do continue}}.
-        demo: false
+    demo:
+      scenes:
+        - id: duplicate
+          on: {kind: notification.received, match: {status: firing, instance: "app-3:8080"}}
+          after: 300ms
+          cards: alerts
+          alerts: [app-3]
+          point: [webhook]
+          say: alertmanager-1 has sent the same notification. That is a duplicate.
+          notes: It flushed before it read its peer's log entry. This is a race, not a rule. If it reads the entry first, it sends nothing.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          alerts: [app-3]
+          range: {workshop: 75s, classroom: 22s}
+          say: A frozen Alertmanager can send a duplicate when it continues.
+          notes: Compare the three results with the votes. People call the duplicate a bug, but Alertmanager prefers it to a lost notification.
 
   - id: why
     title: Compare the stop and the crash
@@ -409,8 +524,6 @@ steps:
       - After the stop, it then notified at once.
       - After the crash, it waited another {{turn}}.
     takeaway: Until the peer notices a crash, it still lets position 0 go first.
-    demo:
-      lead: After the stop, alertmanager-2 notified at once. After the crash, it waited another {{turn}}.
     kind: explain
     solve:
       - answer: {id: why, value: turn}
@@ -433,6 +546,13 @@ steps:
         pass: Yes. alertmanager-2 did not know of the crash yet. So it waited {{turn}} for alertmanager-1 to notify, and only then sent the notification itself.
     hints:
       - {after: 30s, say: "Which position did alertmanager-2 have after the stop, and which right after the crash?"}
+    demo:
+      scenes:
+        - id: setting
+          lead: Until the peer notices a crash, it still lets position 0 go first.
+          file: {at: [alertmanager-1, alertmanager-2], name: flags, lines: [cluster.peer-timeout, cluster.probe-interval]}
+          say: The probe interval sets how often each Alertmanager checks on its peer.
+          notes: Probes detect the crash. Until then, position 1 waits for `--cluster.peer-timeout`, 15 seconds by default. Shorter is not always better, because a late log entry then causes a duplicate.
 
 finish:
   text: |-

@@ -55,8 +55,8 @@ texts:
     de: Herkunft des Werts
   - en: From the last sample before the gap
     de: Vom letzten Messwert vor der Lücke
-  - en: From prometheus-2
-    de: Von prometheus-2
+  - en: From the samples that prometheus-2 took
+    de: Aus den Messwerten von prometheus-2
   - en: From the average of the samples around the gap
     de: Aus dem Mittelwert der Messwerte um die Lücke
   - en: The two servers do not exchange any data. Each has only what it scraped itself.
@@ -73,16 +73,16 @@ texts:
     de: Was das Dashboard zeigt
   - en: What does the dashboard show?
     de: Was zeigt das Dashboard?
-  - en: Both histories, merged into one
-    de: Beide Verläufe, zu einem vereint
-  - en: Graphs that change from one refresh to the next
-    de: Graphen, die sich bei jedem Aktualisieren ändern
-  - en: An error message
-    de: Eine Fehlermeldung
+  - en: Both histories, merged into one graph
+    de: Beide Verläufe, zu einem Graphen vereint
+  - en: One history or the other, as it happens
+    de: Mal den einen Verlauf, mal den anderen
+  - en: The history that has the most samples
+    de: Den Verlauf mit den meisten Messwerten
   - en: A load balancer does not merge answers. It passes each query to one of the servers.
     de: Ein Load Balancer vereint keine Antworten. Er gibt jede Abfrage an einen der Server weiter.
-  - en: Both servers answer without an error, but their answers differ.
-    de: Beide Server antworten ohne Fehler, aber ihre Antworten sind verschieden.
+  - en: A load balancer does not compare answers. It asks only one server for each query.
+    de: Ein Load Balancer vergleicht keine Antworten. Er fragt bei jeder Abfrage nur einen Server.
   - en: Right. Query one server, or use a tool that merges the data of replicas.
     de: Richtig. Frage einen Server, oder nimm ein Werkzeug, das die Daten von Replikaten vereint.
   - en: prometheus-2 was not running when the app failed. Start app, then stop it again.
@@ -265,8 +265,6 @@ texts:
     de: Standardmäßig sucht eine Abfrage bis zu 5 Minuten zurück nach einem Messwert.
   - en: A load balancer switches between the two histories. It does not merge them.
     de: Ein Load Balancer wechselt zwischen den beiden Verläufen. Er vereint sie nicht.
-  - en: Two Prometheus servers have the same configuration, and both scrape one app.
-    de: Zwei Prometheus-Server haben dieselbe Konfiguration, und beide scrapen eine App.
   - en: Each Prometheus has a history of its own, and never fills its gaps from the other.
     de: Jeder Prometheus hat seine eigene Geschichte und füllt seine Lücken nie aus dem anderen.
   - en: prometheus-1 will be stopped for a while, and then start again.
@@ -277,11 +275,69 @@ texts:
     de: „up“ der App auf prometheus-2
   - en: “up” of the app on prometheus-1
     de: „up“ der App auf prometheus-1
-  - en: Samples within 3 seconds on prometheus-1
-    de: Samples in 3 Sekunden auf prometheus-1
-  - en: prometheus-1 has no samples for its outage. Still, its chart of “up” goes on there.
-    de: prometheus-1 hat für seinen Ausfall keine Samples. Trotzdem läuft sein Diagramm von „up“ dort weiter.
   - en: A dashboard uses a load balancer, which sends each query to the next server.
     de: Ein Dashboard nutzt einen Load Balancer, der jede Abfrage an den nächsten Server schickt.
   - en: Each line is the lowest value that one server has stored. It is `"1"` on prometheus-1, which missed the failure, and `"0"` on prometheus-2.
     de: Jede Zeile ist der niedrigste Wert, den ein Server gespeichert hat. Er ist `"1"` auf prometheus-1, der den Ausfall verpasst hat, und `"0"` auf prometheus-2.
+  - en: "Your chart shows an outage.\nYour colleague's does not."
+    de: "Dein Diagramm zeigt einen Ausfall.\nDas deiner Kollegin nicht."
+  - en: How can two identical servers disagree?
+    de: Wie können sich zwei gleiche Server widersprechen?
+  - en: Ask who has seen a dashboard change on reload. People usually blame a cache.
+    de: Frag, wer schon gesehen hat, wie sich ein Dashboard beim Neuladen ändert. Meist wird ein Cache verdächtigt.
+  - en: Two Prometheus servers scrape one app. There is no link between them.
+    de: Zwei Prometheus-Server scrapen eine App. Zwischen ihnen gibt es keine Verbindung.
+  - en: This is a complete Prometheus pair. Many expect replication, as in a database.
+    de: Das ist ein vollständiges Prometheus-Paar. Viele erwarten Replikation wie bei einer Datenbank.
+  - en: Both have the same target and the same interval.
+    de: Beide haben dasselbe Target und dasselbe Intervall.
+  - en: No line names the other server. People look for a cluster setting, but Prometheus has none.
+    de: Keine Zeile nennt den anderen Server. Viele suchen eine Cluster-Einstellung, aber Prometheus hat keine.
+  - en: A second server keeps alerts working, but it is no backup. For one complete history, you need a tool that merges replicas, such as Thanos.
+    de: Ein zweiter Server hält die Alarmierung am Laufen, ist aber kein Backup. Für einen vollständigen Verlauf brauchst du ein Werkzeug wie Thanos, das Replikate vereint.
+  - en: Each mark is one scrape. The servers may seem to take turns, but each follows its own schedule.
+    de: Jede Marke ist ein Scrape. Die Server scheinen sich abzuwechseln, aber jeder folgt seinem eigenen Takt.
+  - en: Let the room vote. Many expect it to copy the missing samples from its partner.
+    de: Lass abstimmen. Viele erwarten, dass er die fehlenden Messwerte vom Partner kopiert.
+  - en: We will stop prometheus-1, and then the app.
+    de: Wir werden prometheus-1 stoppen und dann die App.
+  - en: Think of a night of updates. Two failures at once seem unlikely, but they often share a cause.
+    de: Denk an eine Nacht mit Updates. Zwei Ausfälle zugleich wirken unwahrscheinlich, haben aber oft dieselbe Ursache.
+  - en: Only prometheus-2 sees the scrape fail. We will start the app again.
+    de: Nur prometheus-2 sieht den Scrape scheitern. Wir werden die App wieder starten.
+  - en: prometheus-2 stores 0 for the metric `up`. Many think that the app reports this metric, but Prometheus writes it.
+    de: prometheus-2 speichert 0 für die Metrik `up`. Viele glauben, die App liefere diese Metrik, aber Prometheus schreibt sie.
+  - en: Point at the crosses, and at the gap above them. The two are often confused, but only a failed scrape leaves a sample.
+    de: Zeig auf die Kreuze und die Lücke darüber. Beides wird oft verwechselt, aber nur ein fehlgeschlagener Scrape hinterlässt einen Messwert.
+  - en: We will start prometheus-1 again.
+    de: Wir werden prometheus-1 wieder starten.
+  - en: It replays its write-ahead log. That sounds like catching up, but restores only its own samples.
+    de: Er liest sein Write-Ahead-Log ein. Das klingt nach Aufholen, stellt aber nur seine eigenen Messwerte wieder her.
+  - en: Return to the vote. The app cannot fill the gap either, because it exposes only current values.
+    de: Komm auf die Abstimmung zurück. Auch die App kann die Lücke nicht füllen, denn sie liefert nur aktuelle Werte.
+  - en: On prometheus-2, the chart of “up” drops to 0 during the outage.
+    de: Auf prometheus-2 fällt das Diagramm von „up“ während des Ausfalls auf 0.
+  - en: On call, you see charts. People take their points for samples, but each is the result of a query.
+    de: In der Bereitschaft siehst du Diagramme. Viele halten die Punkte für Messwerte, aber jeder ist das Ergebnis einer Abfrage.
+  - en: Let the room vote. Most people expect the gap that they see here.
+    de: Lass abstimmen. Die meisten erwarten die Lücke, die sie hier sehen.
+  - en: On prometheus-1, the line stays at 1. It shows neither the outage nor the gap.
+    de: Auf prometheus-1 bleibt die Linie bei 1. Sie zeigt weder den Ausfall noch die Lücke.
+  - en: A query takes the newest sample of the last 5 minutes. This is no interpolation, and nothing came from prometheus-2.
+    de: Eine Abfrage nimmt den neuesten Messwert der letzten 5 Minuten. Das ist keine Interpolation, und nichts kam von prometheus-2.
+  - en: Age of the newest sample on prometheus-1, in seconds
+    de: Alter des neuesten Messwerts auf prometheus-1, in Sekunden
+  - en: The query is time() - timestamp(up).
+    de: Die Abfrage ist time() - timestamp(up).
+  - en: "This chart reveals the gap: the newest sample gets older and older."
+    de: "Dieses Diagramm zeigt die Lücke: Der neueste Messwert wird immer älter."
+  - en: This query reveals the gap, and so does `count_over_time(up[{{short}}])`. People try `up == 0`, but a stopped server has no failed scrapes.
+    de: Diese Abfrage zeigt die Lücke, ebenso `count_over_time(up[{{short}}])`. Viele versuchen `up == 0`, aber ein gestoppter Server hat keine fehlgeschlagenen Scrapes.
+  - en: Would a load balancer help?
+    de: Würde ein Load Balancer helfen?
+  - en: Let the room vote. One address makes many people expect one set of data.
+    de: Lass abstimmen. Bei einer Adresse erwarten viele auch einen Datenbestand.
+  - en: "There are still two histories: one with a gap, and one with the outage."
+    de: "Es bleiben zwei Verläufe: einer mit Lücke und einer mit dem Ausfall."
+  - en: Each query gets one of these rows, which explains the opening. Sticky sessions stop the switching, but fill no gap.
+    de: Jede Abfrage bekommt eine dieser Zeilen, und das erklärt den Anfang. Sticky Sessions beenden das Wechseln, füllen aber keine Lücke.

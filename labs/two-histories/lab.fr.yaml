@@ -55,8 +55,8 @@ texts:
     fr: Source de la valeur
   - en: From the last sample before the gap
     fr: Du dernier échantillon avant le trou
-  - en: From prometheus-2
-    fr: De prometheus-2
+  - en: From the samples that prometheus-2 took
+    fr: Des échantillons relevés par prometheus-2
   - en: From the average of the samples around the gap
     fr: De la moyenne des échantillons autour du trou
   - en: The two servers do not exchange any data. Each has only what it scraped itself.
@@ -73,16 +73,16 @@ texts:
     fr: Ce que montre le tableau de bord
   - en: What does the dashboard show?
     fr: Que montre le tableau de bord ?
-  - en: Both histories, merged into one
-    fr: Les deux historiques, fusionnés en un seul
-  - en: Graphs that change from one refresh to the next
-    fr: Des graphiques qui changent à chaque actualisation
-  - en: An error message
-    fr: Un message d'erreur
+  - en: Both histories, merged into one graph
+    fr: Les deux historiques, fusionnés en un graphique
+  - en: One history or the other, as it happens
+    fr: Tantôt un historique, tantôt l'autre
+  - en: The history that has the most samples
+    fr: L'historique qui a le plus d'échantillons
   - en: A load balancer does not merge answers. It passes each query to one of the servers.
     fr: Un répartiteur ne fusionne pas les réponses. Il transmet chaque requête à l'un des serveurs.
-  - en: Both servers answer without an error, but their answers differ.
-    fr: Les deux serveurs répondent sans erreur, mais leurs réponses diffèrent.
+  - en: A load balancer does not compare answers. It asks only one server for each query.
+    fr: Un répartiteur de charge ne compare pas les réponses. Il n'interroge qu'un serveur par requête.
   - en: Right. Query one server, or use a tool that merges the data of replicas.
     fr: Exact. Interrogez un seul serveur, ou utilisez un outil qui fusionne les données des réplicas.
   - en: prometheus-2 was not running when the app failed. Start app, then stop it again.
@@ -265,8 +265,6 @@ texts:
     fr: Par défaut, une requête cherche un échantillon jusqu'à 5 minutes en arrière.
   - en: A load balancer switches between the two histories. It does not merge them.
     fr: Un répartiteur alterne entre les deux historiques. Il ne les fusionne pas.
-  - en: Two Prometheus servers have the same configuration, and both scrape one app.
-    fr: Deux serveurs Prometheus ont la même configuration, et tous deux collectent une application.
   - en: Each Prometheus has a history of its own, and never fills its gaps from the other.
     fr: Chaque Prometheus a son propre historique et ne comble jamais ses trous grâce à l'autre.
   - en: prometheus-1 will be stopped for a while, and then start again.
@@ -277,11 +275,69 @@ texts:
     fr: « up » de l'application sur prometheus-2
   - en: “up” of the app on prometheus-1
     fr: « up » de l'application sur prometheus-1
-  - en: Samples within 3 seconds on prometheus-1
-    fr: Échantillons en 3 secondes sur prometheus-1
-  - en: prometheus-1 has no samples for its outage. Still, its chart of “up” goes on there.
-    fr: prometheus-1 n'a pas d'échantillons pour sa panne. Pourtant, sa courbe de « up » y continue.
   - en: A dashboard uses a load balancer, which sends each query to the next server.
     fr: Un tableau de bord passe par un répartiteur, qui envoie chaque requête au serveur suivant.
   - en: Each line is the lowest value that one server has stored. It is `"1"` on prometheus-1, which missed the failure, and `"0"` on prometheus-2.
     fr: Chaque ligne est la plus petite valeur qu'un serveur a enregistrée. C'est `"1"` sur prometheus-1, qui a manqué la panne, et `"0"` sur prometheus-2.
+  - en: "Your chart shows an outage.\nYour colleague's does not."
+    fr: "Votre graphique montre une panne.\nPas celui de votre collègue."
+  - en: How can two identical servers disagree?
+    fr: Comment deux serveurs identiques peuvent-ils se contredire ?
+  - en: Ask who has seen a dashboard change on reload. People usually blame a cache.
+    fr: Demandez qui a déjà vu un tableau de bord changer au rechargement. On accuse souvent un cache.
+  - en: Two Prometheus servers scrape one app. There is no link between them.
+    fr: Deux serveurs Prometheus collectent une app. Aucun lien ne les relie.
+  - en: This is a complete Prometheus pair. Many expect replication, as in a database.
+    fr: C’est une paire Prometheus complète. Beaucoup attendent une réplication, comme dans une base de données.
+  - en: Both have the same target and the same interval.
+    fr: Les deux ont la même cible et le même intervalle.
+  - en: No line names the other server. People look for a cluster setting, but Prometheus has none.
+    fr: Aucune ligne ne nomme l’autre serveur. On cherche un réglage de cluster, mais Prometheus n’en a pas.
+  - en: A second server keeps alerts working, but it is no backup. For one complete history, you need a tool that merges replicas, such as Thanos.
+    fr: Un second serveur maintient les alertes, mais ce n’est pas une sauvegarde. Un historique complet exige un outil qui fusionne les réplicas, comme Thanos.
+  - en: Each mark is one scrape. The servers may seem to take turns, but each follows its own schedule.
+    fr: Chaque marque est une collecte. Les serveurs semblent alterner, mais chacun suit son propre rythme.
+  - en: Let the room vote. Many expect it to copy the missing samples from its partner.
+    fr: Faites voter la salle. Beaucoup pensent qu’il copiera les échantillons manquants de son partenaire.
+  - en: We will stop prometheus-1, and then the app.
+    fr: Nous allons arrêter prometheus-1, puis l’app.
+  - en: Think of a night of updates. Two failures at once seem unlikely, but they often share a cause.
+    fr: Pensez à une nuit de mises à jour. Deux pannes simultanées semblent improbables, mais ont souvent la même cause.
+  - en: Only prometheus-2 sees the scrape fail. We will start the app again.
+    fr: Seul prometheus-2 voit la collecte échouer. Nous allons relancer l’app.
+  - en: prometheus-2 stores 0 for the metric `up`. Many think that the app reports this metric, but Prometheus writes it.
+    fr: prometheus-2 enregistre 0 pour la métrique `up`. Beaucoup croient que l’app la fournit, mais c’est Prometheus qui l’écrit.
+  - en: Point at the crosses, and at the gap above them. The two are often confused, but only a failed scrape leaves a sample.
+    fr: Montrez les croix, puis le trou au-dessus. On les confond souvent, mais seule une collecte échouée laisse un échantillon.
+  - en: We will start prometheus-1 again.
+    fr: Nous allons relancer prometheus-1.
+  - en: It replays its write-ahead log. That sounds like catching up, but restores only its own samples.
+    fr: Il relit son WAL. Cela ressemble à un rattrapage, mais ne restaure que ses propres échantillons.
+  - en: Return to the vote. The app cannot fill the gap either, because it exposes only current values.
+    fr: Revenez au vote. L’app ne peut pas non plus combler le trou, car elle n’expose que ses valeurs actuelles.
+  - en: On prometheus-2, the chart of “up” drops to 0 during the outage.
+    fr: Sur prometheus-2, le graphique de « up » tombe à 0 pendant la panne.
+  - en: On call, you see charts. People take their points for samples, but each is the result of a query.
+    fr: En astreinte, vous voyez des graphiques. On prend leurs points pour des échantillons, mais chacun résulte d’une requête.
+  - en: Let the room vote. Most people expect the gap that they see here.
+    fr: Faites voter la salle. La plupart attendent le trou qu’ils voient ici.
+  - en: On prometheus-1, the line stays at 1. It shows neither the outage nor the gap.
+    fr: Sur prometheus-1, la ligne reste à 1. Elle ne montre ni la panne ni le trou.
+  - en: A query takes the newest sample of the last 5 minutes. This is no interpolation, and nothing came from prometheus-2.
+    fr: Une requête prend le dernier échantillon des 5 dernières minutes. Ce n’est pas une interpolation, et rien ne vient de prometheus-2.
+  - en: Age of the newest sample on prometheus-1, in seconds
+    fr: Âge du dernier échantillon sur prometheus-1, en secondes
+  - en: The query is time() - timestamp(up).
+    fr: La requête est time() - timestamp(up).
+  - en: "This chart reveals the gap: the newest sample gets older and older."
+    fr: "Ce graphique révèle le trou : le dernier échantillon ne cesse de vieillir."
+  - en: This query reveals the gap, and so does `count_over_time(up[{{short}}])`. People try `up == 0`, but a stopped server has no failed scrapes.
+    fr: Cette requête révèle le trou, tout comme `count_over_time(up[{{short}}])`. On essaie `up == 0`, mais un serveur arrêté n’a pas de collectes échouées.
+  - en: Would a load balancer help?
+    fr: Un répartiteur de charge aiderait-il ?
+  - en: Let the room vote. One address makes many people expect one set of data.
+    fr: Faites voter la salle. Avec une seule adresse, beaucoup attendent un seul jeu de données.
+  - en: "There are still two histories: one with a gap, and one with the outage."
+    fr: "Il reste deux historiques : l’un avec un trou, l’autre avec la panne."
+  - en: Each query gets one of these rows, which explains the opening. Sticky sessions stop the switching, but fill no gap.
+    fr: Chaque requête obtient l’une de ces lignes, ce qui explique le début. Les sessions persistantes évitent l’alternance, mais ne comblent aucun trou.

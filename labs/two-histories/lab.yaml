@@ -44,16 +44,32 @@ ready:
     eventually: {within: 40s}
 
 demo:
-  intro: Two Prometheus servers have the same configuration, and both scrape one app.
+  scenes:
+    - id: motive
+      headline: "Your chart shows an outage.\nYour colleague's does not."
+      say: How can two identical servers disagree?
+      notes: Ask who has seen a dashboard change on reload. People usually blame a cache.
+    - id: setup
+      say: Two Prometheus servers scrape one app. There is no link between them.
+      notes: This is a complete Prometheus pair. Many expect replication, as in a database.
+    - id: config
+      file: {name: prometheus.yml, lines: [scrape_interval, "app:8080"]}
+      say: Both have the same target and the same interval.
+      notes: No line names the other server. People look for a cluster setting, but Prometheus has none.
   summary: Each Prometheus has a history of its own, and never fills its gaps from the other.
+  remember:
+    - A restarted Prometheus does not catch up. Missed samples stay missing.
+    - By default, a query looks back up to 5 minutes for a sample.
+    - A load balancer switches between the two histories. It does not merge them.
+  notes: A second server keeps alerts working, but it is no backup. For one complete history, you need a tool that merges replicas, such as Thanos.
 
 narration:
   - on: {kind: target.down, at: prometheus-2}
     when: {node: {name: prometheus-1, state: stopped}}
     say: prometheus-2 records that the app is down.
   - on: {kind: node.started, at: prometheus-1}
+    when: {not: {event: {kind: node.wiped, at: prometheus-1}}}
     say: prometheus-1 loads the samples that it had stored.
-    demo: false
 
 steps:
   - id: rate
@@ -81,6 +97,13 @@ steps:
             half: The servers do not take turns. Neither knows about the other.
           was: {just as often: same, twice as often: twice, half as often: half}
         pass: Right. Each server scrapes every target itself. This is the price of a second history.
+    demo:
+      scenes:
+        - id: twice
+          at: end
+          show: samples
+          say: Two Prometheus servers do not share the work. They double the scrapes.
+          notes: Each mark is one scrape. The servers may seem to take turns, but each follows its own schedule.
 
   - id: away
     title: Predict
@@ -88,8 +111,6 @@ steps:
       A server stores a sample at each scrape.
 
       Soon **prometheus-1** will be stopped for a while, and **prometheus-2** will keep scraping. Then prometheus-1 starts again.
-    demo:
-      lead: prometheus-1 will be stopped for a while, and then start again.
     kind: predict
     solve:
       - answer: {id: strip, value: hole}
@@ -107,6 +128,13 @@ steps:
           one_of: [copy, hole, down]
           truth: {choice: hole, check: c5}
         pass: Saved. Now try it.
+    demo:
+      scenes:
+        - id: samples
+          ask: strip
+          point: [prometheus-1]
+          lead: prometheus-1 will be stopped for a while, and then start again.
+          notes: Let the room vote. Many expect it to copy the missing samples from its partner.
 
   - id: gap
     title: Hide a failure from one server
@@ -129,6 +157,7 @@ steps:
       - wait: {workshop: 30s, classroom: 2s}
       - start: {node: app}
       - run_until: {check: c4}
+    moment: {highlight: [prometheus-1]}
     checks:
       - id: c3
         title: prometheus-2 records the failure
@@ -169,6 +198,23 @@ steps:
             say: prometheus-1 was started too early and may have seen the failure. {{do again}}, and leave prometheus-1 stopped.
     hints:
       - {after: 45s, say: "A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later."}
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [prometheus-1, app]
+          say: We will stop prometheus-1, and then the app.
+          notes: Think of a night of updates. Two failures at once seem unlikely, but they often share a cause.
+        - id: witness
+          before: start
+          point: [app]
+          say: Only prometheus-2 sees the scrape fail. We will start the app again.
+          notes: prometheus-2 stores 0 for the metric `up`. Many think that the app reports this metric, but Prometheus writes it.
+        - id: missed
+          at: end
+          show: samples
+          say: A Prometheus records a failure only if it is running at the time.
+          notes: Point at the crosses, and at the gap above them. The two are often confused, but only a failed scrape leaves a sample.
 
   - id: back
     title: Start the server again
@@ -192,6 +238,18 @@ steps:
           - when: {node: {name: app, state: stopped}}
             say: The app is stopped. Start it.
           - say: prometheus-1 has not scraped the app yet.
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [prometheus-1]
+          say: We will start prometheus-1 again.
+          notes: It replays its write-ahead log. That sounds like catching up, but restores only its own samples.
+        - id: hole
+          at: end
+          show: samples
+          say: A restarted Prometheus does not catch up. Missed samples stay missing.
+          notes: Return to the vote. The app cannot fill the gap either, because it exposes only current values.
 
   - id: predict
     title: Predict the chart
@@ -199,8 +257,6 @@ steps:
       On call you see charts, not single samples. The metric `up` is 1 if a scrape worked, and 0 if it failed.
 
       Next, you draw the metric `up` from the samples of **prometheus-1**.
-    demo:
-      lead: Next, we draw the metric “up” from the samples of prometheus-1.
     kind: predict
     solve:
       - answer: {id: chart, value: one}
@@ -215,6 +271,18 @@ steps:
           one_of: [gap, zero, one]
           truth: {choice: one, check: c6}
         pass: Saved. Now try it.
+    demo:
+      scenes:
+        - id: outage
+          chart: {title: "“up” of the app on prometheus-2", at: prometheus-2, expr: "up{job=\"app\"}"}
+          range: {workshop: 2m, classroom: 20s}
+          say: On prometheus-2, the chart of “up” drops to 0 during the outage.
+          notes: On call, you see charts. People take their points for samples, but each is the result of a query.
+        - id: chart
+          ask: chart
+          show: samples
+          lead: Next, we draw the metric “up” from the samples of prometheus-1.
+          notes: Let the room vote. Most people expect the gap that they see here.
 
   - id: ask
     page: expression
@@ -225,11 +293,10 @@ steps:
 
       Each chart has to reach back to the stop. A range of `{{range}}` is enough.
     takeaway: A chart can look healthy although its server missed an outage.
-    demo:
-      ask: false
-      charts:
-        - {title: “up” of the app on prometheus-2, at: prometheus-2, expr: 'up{job="app"}'}
-        - {title: “up” of the app on prometheus-1, at: prometheus-1, expr: 'up{job="app"}'}
+    evidence: charts
+    charts:
+      - {title: “up” of the app on prometheus-2, at: prometheus-2, expr: 'up{job="app"}'}
+      - {title: “up” of the app on prometheus-1, at: prometheus-1, expr: 'up{job="app"}'}
     kind: observe
     production: promtool query instant http://prometheus-1:9090 'min_over_time(up{job="app"}[{{range}}])'
     solve:
@@ -273,6 +340,14 @@ steps:
         pass: Right. Each server answers from its own samples only.
     hints:
       - {after: 45s, say: "You need one chart from each server. For the second one, {{do plot prometheus-2 up}}."}
+    demo:
+      scenes:
+        - id: flat
+          at: end
+          chart: {title: "“up” of the app on prometheus-1", at: prometheus-1, expr: "up{job=\"app\"}"}
+          range: {workshop: 2m, classroom: 20s}
+          say: On prometheus-1, the line stays at 1. It shows neither the outage nor the gap.
+          notes: A query takes the newest sample of the last 5 minutes. This is no interpolation, and nothing came from prometheus-2.
 
   - id: moment
     page: expression
@@ -284,10 +359,6 @@ steps:
       - `min_over_time(up[5m])`
       - `count_over_time(up[{{short}}])`
     takeaway: The number of samples reveals a gap that their values hide.
-    demo:
-      ask: false
-      charts:
-        - {title: Samples within 3 seconds on prometheus-1, at: prometheus-1, expr: 'count_over_time(up{job="app"}[3s])'}
     kind: observe
     solve:
       - answer: {id: reveal, value: count}
@@ -306,13 +377,20 @@ steps:
         pass: Right. It counts the samples in a short window, so its line breaks where there are none.
     hints:
       - {after: 60s, say: "Draw a chart of each expression. Look for a line that is interrupted."}
+    demo:
+      scenes:
+        - id: age
+          at: end
+          chart: {title: "Age of the newest sample on prometheus-1, in seconds", at: prometheus-1, expr: "time() - timestamp(up{job=\"app\"})"}
+          range: {workshop: 2m, classroom: 20s}
+          lead: The query is time() - timestamp(up).
+          say: "This chart reveals the gap: the newest sample gets older and older."
+          notes: This query reveals the gap, and so does `count_over_time(up[{{short}}])`. People try `up == 0`, but a stopped server has no failed scrapes.
 
   - id: source
     title: Explain the line
     text: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
     takeaway: By default, a query looks back up to 5 minutes for a sample.
-    demo:
-      lead: prometheus-1 has no samples for its outage. Still, its chart of “up” goes on there.
     try:
       run: curl -sS -d 'query=min_over_time(up[1h])' http://127.0.0.1:9090/api/v1/query http://127.0.0.1:9091/api/v1/query | grep -o '"value[^}]*'
       look: Each line is the lowest value that one server has stored. It is `"1"` on prometheus-1, which missed the failure, and `"0"` on prometheus-2.
@@ -328,7 +406,7 @@ steps:
           ask: Where does its value come from?
           choices:
             last: From the last sample before the gap
-            peer: From prometheus-2
+            peer: From the samples that prometheus-2 took
             mean: From the average of the samples around the gap
           is: last
           wrong:
@@ -338,13 +416,13 @@ steps:
         pass: Right. Prometheus returns the newest sample of the last 5 minutes. So graphs hide gaps that are shorter than that.
     hints:
       - {after: 30s, say: "Compare the line with the samples of both servers. Could its value have come from prometheus-2?"}
+    demo:
+      scenes: []
 
   - id: dashboard
     title: One dashboard for both
     text: A colleague puts a load balancer in front of both servers. It sends each query to the next server in turn. A dashboard uses its address.
     takeaway: A load balancer switches between the two histories. It does not merge them.
-    demo:
-      lead: A dashboard uses a load balancer, which sends each query to the next server.
     kind: explain
     solve:
       - answer: {id: dashboard, value: changing}
@@ -356,17 +434,29 @@ steps:
           id: dashboard
           ask: What does the dashboard show?
           choices:
-            merged: Both histories, merged into one
-            changing: Graphs that change from one refresh to the next
-            error: An error message
+            merged: Both histories, merged into one graph
+            changing: One history or the other, as it happens
+            error: The history that has the most samples
           is: changing
           wrong:
             merged: A load balancer does not merge answers. It passes each query to one of the servers.
-            error: Both servers answer without an error, but their answers differ.
+            error: A load balancer does not compare answers. It asks only one server for each query.
           was: {the union of both histories: merged, graphs that change with every reload: changing, an error: error}
         pass: Right. Query one server, or use a tool that merges the data of replicas.
     hints:
       - {after: 30s, say: "You have drawn the same chart on both servers. Each query gets one of these two answers."}
+    demo:
+      scenes:
+        - id: balancer
+          ask: dashboard
+          headline: Would a load balancer help?
+          lead: A dashboard uses a load balancer, which sends each query to the next server.
+          notes: Let the room vote. One address makes many people expect one set of data.
+        - id: either
+          answer: dashboard
+          show: samples
+          say: "There are still two histories: one with a gap, and one with the outage."
+          notes: Each query gets one of these rows, which explains the opening. Sticky sessions stop the switching, but fill no gap.
 
 finish:
   text: |-

@@ -201,6 +201,7 @@ steps:
       - heal: {a: prometheus-1, b: app}
       - run_until: {check: c3}
       - run_until: {check: flaps}
+    moment: {highlight: [prometheus-1, prometheus-2]}
     checks:
       - id: c3
         title: What the webhook receives
@@ -332,8 +333,6 @@ steps:
     title: Next time
     text: Imagine that you are on call. You receive “firing”, “resolved”, and “firing” again, although nothing has changed.
     takeaway: A flapping alert can mean that your Prometheus servers disagree.
-    demo:
-      lead: An alert keeps changing between “firing” and “resolved”, although nothing else changes.
     kind: explain
     solve:
       - answer: {id: sign, value: alerts}
@@ -357,6 +356,9 @@ steps:
             the Alertmanagers see one member only: members
             the messages come from two Alertmanagers: senders
         pass: Right. Compare the alerts of both servers before you look for a fault in the app.
+    demo:
+      lead: An alert keeps changing between “firing” and “resolved”, although nothing else changes.
+      show: samples
 
 finish:
   text: |-

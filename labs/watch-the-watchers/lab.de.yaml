@@ -203,12 +203,12 @@ texts:
     de: Warum reicht es nicht, diese Regeln auf einem Server zu haben?
   - en: A server cannot report its own failure
     de: Ein Server kann seinen eigenen Ausfall nicht melden
-  - en: One server cannot scrape four programs
-    de: Ein Server kann keine vier Programme scrapen
+  - en: A server cannot scrape its own metrics
+    de: Ein Server kann seine eigenen Metriken nicht abfragen
   - en: An alert only counts when two servers send it
     de: Ein Alarm zählt nur, wenn ihn zwei Server senden
-  - en: It can scrape thousands. What happens to these rules when this server stops?
-    de: Er kann Tausende scrapen. Was passiert mit diesen Regeln, wenn dieser Server stoppt?
+  - en: It can, as long as it runs. What happens to these rules when this server stops?
+    de: Doch, solange er läuft. Was wird aus diesen Regeln, wenn dieser Server stoppt?
   - en: One server is enough. Alertmanager does not ask for a second opinion.
     de: Ein Server reicht. Der Alertmanager fragt nicht nach einer zweiten Meinung.
   - en: Right. If both servers fail, nobody can send an alert any more. A heartbeat to an outside service reveals this.
@@ -305,10 +305,6 @@ texts:
     de: Die Hälfte eines Paars kann ausfallen, ohne dass es jemand merkt. Vier Regeln lassen das Paar sich selbst überwachen.
   - en: A pair stays redundant only if rules on both servers report each failure of its parts.
     de: Ein Paar bleibt nur redundant, wenn Regeln auf beiden Servern jeden Ausfall seiner Teile melden.
-  - en: We gave prometheus-1 four rules about the pair itself.
-    de: Wir haben prometheus-1 vier Regeln über das Paar selbst gegeben.
-  - en: We copied the four rules to prometheus-2.
-    de: Wir haben die vier Regeln auf prometheus-2 kopiert.
   - en: The link between the Alertmanagers will be cut. All four programs keep running.
     de: Die Verbindung der Alertmanager wird getrennt. Alle vier Programme laufen weiter.
   - en: We restored the link, and changed repeat_interval on alertmanager-2 only.
@@ -319,3 +315,13 @@ texts:
     de: Jede Zeile kommt von einem Alertmanager. `alertmanager_cluster_members 1` heißt, dass er antwortet, aber nur sich selbst sieht.
   - en: Each line comes from one Prometheus. `discovered 1` means that it sends its alerts to only one Alertmanager.
     de: Jede Zeile kommt von einem Prometheus. `discovered 1` heißt, dass er seine Alarme nur an einen Alertmanager sendet.
+  - en: We will copy the four rules to prometheus-2.
+    de: Wir werden die vier Regeln auf prometheus-2 kopieren.
+  - en: Many expect a pair to synchronize its files. The two servers only scrape each other.
+    de: Viele erwarten, dass ein Paar seine Dateien abgleicht. Die beiden Server scrapen einander nur.
+  - en: We gave prometheus-1 four rules, and tested them in a copy of the cluster.
+    de: Wir haben prometheus-1 vier Regeln gegeben und sie in einer Kopie des Clusters getestet.
+  - en: Alertmanagers that each server knows
+    de: Alertmanager, die jeder Server kennt
+  - en: Both servers have the same four rules.
+    de: Beide Server haben dieselben vier Regeln.

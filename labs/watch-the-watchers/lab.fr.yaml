@@ -203,12 +203,12 @@ texts:
     fr: Pourquoi ne suffit-il pas d'avoir ces règles sur un seul serveur ?
   - en: A server cannot report its own failure
     fr: Un serveur ne peut pas signaler sa propre panne
-  - en: One server cannot scrape four programs
-    fr: Un serveur ne peut pas collecter quatre programmes
+  - en: A server cannot scrape its own metrics
+    fr: Un serveur ne peut pas collecter ses propres métriques
   - en: An alert only counts when two servers send it
     fr: Une alerte ne compte que si deux serveurs l'envoient
-  - en: It can scrape thousands. What happens to these rules when this server stops?
-    fr: Il peut en collecter des milliers. Que deviennent ces règles quand ce serveur s'arrête ?
+  - en: It can, as long as it runs. What happens to these rules when this server stops?
+    fr: Il le peut, tant qu'il tourne. Que deviennent ces règles quand ce serveur s'arrête ?
   - en: One server is enough. Alertmanager does not ask for a second opinion.
     fr: Un serveur suffit. Alertmanager ne demande pas de deuxième avis.
   - en: Right. If both servers fail, nobody can send an alert any more. A heartbeat to an outside service reveals this.
@@ -305,10 +305,6 @@ texts:
     fr: La moitié d'une paire peut tomber sans que personne le remarque. Quatre règles font que la paire se surveille elle-même.
   - en: A pair stays redundant only if rules on both servers report each failure of its parts.
     fr: Une paire ne reste redondante que si des règles sur les deux serveurs signalent chaque panne de ses éléments.
-  - en: We gave prometheus-1 four rules about the pair itself.
-    fr: Nous avons donné à prometheus-1 quatre règles sur la paire elle-même.
-  - en: We copied the four rules to prometheus-2.
-    fr: Nous avons copié les quatre règles sur prometheus-2.
   - en: The link between the Alertmanagers will be cut. All four programs keep running.
     fr: La liaison entre les Alertmanagers va être coupée. Les quatre programmes continuent de tourner.
   - en: We restored the link, and changed repeat_interval on alertmanager-2 only.
@@ -319,3 +315,13 @@ texts:
     fr: Chaque ligne vient d'un Alertmanager. `alertmanager_cluster_members 1` signifie qu'il répond, mais ne voit que lui-même.
   - en: Each line comes from one Prometheus. `discovered 1` means that it sends its alerts to only one Alertmanager.
     fr: Chaque ligne vient d'un Prometheus. `discovered 1` signifie qu'il n'envoie ses alertes qu'à un seul Alertmanager.
+  - en: We will copy the four rules to prometheus-2.
+    fr: Nous allons copier les quatre règles sur prometheus-2.
+  - en: Many expect a pair to synchronize its files. The two servers only scrape each other.
+    fr: Beaucoup pensent qu’une paire synchronise ses fichiers. Chaque serveur ne fait que collecter les métriques de l’autre.
+  - en: We gave prometheus-1 four rules, and tested them in a copy of the cluster.
+    fr: Nous avons donné quatre règles à prometheus-1, et les avons testées dans une copie du cluster.
+  - en: Alertmanagers that each server knows
+    fr: Alertmanagers connus de chaque serveur
+  - en: Both servers have the same four rules.
+    fr: Les deux serveurs ont les quatre mêmes règles.

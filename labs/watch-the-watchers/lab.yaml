@@ -75,7 +75,10 @@ narration:
     say: All four programs still answer. Only the two Alertmanagers cannot reach each other.
     demo: false
   - on: {kind: alert.firing, match: {alertname: ClusterTooSmall}}
-    when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
+    when:
+      all:
+        - node: {name: [alertmanager-1, alertmanager-2], state: running}
+        - newest: {kind: member.failed, not_followed_by: member.joined} # a wrong rule can fire in a complete cluster
     say: Each Alertmanager publishes how many members it sees. The alert fired because this number was too small.
 
 steps:
@@ -92,8 +95,6 @@ steps:
 
       **app** is stopped on purpose. Your rules must not fire for it.
     takeaway: Prometheus and Alertmanager publish metrics about themselves. You can alert on them.
-    demo:
-      lead: We gave prometheus-1 four rules about the pair itself.
     kind: repair
     production: promtool check rules rules.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
@@ -222,6 +223,9 @@ steps:
       - {after: 60s, say: 'Every program describes its state on `/metrics`. For an Alertmanager, look for `cluster` and `config`. For a Prometheus, look for `notifications`. The query `group by (__name__) ({__name__=~"alertmanager_cluster.*"})` lists such names.'}
       - {after: 90s, say: "Try your expressions first: {{do query prometheus-1 EXPR}}. `alertmanager_cluster_members` returns one number for each Alertmanager."}
       - {after: 180s, say: "`up{job=\"ha\"} == 0`, `alertmanager_cluster_members < 2`, `count(count_values(\"hash\", alertmanager_config_hash)) > 1`, `prometheus_notifications_alertmanagers_discovered < 2`"}
+    demo:
+      lead: We gave prometheus-1 four rules, and tested them in a copy of the cluster.
+      show: trials
 
   - id: both
     title: Copy them to the other server
@@ -230,8 +234,6 @@ steps:
       2. {{do edit prometheus-2 rules.yml}}. Replace its `rules.yml` with your copy.
       3. {{do reload prometheus-2}}.
     takeaway: Prometheus servers do not share their rules. Each loads its own file.
-    demo:
-      lead: We copied the four rules to prometheus-2.
     kind: repair
     production: scp rules.yml prometheus-2:/etc/prometheus/ && ssh prometheus-2 systemctl reload prometheus
     anchor: {kind: config.reloaded, at: prometheus-2, match: {ok: "true"}}
@@ -290,6 +292,14 @@ steps:
                   eventually: {within: 6m}
                   fail: [{say: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.}]
         pass: prometheus-2 reported the loss of its peer.
+    demo:
+      scenes:
+        - id: copy
+          before: config.set
+          point: [prometheus-2]
+          lead: Prometheus servers do not share their rules. Each loads its own file.
+          say: We will copy the four rules to prometheus-2.
+          notes: Many expect a pair to synchronize its files. The two servers only scrape each other.
 
   - id: death
     title: A program crashes
@@ -339,6 +349,8 @@ steps:
         pass: All four programs are running, and no rule fires.
         fail:
           - say: An alert is still firing, or the Alertmanagers do not see each other.
+    demo:
+      show: story
 
   - id: predict
     title: Predict
@@ -382,7 +394,7 @@ steps:
         title: What ProgramDown does
         points: 5
         not: {prom.alert: {at: any, match: {alertname: ProgramDown}, state: firing}}
-        always: {for: {workshop: 35s, classroom: 6s}}
+        always: {for: {workshop: 50s, classroom: 9s}} # until ClusterTooSmall has reached the webhook
         guard: true
         pass: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.
         fail:
@@ -459,8 +471,6 @@ steps:
 
       You can leave the file of alertmanager-2 as it is.
     takeaway: A Prometheus can look healthy while it knows only one Alertmanager.
-    demo:
-      lead: We removed one Alertmanager from the configuration of prometheus-1.
     try:
       run: curl -sS http://127.0.0.1:9090/metrics http://127.0.0.1:9091/metrics | grep '^prometheus_notifications_alertmanagers'
       look: Each line comes from one Prometheus. `discovered 1` means that it sends its alerts to only one Alertmanager.
@@ -497,6 +507,12 @@ steps:
     hints:
       - {after: 45s, say: "{{do edit prometheus-1 prometheus.yml}}. In `prometheus.yml`, delete the line with `alertmanager-2:9093` below `alerting`. Then {{do reload prometheus-1}}."}
       - {after: 60s, say: "`prometheus_notifications_alertmanagers_discovered` is the number of Alertmanagers that a Prometheus sends its alerts to."}
+    demo:
+      lead: We removed one Alertmanager from the configuration of prometheus-1.
+      charts:
+        - title: Alertmanagers that each server knows
+          at: prometheus-2
+          expr: prometheus_notifications_alertmanagers_discovered
 
   - id: why
     title: The rules on both servers
@@ -514,17 +530,19 @@ steps:
           ask: Why is it not enough to have these rules on one server?
           choices:
             self: A server cannot report its own failure
-            four: One server cannot scrape four programs
+            four: A server cannot scrape its own metrics
             two: An alert only counts when two servers send it
           is: self
           wrong:
-            four: It can scrape thousands. What happens to these rules when this server stops?
+            four: It can, as long as it runs. What happens to these rules when this server stops?
             two: One server is enough. Alertmanager does not ask for a second opinion.
           was:
             a server does not tell of its own death: self
             one server cannot scrape four programs: four
             an alert counts only when two servers send it: two
         pass: Right. If both servers fail, nobody can send an alert any more. A heartbeat to an outside service reveals this.
+    demo:
+      lead: Both servers have the same four rules.
 
 finish:
   text: |-

@@ -27,14 +27,14 @@ texts:
     de: Die Bedeutung
   - en: What does that mean?
     de: Was bedeutet das?
-  - en: A problem has been repaired
-    de: Ein Problem wurde behoben
+  - en: Prometheus ended it as it stopped
+    de: Prometheus hat ihn beim Stoppen beendet
   - en: Nobody sends the alert any more
     de: Niemand schickt den Alarm mehr
   - en: An Alertmanager has lost its data
     de: Ein Alertmanager hat seine Daten verloren
-  - en: Nobody has repaired anything. For this alert, “resolved” is bad news.
-    de: Niemand hat etwas behoben. Bei diesem Alarm ist „resolved“ die schlechte Nachricht.
+  - en: Prometheus resolves no alerts when it stops. The heartbeat even went on for a while.
+    de: Prometheus beendet beim Stoppen keine Alarme. Der Heartbeat lief sogar eine Weile weiter.
   - en: Yes. An alert counts as resolved when Prometheus has not sent it for four resend delays, here four times {{resend}}.
     de: Ja. Ein Alarm gilt als resolved, wenn Prometheus ihn vier Resend-Delays lang nicht geschickt hat, hier viermal {{resend}}.
   - en: The heartbeat is back
@@ -53,16 +53,16 @@ texts:
     de: Die Grenze wählen
   - en: A good limit
     de: Eine gute Grenze
-  - en: After how long without a heartbeat should it raise an alarm?
-    de: Nach wie langer Zeit ohne Heartbeat sollte er Alarm schlagen?
-  - en: One heartbeat interval
-    de: Nach einem Heartbeat-Abstand
-  - en: One day
-    de: Nach einem Tag
-  - en: Then it raises an alarm whenever a heartbeat arrives a moment late.
-    de: Dann schlägt er Alarm, sobald ein Heartbeat einen Moment zu spät kommt.
-  - en: Then a whole day can pass without any alerts before somebody notices.
-    de: Dann kann ein ganzer Tag ohne Alarme vergehen, bevor es jemand merkt.
+  - en: Which is the shortest limit that raises no alarm at this crash?
+    de: Welche ist die kürzeste Grenze, die bei diesem Absturz keinen Alarm auslöst?
+  - en: 1.5 intervals
+    de: 1,5 Abstände
+  - en: 5 intervals
+    de: 5 Abstände
+  - en: The gap at the crash is longer. Subtract the times of the heartbeats before and after it.
+    de: Die Lücke beim Absturz ist länger. Ziehe die Zeiten der Heartbeats davor und danach voneinander ab.
+  - en: A shorter limit covers the gap, too, and reports a real failure sooner.
+    de: Eine kürzere Grenze deckt die Lücke auch ab und meldet einen echten Ausfall früher.
   - en: |-
       If no notification arrives, either everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 
@@ -155,8 +155,8 @@ texts:
     de: "Stopp den Prometheus, der noch läuft. {{do stop NODE}}. Beobachte **webhook**: Wie endet der Heartbeat?"
   - en: This failure shows only after a delay. The heartbeat ends with “resolved”.
     de: Dieser Ausfall zeigt sich erst verzögert. Der Heartbeat endet mit „resolved“.
-  - en: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
-    de: Der Heartbeat ging zuerst weiter, und „resolved“ kam {{elapsed}} nach dem Stopp. Alertmanager hielt den Alarm bis zu {{life}} für firing und wartete dann auf den nächsten Flush.
+  - en: "“Resolved” came {{elapsed}} after the stop. The alert expired {{life}} after Prometheus last sent it, which was before the stop. The next flush reported that."
+    de: "„Resolved“ kam {{elapsed}} nach dem Stopp. Der Alarm lief {{life}} nach dem letzten Senden ab, und das war vor dem Stopp. Der nächste Flush meldete das."
   - en: The last notification says that the alert `Watchdog` is resolved.
     de: Die letzte Benachrichtigung sagt, dass der Alarm `Watchdog` resolved ist.
   - en: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
@@ -201,18 +201,26 @@ texts:
     de: Ohne Alertmanager meldet nichts den Ausfall. Der Heartbeat hört einfach auf.
   - en: Nothing arrived, not even “resolved”, because no Alertmanager was left to send it. Only a service outside can notice that.
     de: Nichts kam an, nicht einmal „resolved“, denn kein Alertmanager war mehr da, um es zu schicken. Das kann nur ein Dienst von außen bemerken.
-  - en: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
-    de: Der Dienst von außen schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Du wählst diese Zeit. Hier ist alle {{beat}} ein Heartbeat fällig.
+  - en: |-
+      The service outside raises an alarm when no heartbeat has arrived for some time. Measure how long it must wait. One interval is {{beat}}.
+
+      1. {{do play limit}}. The lab starts both Alertmanagers, and reloads them at different moments. Then it kills the sender.
+      2. {{do notifications webhook}}. How long is the gap at the crash?
+    de: |-
+      Der Dienst draußen schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Miss, wie lange er warten muss. Ein Abstand beträgt {{beat}}.
+
+      1. {{do play limit}}. Das Labor startet beide Alertmanager und lädt sie zeitversetzt neu. Dann lässt es den Absender abstürzen.
+      2. {{do notifications webhook}}. Wie lang ist die Lücke beim Absturz?
   - en: A limit of about three intervals tolerates one crash and still warns early.
     de: Eine Grenze von etwa drei Intervallen verträgt einen Absturz und warnt trotzdem früh.
-  - en: About three heartbeat intervals
-    de: Etwa drei Heartbeat-Abstände
+  - en: 3 intervals
+    de: 3 Abstände
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
     de: Die Grenze muss länger sein als die Lücke nach dem Absturz, und kurz genug, um zu nützen.
   - en: Yes. After the crash of one Alertmanager, the gap can be a little more than two intervals. Three leave a margin.
     de: Ja. Nach dem Absturz eines Alertmanagers kann die Lücke etwas länger als zwei Abstände sein. Drei lassen eine Reserve.
-  - en: Some more heartbeats, then a “resolved” notification
-    de: Noch ein paar Heartbeats, dann eine Benachrichtigung „resolved“
+  - en: "Heartbeats, then “resolved”"
+    de: "Heartbeats, dann „resolved“"
   - en: |-
       You will break this monitoring in two ways. What does the webhook receive then?
 
@@ -233,23 +241,93 @@ texts:
     de: Du hast beide Alertmanager gestoppt, also benachrichtigt niemand. Starte einen von ihnen.
   - en: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
     de: Das halbe Monitoring ist weg, und der Heartbeat kann das nicht zeigen. Er beweist nur, dass von jeder Art ein Server läuft.
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has Prometheus 3.5. From 3.12 on, that wait is gone.
-    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Dieses Lab hat Prometheus 3.5. Ab 3.12 entfällt diese Wartezeit.
-  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing.'
-    de: '{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Der Absturz des Absenders kann einen Heartbeat verspäten, denn sein Peer wartet einen Peer-Timeout. Der Absturz des anderen ändert nichts.'
+  - en: "The heartbeat came back after {{elapsed}}. Before release 3.12, a starting Prometheus needs 5 s to discover its Alertmanagers. An alert that fires sooner has to wait for a resend."
+    de: "Der Heartbeat kam nach {{elapsed}} zurück. Vor Version 3.12 braucht ein startender Prometheus 5 s, um seine Alertmanager zu finden. Ein Alarm, der früher feuert, muss auf das erneute Senden warten."
+  - en: "{{from}} sent the next heartbeat {{elapsed}} after the crash. It waited for a flush at which a reminder was due. At position 1, an Alertmanager also waits one peer timeout, until it has noticed the crash."
+    de: "{{from}} schickte den nächsten Heartbeat {{elapsed}} nach dem Absturz. Er wartete auf einen Flush, bei dem eine Erinnerung fällig war. Auf Position 1 wartet ein Alertmanager zudem einen Peer-Timeout, bis er den Absturz bemerkt hat."
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. {{do again}}, and kill it instead.
     de: Ein Alertmanager, der normal stoppt, sagt es seinem Peer, also ist das kein Absturz. {{do again}} und schieß ihn stattdessen ab.
-  - en: Monitoring cannot report its own failure. So it sends a heartbeat, and a service outside notices when that stops.
-    de: Monitoring kann seinen eigenen Ausfall nicht melden. Darum sendet es einen Heartbeat, und ein Dienst außerhalb bemerkt, wenn er ausbleibt.
   - en: A heartbeat survives single failures. When it stops or is resolved, the monitoring is down.
     de: Ein Heartbeat übersteht einzelne Ausfälle. Bleibt er aus oder wird er „resolved“, ist das Monitoring ausgefallen.
   - en: A heartbeat is due every {{beat}}.
     de: Alle {{beat}} ist ein Heartbeat fällig.
   - en: Alertmanager keeps an alert firing for {{life}} after it last arrived.
     de: Alertmanager hält einen Alarm noch {{life}} nach seinem letzten Eintreffen aktiv.
-  - en: The last notification says that the alert Watchdog is resolved.
-    de: Die letzte Benachrichtigung meldet den Alarm Watchdog als „resolved“.
-  - en: The service outside expects a heartbeat every {{beat}}.
-    de: Der Dienst außerhalb erwartet alle {{beat}} einen Heartbeat.
   - en: When `Watchdog` is back, run this twice. Each resend moves `endsAt` ahead, and without Prometheus the alert ends at that time.
     de: Wenn `Watchdog` wieder da ist, führe das zweimal aus. Jedes Senden verschiebt `endsAt`, und ohne Prometheus endet der Alarm zu dieser Zeit.
+  - en: Play an unlucky crash
+    de: Ungünstigen Absturz abspielen
+  - en: The first heartbeat after the crash
+    de: Der erste Heartbeat nach dem Absturz
+  - en: alertmanager-2 has taken over. It had to wait for a flush at which a reminder was due.
+    de: alertmanager-2 hat übernommen. Er musste auf einen Flush warten, bei dem eine Erinnerung fällig war.
+  - en: 10 intervals
+    de: 10 Abstände
+  - en: Your phone was quiet all night.
+    de: Dein Telefon war die ganze Nacht still.
+  - en: Is everything fine, or is the monitoring down?
+    de: Ist alles in Ordnung, oder ist das Monitoring ausgefallen?
+  - en: Ask how the room would find out. People suggest an alert about Prometheus, but that needs working monitoring, too.
+    de: Frag, wie die Gruppe das herausfände. Viele schlagen einen Alarm über Prometheus vor, aber auch der braucht ein laufendes Monitoring.
+  - en: This alert always fires, and is repeated every {{beat}}. That is the heartbeat.
+    de: Dieser Alarm feuert immer und wird alle {{beat}} wiederholt. Das ist der Heartbeat.
+  - en: Many expect `repeat_interval` to set the rhythm. But a reminder waits for the next flush, so here `group_interval` does.
+    de: Viele erwarten, dass `repeat_interval` den Takt bestimmt. Aber eine Erinnerung wartet auf den nächsten Flush, also zählt hier `group_interval`.
+  - en: The heartbeat travels from Prometheus through Alertmanager to the webhook.
+    de: Der Heartbeat läuft von Prometheus über Alertmanager zum Webhook.
+  - en: The webhook stands for a service outside. It wakes nobody for a heartbeat, only for a missing one.
+    de: Der Webhook steht für einen externen Dienst. Er weckt niemanden wegen eines Heartbeats, nur wegen eines fehlenden.
+  - en: You need one rule, one route and one service outside. A service in the same cluster would fail together with the monitoring.
+    de: Du brauchst eine Regel, eine Route und einen externen Dienst. Ein Dienst im selben Cluster fiele zusammen mit dem Monitoring aus.
+  - en: What happens without Prometheus?
+    de: Was passiert ohne Prometheus?
+  - en: Let the room vote. Most people expect the heartbeat to stop at once.
+    de: Lass abstimmen. Die meisten erwarten, dass der Heartbeat sofort aufhört.
+  - en: And without Alertmanager?
+    de: Und ohne Alertmanager?
+  - en: Both Prometheus servers keep running.
+    de: Beide Prometheus-Server laufen weiter.
+  - en: Vote again. Some expect a last notification when Alertmanager shuts down.
+    de: Lass wieder abstimmen. Manche erwarten eine letzte Benachrichtigung, wenn Alertmanager herunterfährt.
+  - en: First, we will stop one server of each kind.
+    de: Zuerst werden wir einen Server jeder Art stoppen.
+  - en: Ask whether the service outside will notice. Many expect half as many heartbeats.
+    de: Frag, ob der externe Dienst das bemerkt. Viele erwarten halb so viele Heartbeats.
+  - en: A heartbeat proves one working path, and not a healthy pair. You still need alerts about each server.
+    de: Ein Heartbeat beweist einen funktionierenden Weg, kein gesundes Paar. Du brauchst weiter Alarme über jeden Server.
+  - en: We will stop the last Prometheus.
+    de: Wir werden den letzten Prometheus stoppen.
+  - en: This tests the first vote. Many think that Prometheus resolves its alerts as it stops, but it does not.
+    de: Das prüft die erste Abstimmung. Viele glauben, Prometheus beende beim Stoppen seine Alarme, aber das tut er nicht.
+  - en: No Prometheus is running, but Alertmanager still has the alert.
+    de: Kein Prometheus läuft, aber Alertmanager hat den Alarm noch.
+  - en: Until the alert expires, each flush sends another heartbeat. People assume that each heartbeat comes fresh from Prometheus.
+    de: Bis der Alarm abläuft, sendet jeder Flush einen weiteren Heartbeat. Viele nehmen an, jeder Heartbeat komme frisch von Prometheus.
+  - en: Alertmanager kept the alert until it expired, which takes up to 4 minutes by default. “Resolved” sounds good, but here it means that nobody sends the alert.
+    de: Alertmanager behielt den Alarm, bis er ablief, standardmäßig bis zu 4 Minuten. „Resolved“ klingt gut, heißt hier aber, dass niemand den Alarm sendet.
+  - en: We will start all three servers again.
+    de: Wir werden alle drei Server wieder starten.
+  - en: The heartbeat does not return at once. Prometheus must first find its Alertmanagers and evaluate the rule.
+    de: Der Heartbeat kommt nicht sofort zurück. Prometheus muss erst seine Alertmanager finden und die Regel auswerten.
+  - en: Watchdog is firing again. We will kill alertmanager-1.
+    de: Watchdog feuert wieder. Wir werden alertmanager-1 abschießen.
+  - en: A crash is not the same as a stop. The peer is not told, so it still waits its turn.
+    de: Ein Absturz ist nicht dasselbe wie ein Stopp. Der Peer erfährt nichts und wartet weiter, bis er an der Reihe ist.
+  - en: alertmanager-2 has sent the next heartbeat.
+    de: alertmanager-2 hat den nächsten Heartbeat gesendet.
+  - en: There was no election. Its notification log simply showed that a reminder was due.
+    de: Es gab keine Wahl. Sein Benachrichtigungsprotokoll zeigte einfach, dass eine Erinnerung fällig war.
+  - en: We will stop the last Alertmanager.
+    de: Wir werden den letzten Alertmanager stoppen.
+  - en: This tests the second vote. Prometheus will notice the failure, but it cannot notify anybody itself.
+    de: Das prüft die zweite Abstimmung. Prometheus wird den Ausfall bemerken, kann aber selbst niemanden benachrichtigen.
+  - en: Waiting for “resolved” would miss this failure. The service outside needs a time limit.
+    de: Wer auf „resolved“ wartet, verpasst diesen Ausfall. Der externe Dienst braucht ein Zeitlimit.
+  - en: We will start and reload both, and then kill alertmanager-1 at an unlucky moment.
+    de: Wir werden beide starten und neu laden, dann alertmanager-1 im ungünstigen Moment abschießen.
+  - en: We want to know how late a heartbeat can be. Peers do not flush in step, and the reloads move their flushes apart.
+    de: Wir wollen wissen, wie spät ein Heartbeat kommen kann. Peers haben keinen gemeinsamen Takt, und das Neuladen verschiebt ihre Flushes.
+  - en: After the crash, the gap between two heartbeats is about twice as long.
+    de: Nach dem Absturz ist die Lücke zwischen zwei Heartbeats etwa doppelt so lang.
+  - en: Ask which limit the service outside should have. Many choose 1.5 intervals, which would wake somebody here. Three leave a margin.
+    de: Frag, welches Limit der externe Dienst haben soll. Viele wählen 1,5 Intervalle, was hier jemanden wecken würde. Drei lassen Spielraum.

@@ -27,14 +27,14 @@ texts:
     fr: La signification
   - en: What does that mean?
     fr: Qu'est-ce que cela veut dire ?
-  - en: A problem has been repaired
-    fr: Un problème a été réparé
+  - en: Prometheus ended it as it stopped
+    fr: Prometheus l'a terminée en s'arrêtant
   - en: Nobody sends the alert any more
     fr: Plus personne n'envoie l'alerte
   - en: An Alertmanager has lost its data
     fr: Un Alertmanager a perdu ses données
-  - en: Nobody has repaired anything. For this alert, “resolved” is bad news.
-    fr: Personne n'a rien réparé. Pour cette alerte, « resolved » est une mauvaise nouvelle.
+  - en: Prometheus resolves no alerts when it stops. The heartbeat even went on for a while.
+    fr: Prometheus ne résout aucune alerte en s'arrêtant. Le signal a même continué un moment.
   - en: Yes. An alert counts as resolved when Prometheus has not sent it for four resend delays, here four times {{resend}}.
     fr: Oui. Une alerte est resolved quand Prometheus ne l'a pas envoyée pendant quatre délais de renvoi, ici quatre fois {{resend}}.
   - en: The heartbeat is back
@@ -53,16 +53,16 @@ texts:
     fr: Choisir la limite
   - en: A good limit
     fr: Une bonne limite
-  - en: After how long without a heartbeat should it raise an alarm?
-    fr: Après combien de temps sans signal de vie doit-il donner l'alarme ?
-  - en: One heartbeat interval
-    fr: Un intervalle entre deux signaux
-  - en: One day
-    fr: Un jour
-  - en: Then it raises an alarm whenever a heartbeat arrives a moment late.
-    fr: Il donnerait l'alarme dès qu'un signal arrive un instant trop tard.
-  - en: Then a whole day can pass without any alerts before somebody notices.
-    fr: Une journée entière peut alors passer sans alertes avant que quelqu'un le remarque.
+  - en: Which is the shortest limit that raises no alarm at this crash?
+    fr: Quelle est la limite la plus courte qui ne donne pas l'alarme lors de ce plantage ?
+  - en: 1.5 intervals
+    fr: 1,5 intervalle
+  - en: 5 intervals
+    fr: 5 intervalles
+  - en: The gap at the crash is longer. Subtract the times of the heartbeats before and after it.
+    fr: Le trou lors du plantage est plus long. Soustrayez les heures des signaux qui l'entourent.
+  - en: A shorter limit covers the gap, too, and reports a real failure sooner.
+    fr: Une limite plus courte couvre aussi le trou, et signale plus tôt une vraie panne.
   - en: |-
       If no notification arrives, either everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 
@@ -155,8 +155,8 @@ texts:
     fr: "Arrêtez le Prometheus encore en marche : {{do stop NODE}}. Observez **webhook** : comment le signal de vie se termine-t-il ?"
   - en: This failure shows only after a delay. The heartbeat ends with “resolved”.
     fr: Cette panne ne se voit qu'après un délai. Le signal de vie finit par « resolved ».
-  - en: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
-    fr: Le signal de vie a d'abord continué, et « resolved » est arrivé {{elapsed}} après l'arrêt. Alertmanager a gardé l'alerte active jusqu'à {{life}}, puis a attendu le prochain flush.
+  - en: "“Resolved” came {{elapsed}} after the stop. The alert expired {{life}} after Prometheus last sent it, which was before the stop. The next flush reported that."
+    fr: "« Resolved » est arrivé {{elapsed}} après l'arrêt. L'alerte a expiré {{life}} après son dernier envoi, qui a précédé l'arrêt. Le flush suivant l'a signalé."
   - en: The last notification says that the alert `Watchdog` is resolved.
     fr: La dernière notification dit que l'alerte `Watchdog` est résolue.
   - en: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
@@ -201,18 +201,26 @@ texts:
     fr: Sans Alertmanager, rien ne signale la panne. Le signal de vie s'arrête, c'est tout.
   - en: Nothing arrived, not even “resolved”, because no Alertmanager was left to send it. Only a service outside can notice that.
     fr: Rien n'est arrivé, pas même « resolved », car il ne restait aucun Alertmanager pour l'envoyer. Seul un service extérieur peut le remarquer.
-  - en: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
-    fr: Le service extérieur donne l'alarme quand aucun signal de vie n'est arrivé depuis un certain temps. Vous choisissez ce temps. Ici, un signal est dû toutes les {{beat}}.
+  - en: |-
+      The service outside raises an alarm when no heartbeat has arrived for some time. Measure how long it must wait. One interval is {{beat}}.
+
+      1. {{do play limit}}. The lab starts both Alertmanagers, and reloads them at different moments. Then it kills the sender.
+      2. {{do notifications webhook}}. How long is the gap at the crash?
+    fr: |-
+      Le service extérieur donne l'alarme quand aucun signal n'arrive pendant un certain temps. Mesurez combien il doit attendre. Un intervalle dure {{beat}}.
+
+      1. {{do play limit}}. Le labo démarre les deux Alertmanagers et les recharge à des moments différents. Puis il tue l'expéditeur.
+      2. {{do notifications webhook}}. Combien de temps dure le trou lors du plantage ?
   - en: A limit of about three intervals tolerates one crash and still warns early.
     fr: Une limite d'environ trois intervalles tolère un plantage et avertit encore tôt.
-  - en: About three heartbeat intervals
-    fr: Environ trois intervalles de signal
+  - en: 3 intervals
+    fr: 3 intervalles
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
     fr: La limite doit dépasser l'écart après le plantage, et rester assez courte pour être utile.
   - en: Yes. After the crash of one Alertmanager, the gap can be a little more than two intervals. Three leave a margin.
     fr: Oui. Après le plantage d'un Alertmanager, l'écart peut dépasser un peu deux intervalles. Trois laissent une marge.
-  - en: Some more heartbeats, then a “resolved” notification
-    fr: Encore quelques signaux, puis une notification « resolved »
+  - en: "Heartbeats, then “resolved”"
+    fr: "Des signaux de vie, puis « resolved »"
   - en: |-
       You will break this monitoring in two ways. What does the webhook receive then?
 
@@ -233,23 +241,93 @@ texts:
     fr: Vous avez arrêté les deux Alertmanagers, personne ne notifie donc. Démarrez l'un d'eux.
   - en: Half of the monitoring is down, and the heartbeat cannot show that. It proves only that one server of each kind works.
     fr: La moitié de la supervision est arrêtée, et le signal de vie ne peut pas le montrer. Il prouve seulement qu'un serveur de chaque sorte marche.
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has Prometheus 3.5. From 3.12 on, that wait is gone.
-    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Ce lab a Prometheus 3.5. À partir de 3.12, cette attente disparaît.
-  - en: '{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing.'
-    fr: '{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Le plantage de l''expéditeur peut retarder un signal, car son pair attend un peer timeout. Celui de l''autre ne change rien.'
+  - en: "The heartbeat came back after {{elapsed}}. Before release 3.12, a starting Prometheus needs 5 s to discover its Alertmanagers. An alert that fires sooner has to wait for a resend."
+    fr: "Le signal de vie est revenu après {{elapsed}}. Avant la version 3.12, un Prometheus qui démarre met 5 s à découvrir ses Alertmanagers. Une alerte déclenchée plus tôt doit attendre un renvoi."
+  - en: "{{from}} sent the next heartbeat {{elapsed}} after the crash. It waited for a flush at which a reminder was due. At position 1, an Alertmanager also waits one peer timeout, until it has noticed the crash."
+    fr: "{{from}} a envoyé le signal suivant {{elapsed}} après le plantage. Il a attendu un flush où un rappel était dû. En position 1, un Alertmanager attend en plus un peer timeout, tant qu'il n'a pas remarqué le plantage."
   - en: An Alertmanager that stops normally tells its peer, so that is no crash. {{do again}}, and kill it instead.
     fr: Un Alertmanager qui s'arrête normalement prévient son pair, ce n'est donc pas un plantage. {{do again}} et tuez-le plutôt.
-  - en: Monitoring cannot report its own failure. So it sends a heartbeat, and a service outside notices when that stops.
-    fr: La supervision ne peut pas signaler sa propre panne. Elle envoie donc un battement, et un service extérieur remarque son arrêt.
   - en: A heartbeat survives single failures. When it stops or is resolved, the monitoring is down.
     fr: Un battement survit aux pannes isolées. S'il s'arrête ou est résolu, la supervision est en panne.
   - en: A heartbeat is due every {{beat}}.
     fr: Un battement est attendu toutes les {{beat}}.
   - en: Alertmanager keeps an alert firing for {{life}} after it last arrived.
     fr: Alertmanager garde une alerte active pendant {{life}} après sa dernière arrivée.
-  - en: The last notification says that the alert Watchdog is resolved.
-    fr: La dernière notification dit que l'alerte Watchdog est résolue.
-  - en: The service outside expects a heartbeat every {{beat}}.
-    fr: Le service extérieur attend un battement toutes les {{beat}}.
   - en: When `Watchdog` is back, run this twice. Each resend moves `endsAt` ahead, and without Prometheus the alert ends at that time.
     fr: Quand `Watchdog` est de retour, lancez ceci deux fois. Chaque renvoi repousse `endsAt`, et sans Prometheus l'alerte finit à cette heure.
+  - en: Play an unlucky crash
+    fr: Jouer un plantage malchanceux
+  - en: The first heartbeat after the crash
+    fr: Le premier signal après le plantage
+  - en: alertmanager-2 has taken over. It had to wait for a flush at which a reminder was due.
+    fr: alertmanager-2 a pris le relais. Il a dû attendre un flush où un rappel était dû.
+  - en: 10 intervals
+    fr: 10 intervalles
+  - en: Your phone was quiet all night.
+    fr: Votre téléphone n’a pas sonné de la nuit.
+  - en: Is everything fine, or is the monitoring down?
+    fr: Tout va bien, ou la supervision est-elle en panne ?
+  - en: Ask how the room would find out. People suggest an alert about Prometheus, but that needs working monitoring, too.
+    fr: Demandez comment la salle le saurait. On propose une alerte sur Prometheus, mais elle exige aussi une supervision en marche.
+  - en: This alert always fires, and is repeated every {{beat}}. That is the heartbeat.
+    fr: Cette alerte est toujours firing, et répétée toutes les {{beat}}. C’est le signal de vie.
+  - en: Many expect `repeat_interval` to set the rhythm. But a reminder waits for the next flush, so here `group_interval` does.
+    fr: Beaucoup pensent que `repeat_interval` fixe le rythme. Mais un rappel attend le prochain flush, donc c’est ici `group_interval`.
+  - en: The heartbeat travels from Prometheus through Alertmanager to the webhook.
+    fr: Le signal de vie va de Prometheus au webhook en passant par Alertmanager.
+  - en: The webhook stands for a service outside. It wakes nobody for a heartbeat, only for a missing one.
+    fr: Le webhook représente un service externe. Il ne réveille personne pour un signal de vie, seulement pour son absence.
+  - en: You need one rule, one route and one service outside. A service in the same cluster would fail together with the monitoring.
+    fr: Il faut une règle, une route et un service externe. Un service dans le même cluster tomberait avec la supervision.
+  - en: What happens without Prometheus?
+    fr: Que se passe-t-il sans Prometheus ?
+  - en: Let the room vote. Most people expect the heartbeat to stop at once.
+    fr: Faites voter la salle. La plupart pensent que le signal de vie cesse aussitôt.
+  - en: And without Alertmanager?
+    fr: Et sans Alertmanager ?
+  - en: Both Prometheus servers keep running.
+    fr: Les deux serveurs Prometheus continuent de tourner.
+  - en: Vote again. Some expect a last notification when Alertmanager shuts down.
+    fr: Refaites voter. Certains attendent une dernière notification à l’arrêt d’Alertmanager.
+  - en: First, we will stop one server of each kind.
+    fr: Nous allons d’abord arrêter un serveur de chaque type.
+  - en: Ask whether the service outside will notice. Many expect half as many heartbeats.
+    fr: Demandez si le service externe le remarquera. Beaucoup attendent deux fois moins de signaux.
+  - en: A heartbeat proves one working path, and not a healthy pair. You still need alerts about each server.
+    fr: Un signal de vie prouve qu’un chemin fonctionne, pas que la paire est saine. Il faut toujours des alertes sur chaque serveur.
+  - en: We will stop the last Prometheus.
+    fr: Nous allons arrêter le dernier Prometheus.
+  - en: This tests the first vote. Many think that Prometheus resolves its alerts as it stops, but it does not.
+    fr: Cela teste le premier vote. Beaucoup croient que Prometheus résout ses alertes en s’arrêtant, mais c’est faux.
+  - en: No Prometheus is running, but Alertmanager still has the alert.
+    fr: Aucun Prometheus ne tourne, mais Alertmanager a encore l’alerte.
+  - en: Until the alert expires, each flush sends another heartbeat. People assume that each heartbeat comes fresh from Prometheus.
+    fr: Tant que l’alerte n’a pas expiré, chaque flush envoie un signal de vie. On suppose que chacun vient directement de Prometheus.
+  - en: Alertmanager kept the alert until it expired, which takes up to 4 minutes by default. “Resolved” sounds good, but here it means that nobody sends the alert.
+    fr: Alertmanager a gardé l’alerte jusqu’à son expiration, soit jusqu’à 4 minutes par défaut. « Resolved » rassure, mais signifie ici que personne n’envoie l’alerte.
+  - en: We will start all three servers again.
+    fr: Nous allons relancer les trois serveurs.
+  - en: The heartbeat does not return at once. Prometheus must first find its Alertmanagers and evaluate the rule.
+    fr: Le signal de vie ne revient pas aussitôt. Prometheus doit d’abord trouver ses Alertmanagers et évaluer la règle.
+  - en: Watchdog is firing again. We will kill alertmanager-1.
+    fr: Watchdog est de nouveau firing. Nous allons tuer alertmanager-1.
+  - en: A crash is not the same as a stop. The peer is not told, so it still waits its turn.
+    fr: Un plantage n’est pas un arrêt. Le pair n’est pas prévenu et attend donc toujours son tour.
+  - en: alertmanager-2 has sent the next heartbeat.
+    fr: alertmanager-2 a envoyé le signal de vie suivant.
+  - en: There was no election. Its notification log simply showed that a reminder was due.
+    fr: Il n’y a pas eu d’élection. Son journal des notifications montrait simplement qu’un rappel était dû.
+  - en: We will stop the last Alertmanager.
+    fr: Nous allons arrêter le dernier Alertmanager.
+  - en: This tests the second vote. Prometheus will notice the failure, but it cannot notify anybody itself.
+    fr: Cela teste le second vote. Prometheus remarquera la panne, mais ne peut notifier personne lui-même.
+  - en: Waiting for “resolved” would miss this failure. The service outside needs a time limit.
+    fr: Attendre « resolved » ferait manquer cette panne. Le service externe a besoin d’une limite de temps.
+  - en: We will start and reload both, and then kill alertmanager-1 at an unlucky moment.
+    fr: Nous allons démarrer et recharger les deux, puis tuer alertmanager-1 au mauvais moment.
+  - en: We want to know how late a heartbeat can be. Peers do not flush in step, and the reloads move their flushes apart.
+    fr: Nous cherchons le retard possible d’un signal de vie. Les pairs ne sont pas synchronisés, et les rechargements décalent leurs flushs.
+  - en: After the crash, the gap between two heartbeats is about twice as long.
+    fr: Après le plantage, l’écart entre deux signaux de vie a environ doublé.
+  - en: Ask which limit the service outside should have. Many choose 1.5 intervals, which would wake somebody here. Three leave a margin.
+    fr: Demandez quelle limite donner au service externe. Beaucoup choisissent 1,5 intervalle, ce qui réveillerait quelqu’un ici. Trois laissent une marge.

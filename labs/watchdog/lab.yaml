@@ -67,17 +67,32 @@ ready:
     eventually: {within: 60s}
 
 demo:
-  intro: Monitoring cannot report its own failure. So it sends a heartbeat, and a service outside notices when that stops.
+  scenes:
+    - id: motive
+      headline: Your phone was quiet all night.
+      say: Is everything fine, or is the monitoring down?
+      notes: Ask how the room would find out. People suggest an alert about Prometheus, but that needs working monitoring, too.
+    - id: rule
+      file: {lines: ["alert:", "expr:", group_interval, repeat_interval]}
+      say: This alert always fires, and is repeated every {{beat}}. That is the heartbeat.
+      notes: Many expect `repeat_interval` to set the rhythm. But a reminder waits for the next flush, so here `group_interval` does.
+    - id: setup
+      point: [webhook]
+      say: The heartbeat travels from Prometheus through Alertmanager to the webhook.
+      notes: The webhook stands for a service outside. It wakes nobody for a heartbeat, only for a missing one.
   summary: A heartbeat survives single failures. When it stops or is resolved, the monitoring is down.
+  remember:
+    - The heartbeat goes on even when half of the monitoring is down.
+    - "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
+    - A limit of about three intervals tolerates one crash and still warns early.
+  notes: You need one rule, one route and one service outside. A service in the same cluster would fail together with the monitoring.
 
 narration:
   - on: {kind: notification.received, match: {status: firing}}
     say: A heartbeat has arrived.
-    demo: false
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
     say: The webhook has received “resolved” instead of a heartbeat.
-    demo: false
 
 steps:
   - id: count
@@ -90,9 +105,6 @@ steps:
       2. {{do show alertmanager-1 config.yml}}.
       3. Find that time in the file.
     takeaway: A heartbeat is an alert that always fires. Here group_interval sets its rhythm.
-    demo:
-      lead: A heartbeat is due every {{beat}}.
-      ask: false
     kind: observe
     solve:
       - answer: {id: rhythm, value: interval}
@@ -111,6 +123,8 @@ steps:
         pass: Yes. A reminder waits for the next flush, so there is one heartbeat every {{beat}}.
     hints:
       - {after: 30s, say: "Each notification has its time. Subtract two of them, and look for the result below `route`."}
+    demo:
+      scenes: []
 
   - id: predict
     title: Predict
@@ -120,8 +134,6 @@ steps:
       - Prometheus resends a firing alert at the first evaluation after a delay of {{resend}}. This is the *resend delay*.
       - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
       - Alertmanager flushes the group every {{beat}}. It reports a change at the next flush.
-    demo:
-      lead: Alertmanager keeps an alert firing for {{life}} after it last arrived.
     kind: predict
     solve:
       - answer: {id: senders, value: resolved}
@@ -136,7 +148,7 @@ steps:
           ask: Both Prometheus servers fail. What arrives?
           choices: &ends
             nothing: Nothing more
-            resolved: Some more heartbeats, then a “resolved” notification
+            resolved: Heartbeats, then “resolved”
             forever: Heartbeats, as before
           one_of: [nothing, resolved, forever]
           truth: {choice: resolved, check: c3}
@@ -152,6 +164,18 @@ steps:
           truth: {choice: nothing, check: c6}
         pass: Noted.
       - {id: q1, title: The last notification, points: 5, answer: {id: last, ask: Seconds from the failure of both Prometheus servers to the last notification, range: [0, 600], truth: {time: c3}}, pass: Noted.}
+    demo:
+      scenes:
+        - id: senders
+          ask: senders
+          headline: What happens without Prometheus?
+          lead: Alertmanager keeps an alert firing for {{life}} after it last arrived.
+          notes: Let the room vote. Most people expect the heartbeat to stop at once.
+        - id: notifiers
+          ask: notifiers
+          headline: And without Alertmanager?
+          lead: Both Prometheus servers keep running.
+          notes: Vote again. Some expect a last notification when Alertmanager shuts down.
 
   - id: one
     title: How much can fail?
@@ -193,8 +217,21 @@ steps:
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2, alertmanager-1, alertmanager-2], state: stopped, exactly: 1}}
             say: One server is stopped. You can stop more.
+            progress: true
     hints:
       - {after: 45s, say: "A heartbeat needs a server that evaluates the rule, and a server that notifies."}
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [prometheus-1, "{{spare}}"]
+          say: First, we will stop one server of each kind.
+          notes: Ask whether the service outside will notice. Many expect half as many heartbeats.
+        - id: goes-on
+          at: end
+          point: [webhook]
+          say: The heartbeat goes on even when half of the monitoring is down.
+          notes: A heartbeat proves one working path, and not a healthy pair. You still need alerts about each server.
 
   - id: both
     title: Stop the last Prometheus
@@ -205,6 +242,8 @@ steps:
     solve:
       - stop: {node: survivor}
       - run_until: {check: c3}
+    picture: [heartbeat, expiry]
+    moment: {highlight: [prometheus-1, prometheus-2]}
     checks:
       - id: c3
         title: What the webhook receives
@@ -212,21 +251,39 @@ steps:
         notification: {receiver: webhook, status: resolved, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 12s}}
         tolerance: 2s
-        pass: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
+        pass: “Resolved” came {{elapsed}} after the stop. The alert expired {{life}} after Prometheus last sent it, which was before the stop. The next flush reported that.
         fail:
           - when: {all: [{event: {kind: node.started, node_kind: prometheus}}, {any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]}]}
             say: A Prometheus is still running and sends the alert. Stop it, too.
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. {{do again}}.
           - say: The webhook received no “resolved” notification. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [prometheus-2]
+          cards: alerts
+          say: We will stop the last Prometheus.
+          notes: This tests the first vote. Many think that Prometheus resolves its alerts as it stops, but it does not.
+        - id: still
+          on: {kind: node.stopped, at: prometheus-2}
+          after: {workshop: 10s, classroom: 3500ms}
+          cards: alerts
+          say: No Prometheus is running, but Alertmanager still has the alert.
+          notes: Until the alert expires, each flush sends another heartbeat. People assume that each heartbeat comes fresh from Prometheus.
+        - id: timeline
+          at: end
+          show: story
+          rows: [prometheus-2, webhook]
+          say: This failure shows only after a delay. The heartbeat ends with “resolved”.
+          notes: Alertmanager kept the alert until it expired, which takes up to 4 minutes by default. “Resolved” sounds good, but here it means that nobody sends the alert.
 
   - id: meaning
     title: What “resolved” means here
     text: |-
       The last notification says that the alert `Watchdog` is resolved.
     takeaway: "For a heartbeat, “resolved” is bad news: the alert no longer arrives."
-    demo:
-      lead: The last notification says that the alert Watchdog is resolved.
     kind: explain
     solve:
       - answer: {id: meaning, value: unsaid}
@@ -238,17 +295,19 @@ steps:
           id: meaning
           ask: What does that mean?
           choices:
-            repaired: A problem has been repaired
+            repaired: Prometheus ended it as it stopped
             unsaid: Nobody sends the alert any more
             lost: An Alertmanager has lost its data
           is: unsaid
           wrong:
-            repaired: Nobody has repaired anything. For this alert, “resolved” is bad news.
+            repaired: Prometheus resolves no alerts when it stops. The heartbeat even went on for a while.
             lost: The Alertmanager that is running still has its data. Which program did you stop last?
           was: {what was broken has been repaired: repaired, nobody says any more that it fires: unsaid, an Alertmanager has lost its data: lost}
         pass: Yes. An alert counts as resolved when Prometheus has not sent it for four resend delays, here four times {{resend}}.
     hints:
       - {after: 30s, say: "The rule `vector(1)` is always true. Which server is left to evaluate it?"}
+    demo:
+      scenes: []
 
   - id: back
     title: Repair the monitoring
@@ -273,7 +332,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 20s}}
         tolerance: 3s
-        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. This lab has Prometheus 3.5. From 3.12 on, that wait is gone.
+        pass: The heartbeat came back after {{elapsed}}. Before release 3.12, a starting Prometheus needs 5 s to discover its Alertmanagers. An alert that fires sooner has to wait for a resend.
         fail:
           - say: No heartbeat has arrived. {{do again}}.
       - id: c7
@@ -287,8 +346,17 @@ steps:
         fail:
           - when: {all: [{event: {kind: node.started, node_kind: prometheus}}, {any: [{node: {name: prometheus-1, state: stopped}}, {node: {name: prometheus-2, state: stopped}}]}]}
             say: One Prometheus is still stopped. Start it, too.
+            progress: true
           - when: {all: [{event: {kind: node.started}}, {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}]}]}
             say: One Alertmanager is still stopped. Start it, too.
+            progress: true
+    demo:
+      scenes:
+        - id: plan
+          before: start
+          point: [prometheus-1, prometheus-2, "{{spare}}"]
+          say: We will start all three servers again.
+          notes: The heartbeat does not return at once. Prometheus must first find its Alertmanagers and evaluate the rule.
 
   - id: half
     title: Measure a harmless gap
@@ -311,13 +379,27 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
         tolerance: 3s
-        pass: "{{from}} sent the next heartbeat {{elapsed}} after the crash. The crash of the sender can make a heartbeat late, because its peer waits one peer timeout. The crash of the other one changes nothing."
+        pass: "{{from}} sent the next heartbeat {{elapsed}} after the crash. It waited for a flush at which a reminder was due. At position 1, an Alertmanager also waits one peer timeout, until it has noticed the crash."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: You stopped both Alertmanagers. {{do again}} and kill only one.
           - when: {all: [{event: {kind: node.stopping, node_kind: alertmanager}}, {not: {event: {kind: node.killed}}}]}
             say: An Alertmanager that stops normally tells its peer, so that is no crash. {{do again}}, and kill it instead.
           - say: The heartbeat has stopped. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: kill
+          point: [alertmanager-1]
+          cards: alerts
+          say: Watchdog is firing again. We will kill alertmanager-1.
+          notes: A crash is not the same as a stop. The peer is not told, so it still waits its turn.
+        - id: takeover
+          at: end
+          point: [webhook]
+          cards: alerts
+          say: alertmanager-2 has sent the next heartbeat.
+          notes: There was no election. Its notification log simply showed that a reminder was due.
 
   - id: silence
     title: Stop the last Alertmanager
@@ -328,6 +410,7 @@ steps:
     solve:
       - stop: {node: survivor}
       - run_until: {check: c6}
+    moment: {highlight: [alertmanager-1, alertmanager-2]}
     checks:
       - id: c6
         title: What the webhook receives
@@ -341,37 +424,94 @@ steps:
           - when: {all: [{event: {kind: node.started, node_kind: alertmanager}}, {any: [{node: {name: alertmanager-1, state: running}}, {node: {name: alertmanager-2, state: running}}]}]}
             say: An Alertmanager is still running. Stop both.
           - say: The webhook has received a notification. {{do again}}.
+    demo:
+      scenes:
+        - id: plan
+          before: stop
+          point: [alertmanager-2]
+          cards: alerts
+          say: We will stop the last Alertmanager.
+          notes: This tests the second vote. Prometheus will notice the failure, but it cannot notify anybody itself.
+        - id: timeline
+          at: end
+          show: story
+          rows: [alertmanager-1, alertmanager-2, webhook]
+          range: {workshop: 245s, classroom: 20s}
+          say: Without an Alertmanager, nothing reports the failure. The heartbeat just stops.
+          notes: Waiting for “resolved” would miss this failure. The service outside needs a time limit.
 
   # The longest gap after a kill of one Alertmanager, at moments drawn by chance. classroom: 9.0 s, simulated (60 kills)
   # and with Alertmanager 0.33 (6 kills). workshop: 90 s, simulated (18 kills). A kill of one Prometheus made no gap.
   - id: limit
     title: Choose the limit
-    text: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
+    text: |-
+      The service outside raises an alarm when no heartbeat has arrived for some time. Measure how long it must wait. One interval is {{beat}}.
+
+      1. {{do play limit}}. The lab starts both Alertmanagers, and reloads them at different moments. Then it kills the sender.
+      2. {{do notifications webhook}}. How long is the gap at the crash?
     takeaway: A limit of about three intervals tolerates one crash and still warns early.
-    demo:
-      lead: The service outside expects a heartbeat every {{beat}}.
-    kind: explain
+    kind: do
+    # A reload restarts the flushes. alertmanager-2 then flushes shortly before each reminder is due.
+    play:
+      title: Play an unlucky crash
+      do:
+        - start: alertmanager-1
+        - start: alertmanager-2
+        - wait: {workshop: 45s, classroom: 5s}
+        - reload: alertmanager-1
+        - wait: {workshop: 45s, classroom: 2500ms}
+        - reload: alertmanager-2
+        - wait: {workshop: 80s, classroom: 6s}
+        - kill: alertmanager-1
     solve:
+      - play: {}
+      - run_until: {check: gap}
       - answer: {id: limit, value: enough}
     checks:
+      - id: gap
+        title: The first heartbeat after the crash
+        points: 0
+        all:
+          - event: {kind: config.reloaded, at: alertmanager-2}
+          - event: {kind: node.killed, at: alertmanager-1}
+          - newest: {kind: notification.received, is: {from: alertmanager-2, status: firing}, not_followed_by: node.killed}
+        eventually: {within: 30m}
+        pass: alertmanager-2 has taken over. It had to wait for a flush at which a reminder was due.
       - id: e2
         title: A good limit
         points: 15
         answer:
           id: limit
-          ask: After how long without a heartbeat should it raise an alarm?
+          ask: Which is the shortest limit that raises no alarm at this crash?
           choices:
-            beat: One heartbeat interval
-            enough: About three heartbeat intervals
-            day: One day
+            beat: 1.5 intervals
+            enough: 3 intervals
+            day: 5 intervals
+            ten: 10 intervals
           is: enough
           wrong:
-            beat: Then it raises an alarm whenever a heartbeat arrives a moment late.
-            day: Then a whole day can pass without any alerts before somebody notices.
+            beat: The gap at the crash is longer. Subtract the times of the heartbeats before and after it.
+            day: A shorter limit covers the gap, too, and reports a real failure sooner.
+            ten: A shorter limit covers the gap, too, and reports a real failure sooner.
           was: {one beat: beat, four resend delays and two beats: enough, a day: day}
         pass: Yes. After the crash of one Alertmanager, the gap can be a little more than two intervals. Three leave a margin.
     hints:
       - {after: 30s, say: "The limit has to be longer than the gap after the crash, and short enough to be of use."}
+    demo:
+      scenes:
+        - id: plan
+          before: play
+          point: [alertmanager-1, alertmanager-2]
+          say: We will start and reload both, and then kill alertmanager-1 at an unlucky moment.
+          notes: We want to know how late a heartbeat can be. Peers do not flush in step, and the reloads move their flushes apart.
+        - id: gap
+          at: end
+          show: story
+          rows: [alertmanager-1, webhook]
+          range: {workshop: 200s, classroom: 14s}
+          lead: A heartbeat is due every {{beat}}.
+          say: After the crash, the gap between two heartbeats is about twice as long.
+          notes: Ask which limit the service outside should have. Many choose 1.5 intervals, which would wake somebody here. Three leave a margin.
 
 finish:
   text: |-

@@ -83,8 +83,8 @@ texts:
     de: Eine Erinnerung kann später kommen, als repeat_interval sagt.
   - en: The reminder arrives
     de: Die Erinnerung kommt an
-  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
-    de: Die Erinnerung kam nach {{elapsed}}. Fällig war sie nach {{repeat}}, und dann wartete sie, bis Alertmanager die Gruppe wieder ansah.
+  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}.
+    de: Die Erinnerung kam nach {{elapsed}}. Fällig war sie nach {{repeat}}.
   - en: An app is running again. If no reminder arrives, {{do again}} and change nothing.
     de: Eine App läuft wieder. Wenn keine Erinnerung kommt, {{do again}} und ändere nichts.
   - en: No reminder has arrived. {{do again}} and change nothing.
@@ -105,12 +105,12 @@ texts:
     de: Wo die Zeit blieb
   - en: Why did the reminder take longer?
     de: Warum hat die Erinnerung länger gebraucht?
-  - en: It had to wait until the group was flushed again
-    de: Sie musste auf den nächsten Flush der Gruppe warten
-  - en: Gossip between the Alertmanagers was slow
-    de: Das Gossip zwischen den Alertmanagern war langsam
-  - en: Prometheus sends its alerts only now and then
-    de: Prometheus schickt seine Alarme nur ab und zu
+  - en: It waited for the group's next flush
+    de: Sie wartete auf den nächsten Flush der Gruppe
+  - en: It waited for gossip from the peer
+    de: Sie wartete auf Gossip vom Peer
+  - en: It waited for the alert's next resend
+    de: Sie wartete auf das nächste Senden des Alarms
   - en: Gossip takes a fraction of a second, and a single Alertmanager is just as late. When does it look at the group?
     de: Gossip braucht den Bruchteil einer Sekunde, und ein einzelner Alertmanager ist genauso spät. Wann schaut er nach der Gruppe?
   - en: That is true, but the Alertmanagers had both alerts all the time. When do they look at the group?
@@ -149,15 +149,71 @@ texts:
       1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.
       2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.
       3. Danach ändert sich nichts. Eine Erinnerung ist {{repeat}} nach der letzten Benachrichtigung fällig und wartet auf einen Flush.
-  - en: Two apps will fail, and their alerts share one group. Three timers decide when the webhook is notified.
-    de: Zwei Apps werden ausfallen, und ihre Alarme teilen eine Gruppe. Drei Timer bestimmen, wann der Webhook benachrichtigt wird.
   - en: "Alertmanager notifies only when it flushes a group: after group_wait, then every group_interval."
     de: "Alertmanager benachrichtigt nur, wenn er eine Gruppe leert: nach group_wait, dann nach jedem group_interval."
-  - en: An alert fires after about {{noticed}}. group_wait is {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fails at the first notification.
-    de: Ein Alarm feuert nach etwa {{noticed}}. group_wait ist {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fällt bei der ersten Benachrichtigung aus.
-  - en: repeat_interval is {{repeat}}, but the reminder came later.
-    de: repeat_interval ist {{repeat}}, doch die Erinnerung kam später.
   - en: These are the timers that Alertmanager really uses. Compare `group_interval` with the time between the two notifications.
     de: Diese Zeiten benutzt Alertmanager wirklich. Vergleiche `group_interval` mit dem Abstand der beiden Benachrichtigungen.
   - en: Each notification has a time and a reason. The reminder says `repeat interval elapsed`.
     de: Jede Benachrichtigung hat eine Zeit und einen Grund. Bei der Erinnerung steht `repeat interval elapsed`.
+  - en: "A second app fails.\nYou hear of it five minutes later."
+    de: "Eine zweite App fällt aus.\nDu erfährst es fünf Minuten später."
+  - en: Where did the time go?
+    de: Wo ist die Zeit geblieben?
+  - en: This can happen with the default settings. People blame the network or the paging service, but Alertmanager waits on purpose.
+    de: Das kann mit den Standardwerten passieren. Viele verdächtigen das Netz oder den Pager-Dienst, aber Alertmanager wartet absichtlich.
+  - en: Prometheus watches two apps. Its alerts reach the webhook through the Alertmanagers.
+    de: Prometheus überwacht zwei Apps. Seine Alarme erreichen den Webhook über die Alertmanager.
+  - en: We follow alertmanager-1, which notifies first. The cluster is often blamed for delays, but a single Alertmanager has the same timers.
+    de: Wir folgen alertmanager-1, der zuerst benachrichtigt. Oft gilt der Cluster als Bremse, aber ein einzelner Alertmanager hat dieselben Timer.
+  - en: The route groups alerts by name, and sets three timers.
+    de: Die Route gruppiert Alarme nach Namen und setzt drei Timer.
+  - en: Both apps raise AppDown, so their alerts share one group. Many think that each alert has its own timers, but they belong to the group.
+    de: Beide Apps lösen AppDown aus, also teilen ihre Alarme eine Gruppe. Viele glauben, jeder Alarm habe eigene Timer, aber sie gehören der Gruppe.
+  - en: The defaults are 30 seconds, 5 minutes and 4 hours. People lower `group_wait` to hear of further failures sooner, but that takes a shorter `group_interval`.
+    de: Die Standardwerte sind 30 Sekunden, 5 Minuten und 4 Stunden. Viele senken `group_wait`, um weitere Ausfälle früher zu erfahren, aber dafür muss `group_interval` kürzer sein.
+  - en: An alert fires after about {{noticed}}, and group_wait is {{group_wait}}.
+    de: Ein Alarm feuert nach etwa {{noticed}}, und group_wait ist {{group_wait}}.
+  - en: We will stop app-1. How long until the webhook is notified?
+    de: Wir werden app-1 stoppen. Wie lange dauert es bis zur Benachrichtigung?
+  - en: Collect a few numbers. Some think that the two times overlap, but they add up.
+    de: Sammle ein paar Zahlen. Manche glauben, dass sich die beiden Zeiten überlappen, aber sie addieren sich.
+  - en: The alert is pending. No Alertmanager has it yet.
+    de: Der Alarm ist pending. Noch hat ihn kein Alertmanager.
+  - en: This wait is the rule's `for`. People try to tune it in Alertmanager, whose timers have not even started.
+    de: Diese Wartezeit ist das `for` der Regel. Viele suchen sie im Alertmanager, dessen Timer noch gar nicht laufen.
+  - en: The alert fires, but its group waits. The webhook has nothing yet.
+    de: Der Alarm feuert, aber seine Gruppe wartet. Der Webhook hat noch nichts.
+  - en: A new group collects further alerts for {{group_wait}}. Firing is often taken to mean that somebody has been notified.
+    de: Eine neue Gruppe sammelt {{group_wait}} lang weitere Alarme. Firing wird oft so verstanden, dass schon jemand benachrichtigt ist.
+  - en: Add up the bars from left to right. People forget the time until the next scrape and the next evaluation.
+    de: Addiere die Balken von links nach rechts. Viele vergessen die Zeit bis zum nächsten Scrape und zur nächsten Auswertung.
+  - en: We will stop app-2 right away. When will the webhook learn of it?
+    de: Wir werden app-2 sofort stoppen. Wann erfährt der Webhook davon?
+  - en: Ask which timer applies now. Most say `group_wait` again, but the group already exists.
+    de: Frag, welcher Timer jetzt gilt. Die meisten sagen wieder `group_wait`, aber die Gruppe gibt es schon.
+  - en: alertmanager-1 has the alert about app-2, but has not sent it.
+    de: alertmanager-1 hat den Alarm zu app-2, hat ihn aber nicht gesendet.
+  - en: Every {{group_interval}}, Alertmanager flushes the group, and notifies if it has changed. Many expect a new alert to trigger a flush.
+    de: Alle {{group_interval}} macht Alertmanager einen Flush der Gruppe und meldet Änderungen. Viele erwarten, dass ein neuer Alarm einen Flush auslöst.
+  - en: The second notification comes {{group_interval}} after the first. That is group_interval.
+    de: Die zweite Benachrichtigung kommt {{group_interval}} nach der ersten. Das ist group_interval.
+  - en: It names both apps. People count the interval from the new alert, but it runs from the previous flush.
+    de: Sie nennt beide Apps. Viele zählen das Intervall ab dem neuen Alarm, aber es läuft ab dem vorigen Flush.
+  - en: Both apps stay stopped, and nothing changes.
+    de: Beide Apps bleiben gestoppt, und nichts ändert sich.
+  - en: With these timers, when will the reminder come?
+    de: Wann kommt mit diesen Timern die Erinnerung?
+  - en: Collect a few numbers. Nearly everybody reads only `repeat_interval` and says {{repeat}}.
+    de: Sammle ein paar Zahlen. Fast alle lesen nur `repeat_interval` und sagen {{repeat}}.
+  - en: "{{repeat}} have passed since the last notification."
+    de: Seit der letzten Benachrichtigung sind {{repeat}} vergangen.
+  - en: The alerts still fire, but no reminder has arrived.
+    de: Die Alarme feuern noch, aber es ist keine Erinnerung gekommen.
+  - en: The reminder is due. People imagine a separate timer for reminders, but only a flush checks the age of the last notification.
+    de: Die Erinnerung ist fällig. Viele vermuten einen eigenen Timer für Erinnerungen, aber nur ein Flush prüft das Alter der letzten Benachrichtigung.
+  - en: Each small triangle is a flush.
+    de: Jedes kleine Dreieck ist ein Flush.
+  - en: The reminder comes with the third flush, after {{reminder}} s.
+    de: Die Erinnerung kommt mit dem dritten Flush, nach {{reminder}} s.
+  - en: The first two flushes were too early. Slow gossip is often blamed, but `repeat_interval` is in effect rounded up to a multiple of `group_interval`.
+    de: Die ersten beiden Flushes waren zu früh. Oft wird langsamer Gossip vermutet, aber `repeat_interval` wird praktisch auf ein Vielfaches von `group_interval` aufgerundet.

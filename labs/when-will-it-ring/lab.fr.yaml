@@ -83,8 +83,8 @@ texts:
     fr: Un rappel peut arriver plus tard que ne l'indique repeat_interval.
   - en: The reminder arrives
     fr: Le rappel arrive
-  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, and then waited until Alertmanager next looked at the group.
-    fr: Le rappel est arrivé après {{elapsed}}. Il était dû après {{repeat}}, puis a attendu qu'Alertmanager examine de nouveau le groupe.
+  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}.
+    fr: Le rappel est arrivé après {{elapsed}}. Il était dû après {{repeat}}.
   - en: An app is running again. If no reminder arrives, {{do again}} and change nothing.
     fr: Une application tourne de nouveau. Si aucun rappel n'arrive, {{do again}} et ne changez rien.
   - en: No reminder has arrived. {{do again}} and change nothing.
@@ -105,12 +105,12 @@ texts:
     fr: Où est passé le temps
   - en: Why did the reminder take longer?
     fr: Pourquoi le rappel a-t-il pris plus de temps ?
-  - en: It had to wait until the group was flushed again
-    fr: Il devait attendre le prochain flush du groupe
-  - en: Gossip between the Alertmanagers was slow
-    fr: Le gossip entre les Alertmanagers était lent
-  - en: Prometheus sends its alerts only now and then
-    fr: Prometheus n'envoie ses alertes que de temps en temps
+  - en: It waited for the group's next flush
+    fr: Il a attendu le prochain flush du groupe
+  - en: It waited for gossip from the peer
+    fr: Il a attendu le gossip du pair
+  - en: It waited for the alert's next resend
+    fr: Il a attendu le prochain renvoi de l'alerte
   - en: Gossip takes a fraction of a second, and a single Alertmanager is just as late. When does it look at the group?
     fr: Le gossip prend une fraction de seconde, et un Alertmanager seul est tout aussi en retard. Quand regarde-t-il le groupe ?
   - en: That is true, but the Alertmanagers had both alerts all the time. When do they look at the group?
@@ -149,15 +149,71 @@ texts:
       1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
       2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
       3. Ensuite, rien ne change. Un rappel est dû {{repeat}} après la dernière notification, et attend un flush.
-  - en: Two apps will fail, and their alerts share one group. Three timers decide when the webhook is notified.
-    fr: Deux applications vont tomber, et leurs alertes partagent un groupe. Trois minuteries décident quand le webhook est notifié.
   - en: "Alertmanager notifies only when it flushes a group: after group_wait, then every group_interval."
     fr: "Alertmanager ne notifie que lorsqu'il vide un groupe : après group_wait, puis à chaque group_interval."
-  - en: An alert fires after about {{noticed}}. group_wait is {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 fails at the first notification.
-    fr: Une alerte se déclenche après environ {{noticed}}. group_wait vaut {{group_wait}}, group_interval {{group_interval}}, repeat_interval {{repeat}}. app-2 tombe à la première notification.
-  - en: repeat_interval is {{repeat}}, but the reminder came later.
-    fr: repeat_interval vaut {{repeat}}, mais le rappel est arrivé plus tard.
   - en: These are the timers that Alertmanager really uses. Compare `group_interval` with the time between the two notifications.
     fr: Voici les délais qu'Alertmanager utilise vraiment. Comparez `group_interval` à l'écart entre les deux notifications.
   - en: Each notification has a time and a reason. The reminder says `repeat interval elapsed`.
     fr: Chaque notification a une heure et une raison. Le rappel indique `repeat interval elapsed`.
+  - en: "A second app fails.\nYou hear of it five minutes later."
+    fr: "Une seconde application tombe.\nVous l’apprenez cinq minutes après."
+  - en: Where did the time go?
+    fr: Où est passé ce temps ?
+  - en: This can happen with the default settings. People blame the network or the paging service, but Alertmanager waits on purpose.
+    fr: Cela peut arriver avec les réglages par défaut. On accuse le réseau ou le service d’astreinte, mais Alertmanager attend exprès.
+  - en: Prometheus watches two apps. Its alerts reach the webhook through the Alertmanagers.
+    fr: Prometheus surveille deux applications. Ses alertes atteignent le webhook par les Alertmanagers.
+  - en: We follow alertmanager-1, which notifies first. The cluster is often blamed for delays, but a single Alertmanager has the same timers.
+    fr: Nous suivons alertmanager-1, qui notifie en premier. On impute souvent les retards au cluster, mais un Alertmanager seul a les mêmes minuteries.
+  - en: The route groups alerts by name, and sets three timers.
+    fr: La route groupe les alertes par nom, et fixe trois minuteries.
+  - en: Both apps raise AppDown, so their alerts share one group. Many think that each alert has its own timers, but they belong to the group.
+    fr: Les deux applications déclenchent AppDown, donc leurs alertes partagent un groupe. Beaucoup croient que chaque alerte a ses minuteries, mais elles appartiennent au groupe.
+  - en: The defaults are 30 seconds, 5 minutes and 4 hours. People lower `group_wait` to hear of further failures sooner, but that takes a shorter `group_interval`.
+    fr: Les valeurs par défaut sont 30 secondes, 5 minutes et 4 heures. On réduit souvent `group_wait` pour connaître plus tôt les pannes suivantes, mais il faut réduire `group_interval`.
+  - en: An alert fires after about {{noticed}}, and group_wait is {{group_wait}}.
+    fr: Une alerte se déclenche après environ {{noticed}}, et group_wait vaut {{group_wait}}.
+  - en: We will stop app-1. How long until the webhook is notified?
+    fr: Nous allons arrêter app-1. Dans combien de temps le webhook sera-t-il notifié ?
+  - en: Collect a few numbers. Some think that the two times overlap, but they add up.
+    fr: Recueillez quelques chiffres. Certains pensent que les deux durées se recouvrent, mais elles s’additionnent.
+  - en: The alert is pending. No Alertmanager has it yet.
+    fr: L’alerte est pending. Aucun Alertmanager ne l’a encore.
+  - en: This wait is the rule's `for`. People try to tune it in Alertmanager, whose timers have not even started.
+    fr: Cette attente est le `for` de la règle. On cherche à la régler dans Alertmanager, dont les minuteries n’ont même pas démarré.
+  - en: The alert fires, but its group waits. The webhook has nothing yet.
+    fr: L’alerte se déclenche, mais son groupe attend. Le webhook n’a encore rien.
+  - en: A new group collects further alerts for {{group_wait}}. Firing is often taken to mean that somebody has been notified.
+    fr: Un nouveau groupe recueille d’autres alertes pendant {{group_wait}}. On croit souvent que firing signifie que quelqu’un est déjà notifié.
+  - en: Add up the bars from left to right. People forget the time until the next scrape and the next evaluation.
+    fr: Additionnez les barres de gauche à droite. On oublie souvent le temps jusqu’à la prochaine collecte et à la prochaine évaluation.
+  - en: We will stop app-2 right away. When will the webhook learn of it?
+    fr: Nous allons arrêter app-2 tout de suite. Quand le webhook l’apprendra-t-il ?
+  - en: Ask which timer applies now. Most say `group_wait` again, but the group already exists.
+    fr: Demandez quelle minuterie s’applique. La plupart répondent encore `group_wait`, mais le groupe existe déjà.
+  - en: alertmanager-1 has the alert about app-2, but has not sent it.
+    fr: alertmanager-1 a l’alerte sur app-2, mais ne l’a pas envoyée.
+  - en: Every {{group_interval}}, Alertmanager flushes the group, and notifies if it has changed. Many expect a new alert to trigger a flush.
+    fr: Toutes les {{group_interval}}, Alertmanager fait un flush du groupe, et notifie s’il a changé. Beaucoup pensent qu’une nouvelle alerte provoque un flush.
+  - en: The second notification comes {{group_interval}} after the first. That is group_interval.
+    fr: La seconde notification arrive {{group_interval}} après la première. C’est group_interval.
+  - en: It names both apps. People count the interval from the new alert, but it runs from the previous flush.
+    fr: Elle cite les deux applications. On compte souvent l’intervalle depuis la nouvelle alerte, mais il part du flush précédent.
+  - en: Both apps stay stopped, and nothing changes.
+    fr: Les deux applications restent arrêtées, et rien ne change.
+  - en: With these timers, when will the reminder come?
+    fr: Avec ces minuteries, quand le rappel arrivera-t-il ?
+  - en: Collect a few numbers. Nearly everybody reads only `repeat_interval` and says {{repeat}}.
+    fr: Recueillez quelques chiffres. Presque tout le monde ne lit que `repeat_interval` et répond {{repeat}}.
+  - en: "{{repeat}} have passed since the last notification."
+    fr: "{{repeat}} se sont écoulées depuis la dernière notification."
+  - en: The alerts still fire, but no reminder has arrived.
+    fr: Les alertes sont toujours actives, mais aucun rappel n’est arrivé.
+  - en: The reminder is due. People imagine a separate timer for reminders, but only a flush checks the age of the last notification.
+    fr: Le rappel est dû. On imagine une minuterie propre aux rappels, mais seul un flush vérifie l’âge de la dernière notification.
+  - en: Each small triangle is a flush.
+    fr: Chaque petit triangle est un flush.
+  - en: The reminder comes with the third flush, after {{reminder}} s.
+    fr: Le rappel arrive au troisième flush, après {{reminder}} s.
+  - en: The first two flushes were too early. Slow gossip is often blamed, but `repeat_interval` is in effect rounded up to a multiple of `group_interval`.
+    fr: Les deux premiers flushs venaient trop tôt. On accuse souvent le gossip, mais `repeat_interval` est de fait arrondi au multiple supérieur de `group_interval`.

@@ -88,7 +88,26 @@
     </message>
 </context>
 <context>
-    <name>AlertHistory</name>
+    <name>AlertTexts</name>
+    <message>
+        <source>an alert without a name</source>
+        <translation>ein Alarm ohne Namen</translation>
+    </message>
+</context>
+<context>
+    <name>AlertWording</name>
+    <message>
+        <source>expires in %2</source>
+        <translation>läuft in %2 ab</translation>
+    </message>
+    <message>
+        <source>checks its log</source>
+        <translation>prüft sein Protokoll</translation>
+    </message>
+    <message>
+        <source>flushes the group</source>
+        <translation>Flush der Gruppe</translation>
+    </message>
     <message>
         <source>pending for %1</source>
         <translation>pending seit %1</translation>
@@ -98,12 +117,28 @@
         <translation>feuert nicht mehr</translation>
     </message>
     <message>
-        <source>waits %1, %2 left</source>
-        <translation>wartet %1, noch %2</translation>
+        <source>start delay, %2 left</source>
+        <translation>Startverzögerung, noch %2</translation>
+    </message>
+    <message>
+        <source>start delay</source>
+        <translation>Startverzögerung</translation>
     </message>
     <message>
         <source>group waits %1, %2 left</source>
         <translation>Gruppe wartet %1, noch %2</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <translation>Gruppe wartet</translation>
+    </message>
+    <message>
+        <source>waits %1, %2 left</source>
+        <translation>wartet %1, noch %2</translation>
+    </message>
+    <message>
+        <source>waits its turn</source>
+        <translation>wartet, bis er dran ist</translation>
     </message>
     <message>
         <source>sending</source>
@@ -116,6 +151,14 @@
     <message>
         <source>notification sent</source>
         <translation>gesendet</translation>
+    </message>
+    <message>
+        <source>has sent it</source>
+        <translation>hat ihn gesendet</translation>
+    </message>
+    <message>
+        <source>sent, also by a peer</source>
+        <translation>gesendet, auch vom Peer</translation>
     </message>
     <message>
         <source>stays quiet, already sent</source>
@@ -138,51 +181,44 @@
         <translation>nicht gesendet</translation>
     </message>
     <message>
-        <source>sends nothing more</source>
-        <translation>sendet nichts mehr</translation>
-    </message>
-    <message>
-        <source>start delay, %1 left</source>
-        <translation>Startverzögerung, noch %1</translation>
-    </message>
-    <message>
-        <source>checks its log</source>
-        <translation>prüft sein Protokoll</translation>
-    </message>
-    <message>
         <source>waits for the next flush</source>
         <translation>wartet auf den nächsten Flush</translation>
+    </message>
+    <message>
+        <source>has the alert</source>
+        <translation>hat den Alarm</translation>
+    </message>
+    <message>
+        <source>reminder due, waits for a flush</source>
+        <translation>Erinnerung fällig, wartet auf Flush</translation>
+    </message>
+    <message>
+        <source>reminder due in %2</source>
+        <translation>Erinnerung fällig in %2</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>abgelaufen</translation>
+    </message>
+    <message>
+        <source>expired after %1</source>
+        <translation>nach %1 abgelaufen</translation>
+    </message>
+    <message>
+        <source>sends nothing more</source>
+        <translation>sendet nichts mehr</translation>
     </message>
     <message>
         <source>sent “resolved”</source>
         <translation>„resolved“ gesendet</translation>
     </message>
     <message>
-        <source>start delay</source>
-        <translation>Startverzögerung</translation>
+        <source>sent old “firing”</source>
+        <translation>altes „firing“ gesendet</translation>
     </message>
     <message>
-        <source>group waits</source>
-        <translation>Gruppe wartet</translation>
-    </message>
-    <message>
-        <source>waits its turn</source>
-        <translation>wartet, bis er dran ist</translation>
-    </message>
-    <message>
-        <source>has sent it</source>
-        <translation>hat ihn gesendet</translation>
-    </message>
-    <message>
-        <source>has the alert</source>
-        <translation>hat den Alarm</translation>
-    </message>
-</context>
-<context>
-    <name>AlertTexts</name>
-    <message>
-        <source>an alert without a name</source>
-        <translation>ein Alarm ohne Namen</translation>
+        <source>holds old “firing”</source>
+        <translation>hält altes „firing“</translation>
     </message>
 </context>
 <context>
@@ -6708,13 +6744,6 @@
         <translation>%1 gesendet, zuletzt „resolved“</translation>
     </message>
     <message numerus="yes">
-        <source>%n older alert|%n older alerts</source>
-        <translation>
-            <numerusform>%n älterer Alarm</numerusform>
-            <numerusform>%n ältere Alarme</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n silence|%n silences</source>
         <translation>
             <numerusform>%n Silence</numerusform>
@@ -10527,6 +10556,14 @@
         <translation>Ein Alertmanager speichert sein Benachrichtigungs-Log nur, wenn er gestoppt wird, und standardmäßig alle 15 Minuten. Die letzten Einträge waren deshalb verloren.</translation>
     </message>
     <message>
+        <source>no external labels</source>
+        <translation>keine externen Labels</translation>
+    </message>
+    <message>
+        <source>has external labels</source>
+        <translation>hat externe Labels</translation>
+    </message>
+    <message>
         <source>other nodes: web port %1</source>
         <translation>andere Knoten: Web-Port %1</translation>
     </message>
@@ -11587,10 +11624,6 @@
         <translation>Innerhalb von 4 Minuten kam keine Nachricht an.</translation>
     </message>
     <message>
-        <source>After %1, it gets this message:</source>
-        <translation>Nach %1 bekommt er diese Nachricht:</translation>
-    </message>
-    <message>
         <source>Write it on one line.</source>
         <translation>Schreib es in eine Zeile.</translation>
     </message>
@@ -11653,10 +11686,6 @@
     <message>
         <source>Service</source>
         <translation>Dienst</translation>
-    </message>
-    <message>
-        <source>It gets an alert that always fires, about every 5 minutes. Let it call you when that stops.</source>
-        <translation>Er bekommt etwa alle 5 Minuten einen Alarm, der immer feuert. Lass dich anrufen, wenn das aufhört.</translation>
     </message>
     <message>
         <source>In the lab, a stand-in answers. Nothing leaves this machine.</source>
@@ -11835,10 +11864,6 @@
         <translation>Schreib jede Adresse als host:port. Schema und Pfad haben eigene Felder.</translation>
     </message>
     <message>
-        <source>“%1” is no address. Write host:port.</source>
-        <translation>„%1“ ist keine Adresse. Schreib host:port.</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>Job</translation>
     </message>
@@ -11921,6 +11946,294 @@
     <message>
         <source>“%1” has no port. Write host:port, as in web1:9100.</source>
         <translation>„%1“ hat keinen Port. Schreib host:port, etwa web1:9100.</translation>
+    </message>
+    <message>
+        <source>After %1 in a separate simulation, it got this message:</source>
+        <translation>Nach %1 in einer eigenen Simulation bekam er diese Nachricht:</translation>
+    </message>
+    <message>
+        <source>It gets an alert that always fires, every 5 to 10 minutes. Let it call you after 15 minutes without one.</source>
+        <translation>Er bekommt alle 5 bis 10 Minuten einen Alarm, der immer feuert. Lass dich anrufen, wenn der 15 Minuten ausbleibt.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address. Write host:port, with a port up to 65535.</source>
+        <translation>„%1“ ist keine Adresse. Schreib host:port, mit einem Port bis 65535.</translation>
+    </message>
+    <message>
+        <source>HA Lab had to adapt %1 for the lab, and cannot place your changes in it. Make them by hand.</source>
+        <translation>HA Lab musste %1 für das Lab anpassen und kann deine Änderungen dort nicht einfügen. Nimm sie von Hand vor.</translation>
+    </message>
+    <message>
+        <source>%1 came because an Alertmanager has or had a wrong clock.</source>
+        <translation>%1 kam, weil die Uhr eines Alertmanagers falsch geht oder ging.</translation>
+    </message>
+    <message>
+        <source>The notification log of %1 has an entry that is dated in the future. That entry stays the newest, so %1 cannot log what it sends. It notifies again at every flush.</source>
+        <translation>Das Benachrichtigungsprotokoll von %1 hat einen Eintrag mit einem Datum in der Zukunft. Er bleibt der neueste, also kann %1 nicht eintragen, was er sendet. Er benachrichtigt bei jedem Flush erneut.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks of all servers, for example with NTP.</source>
+        <translation>Die Uhren aller Server müssen synchron laufen, zum Beispiel mit NTP.</translation>
+    </message>
+    <message>
+        <source>no scrape yet</source>
+        <translation>noch kein Scrape</translation>
+    </message>
+    <message>
+        <source>only the heartbeat</source>
+        <translation>nur der Heartbeat</translation>
+    </message>
+    <message>
+        <source>a wrong clock has dated its log entry in the future, so it cannot log what it sends</source>
+        <translation>eine falsche Uhr hat seinen Protokolleintrag in die Zukunft datiert, also kann er nichts eintragen</translation>
+    </message>
+    <message>
+        <source>%1: its moment did not come, or it had no line to show.</source>
+        <translation>%1: Ihr Moment kam nicht, oder sie hatte keine Zeile zu zeigen.</translation>
+    </message>
+    <message>
+        <source>restarted</source>
+        <translation>neu gestartet</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Pause</translation>
+    </message>
+    <message>
+        <source>Agenda</source>
+        <translation>Agenda</translation>
+    </message>
+    <message>
+        <source>Agenda of day %1</source>
+        <translation>Agenda für Tag %1</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 Min.</translation>
+    </message>
+    <message>
+        <source>Prometheus and Alertmanager,
+highly available</source>
+        <translation>Prometheus und Alertmanager,
+hochverfügbar</translation>
+    </message>
+    <message>
+        <source>We break a small cluster, and see what it does.</source>
+        <translation>Wir stören einen kleinen Cluster und sehen, was er tut.</translation>
+    </message>
+    <message>
+        <source>Ask who has been paged twice for one failure, and who has missed an alert.</source>
+        <translation>Frag, wer für einen Ausfall schon doppelt benachrichtigt wurde und wer einen Alarm verpasst hat.</translation>
+    </message>
+    <message>
+        <source>%1, then a break of %2</source>
+        <translation>%1, dann %2 Pause</translation>
+    </message>
+    <message>
+        <source>%1, part %2 of %3</source>
+        <translation>%1, Teil %2 von %3</translation>
+    </message>
+    <message>
+        <source>Ask which of these topics matter most to the audience.</source>
+        <translation>Frag, welche dieser Themen dem Publikum am wichtigsten sind.</translation>
+    </message>
+    <message>
+        <source>Exercise %1</source>
+        <translation>Übung %1</translation>
+    </message>
+    <message>
+        <source>Your turn: %1 on HA Lab&apos;s start page, %2</source>
+        <translation>Du bist dran: %1 auf der Startseite von HA Lab, %2</translation>
+    </message>
+    <message>
+        <source>Let the audience try it, then compare their solutions. The challenge&apos;s own demo shows one of them.</source>
+        <translation>Lass das Publikum probieren und vergleiche dann die Lösungen. Die Demo der Challenge zeigt eine davon.</translation>
+    </message>
+    <message>
+        <source>After the break: %1</source>
+        <translation>Nach der Pause: %1</translation>
+    </message>
+    <message>
+        <source>We continue in %1.</source>
+        <translation>In %1 geht es weiter.</translation>
+    </message>
+    <message>
+        <source>Say at what time you continue.</source>
+        <translation>Sag, um wie viel Uhr es weitergeht.</translation>
+    </message>
+    <message>
+        <source>Thank you</source>
+        <translation>Vielen Dank</translation>
+    </message>
+    <message>
+        <source>You can repeat each exercise in HA Lab.</source>
+        <translation>Du kannst jede Übung in HA Lab wiederholen.</translation>
+    </message>
+    <message>
+        <source>Ask what everybody will check first in their own cluster.</source>
+        <translation>Frag, was alle im eigenen Cluster zuerst prüfen werden.</translation>
+    </message>
+    <message>
+        <source>Tried in a copy of the cluster</source>
+        <translation>In einer Kopie des Clusters ausprobiert</translation>
+    </message>
+    <message>
+        <source>start %1</source>
+        <translation>%1 starten</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <translation>%1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>pause %1</source>
+        <translation>%1 anhalten</translation>
+    </message>
+    <message>
+        <source>kill %1</source>
+        <translation>%1 hart beenden</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>reload %1</source>
+        <translation>%1 neu laden</translation>
+    </message>
+    <message>
+        <source>wipe the disk of %1</source>
+        <translation>die Platte von %1 löschen</translation>
+    </message>
+    <message>
+        <source>restart %1 with a new address</source>
+        <translation>%1 mit neuer Adresse starten</translation>
+    </message>
+    <message>
+        <source>delete the pod %1</source>
+        <translation>den Pod %1 löschen</translation>
+    </message>
+    <message>
+        <source>set the clock of %1</source>
+        <translation>die Uhr von %1 stellen</translation>
+    </message>
+    <message>
+        <source>cut the link between %1</source>
+        <translation>die Verbindung zwischen %1 trennen</translation>
+    </message>
+    <message>
+        <source>restore the link between %1</source>
+        <translation>die Verbindung zwischen %1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>change the link between %1</source>
+        <translation>die Verbindung zwischen %1 verändern</translation>
+    </message>
+    <message>
+        <source>switch off %1</source>
+        <translation>%1 ausschalten</translation>
+    </message>
+    <message>
+        <source>switch on %1</source>
+        <translation>%1 einschalten</translation>
+    </message>
+    <message>
+        <source>drain %1</source>
+        <translation>%1 räumen</translation>
+    </message>
+    <message>
+        <source>uncordon %1</source>
+        <translation>%1 wieder freigeben</translation>
+    </message>
+    <message>
+        <source>upgrade %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>The Home key returns to the script.</source>
+        <translation>Die Taste Pos1 führt zurück zum Drehbuch.</translation>
+    </message>
+    <message>
+        <source>These flags change.</source>
+        <translation>Diese Flags ändern sich.</translation>
+    </message>
+    <message>
+        <source>These lines of %1 change.</source>
+        <translation>Diese Zeilen von %1 ändern sich.</translation>
+    </message>
+    <message>
+        <source>Flags</source>
+        <translation>Flags</translation>
+    </message>
+    <message>
+        <source>Scene “%1”</source>
+        <translation>Szene „%1“</translation>
+    </message>
+    <message>
+        <source>Changes in “%1”</source>
+        <translation>Änderungen in „%1“</translation>
+    </message>
+    <message>
+        <source>create a silence on %1</source>
+        <translation>eine Silence auf %1 anlegen</translation>
+    </message>
+    <message>
+        <source>end a silence on %1</source>
+        <translation>eine Silence auf %1 beenden</translation>
+    </message>
+    <message>
+        <source>save the silences of %1</source>
+        <translation>die Silences von %1 sichern</translation>
+    </message>
+    <message>
+        <source>import the silences into %1</source>
+        <translation>die Silences in %1 importieren</translation>
+    </message>
+    <message>
+        <source>send test alerts to %1</source>
+        <translation>Testalarme an %1 senden</translation>
+    </message>
+    <message>
+        <source>apply “%1” to %2</source>
+        <translation>„%1“ auf %2 anwenden</translation>
+    </message>
+    <message>
+        <source>%1, then %2</source>
+        <comment>two planned actions</comment>
+        <translation>%1, dann %2</translation>
+    </message>
+    <message>
+        <source>change the configuration</source>
+        <translation>die Konfiguration ändern</translation>
+    </message>
+    <message>
+        <source>We will %1.</source>
+        <translation>Wir werden %1.</translation>
+    </message>
+    <message>
+        <source>To begin with, we will %1.</source>
+        <translation>Zunächst werden wir %1.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <comment>above the announcement of an action</comment>
+        <translation>Als Nächstes</translation>
+    </message>
+    <message>
+        <source>A question for you</source>
+        <translation>Eine Frage an euch</translation>
+    </message>
+    <message>
+        <source>With a lost alert: %1. With a duplicate: %2.</source>
+        <translation>Mit verlorenem Alarm: %1. Mit Duplikat: %2.</translation>
+    </message>
+    <message>
+        <source>partly silenced, partly inhibited</source>
+        <translation>teils stummgeschaltet, teils unterdrückt</translation>
+    </message>
+    <message>
+        <source>not sent: partly silenced, partly inhibited</source>
+        <translation>nicht gesendet: teils stummgeschaltet, teils unterdrückt</translation>
     </message>
 </context>
 <context>
@@ -12675,6 +12988,10 @@
         <source>Next: %1, %2</source>
         <translation>Danach: %1, %2</translation>
     </message>
+    <message>
+        <source>starts at %1</source>
+        <translation>beginnt um %1</translation>
+    </message>
 </context>
 <context>
     <name>OwnClusters</name>
@@ -12768,16 +13085,16 @@
         <translation>%1 enthält keine index.html.</translation>
     </message>
     <message>
-        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. A release has it as an archive.</source>
-        <translation>Diese Installation hat keine Web-App. Im Quellordner baut der Befehl web/build.sh sie. Ein Release enthält sie als Archiv.</translation>
-    </message>
-    <message>
         <source>The web app in %1 is not HA Lab.</source>
         <translation>Die Web-App in %1 ist nicht HA Lab.</translation>
     </message>
     <message>
         <source>The web app in %1 is incomplete: %2 is missing or damaged.</source>
         <translation>Die Web-App in %1 ist unvollständig: %2 fehlt oder ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.</source>
+        <translation>Diese Installation hat keine Web-App. Im Quellordner baut der Befehl web/build.sh sie. Oder entpacke halab-VERSION-web.tar.gz, zu finden unter Releases auf der Website, von der du HA Lab hast.</translation>
     </message>
 </context>
 <context>
@@ -13380,6 +13697,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Messwert</translation>
     </message>
     <message>
+        <source>merged series</source>
+        <translation>vereinte Zeitreihe</translation>
+    </message>
+    <message>
         <source>in the store</source>
         <translation>im Speicher</translation>
     </message>
@@ -13457,6 +13778,14 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>no silence</source>
         <translation>keine Silence</translation>
+    </message>
+    <message>
+        <source>has no alert</source>
+        <translation>hat keinen Alarm</translation>
+    </message>
+    <message>
+        <source>does not have this alert</source>
+        <translation>hat diesen Alarm nicht</translation>
     </message>
 </context>
 <context>
@@ -13801,6 +14130,30 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>Making the slides: %1 %</source>
+        <translation>Folien werden erstellt: %1 %</translation>
+    </message>
+    <message>
+        <source>No font can print %1, so the PDF has boxes or gaps.</source>
+        <translation>Keine Schrift kann %1 drucken, daher hat das PDF Kästchen oder Lücken.</translation>
+    </message>
+    <message>
+        <source>Save “%1” as slides</source>
+        <translation>„%1“ als Folien speichern</translation>
+    </message>
+    <message>
+        <source>The PDF can have the speaker&apos;s notes below each slide, including those that you wrote.</source>
+        <translation>Das PDF kann unter jeder Folie die Notizen zeigen, auch deine eigenen.</translation>
+    </message>
+    <message>
+        <source>Slides only</source>
+        <translation>Nur Folien</translation>
+    </message>
+    <message>
+        <source>With notes</source>
+        <translation>Mit Notizen</translation>
+    </message>
 </context>
 <context>
     <name>SpreadFigure</name>
@@ -14111,6 +14464,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Group keys · bold: written here</source>
         <translation>Gruppenschlüssel · fett: von hier</translation>
+    </message>
+    <message>
+        <source>Silences · %1 lost</source>
+        <translation>Silences · %1 verloren</translation>
     </message>
     <message>
         <source>Active silences</source>
@@ -14471,16 +14828,28 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
 <context>
     <name>halab::app::AnswerCard</name>
     <message>
-        <source>Explain to all</source>
-        <translation>Allen erklären</translation>
-    </message>
-    <message>
         <source>Question</source>
         <translation>Frage</translation>
     </message>
     <message>
         <source>Send everybody the exercise&apos;s explanation of the right answer</source>
         <translation>Allen die Erklärung der Übung zur richtigen Antwort schicken</translation>
+    </message>
+    <message>
+        <source>Explain to all…</source>
+        <translation>Allen erklären…</translation>
+    </message>
+    <message>
+        <source>This gives the answer away. Students who have not answered yet: %1</source>
+        <translation>Das verrät die Antwort. Teilnehmende, die noch nicht geantwortet haben: %1</translation>
+    </message>
+    <message>
+        <source>Send this explanation to all students?</source>
+        <translation>Diese Erklärung an alle senden?</translation>
+    </message>
+    <message>
+        <source>Send to all</source>
+        <translation>An alle senden</translation>
     </message>
 </context>
 <context>
@@ -14750,6 +15119,14 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Restoring the run: %1 %</source>
         <translation>Der Lauf wird wiederhergestellt: %1 %</translation>
+    </message>
+    <message>
+        <source>Show the present</source>
+        <translation>Gegenwart zeigen</translation>
+    </message>
+    <message>
+        <source>You see the deciding moment, at %1.</source>
+        <translation>Du siehst den entscheidenden Moment, bei %1.</translation>
     </message>
 </context>
 <context>
@@ -15563,28 +15940,12 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>%1 lädt es…</translation>
     </message>
     <message>
-        <source>Takes back the last change that was sent to the node</source>
-        <translation>Nimmt die letzte Änderung zurück, die an den Knoten ging</translation>
-    </message>
-    <message>
-        <source>Resets all files and flags to the lab&apos;s versions</source>
-        <translation>Setzt alle Dateien und Flags auf die des Labs zurück</translation>
-    </message>
-    <message>
         <source>Restarts the node with these files and flags</source>
         <translation>Startet den Knoten mit diesen Dateien und Flags neu</translation>
     </message>
     <message>
-        <source>Makes the node load its files again, like SIGHUP (Ctrl+Enter)</source>
-        <translation>Lässt den Knoten seine Dateien neu laden, wie SIGHUP (Strg+Enter)</translation>
-    </message>
-    <message>
         <source>Not applied yet.</source>
         <translation>Noch nicht angewendet.</translation>
-    </message>
-    <message>
-        <source>Applies the manifests, like kubectl apply (Ctrl+Enter)</source>
-        <translation>Wendet die Manifeste an, wie kubectl apply (Strg+Enter)</translation>
     </message>
     <message>
         <source>Apply</source>
@@ -15605,6 +15966,34 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Apply would fail: error in %1.</source>
         <translation>Anwenden würde fehlschlagen: Fehler in %1.</translation>
+    </message>
+    <message>
+        <source>Applies the manifests, like kubectl apply (Ctrl+S)</source>
+        <translation>Wendet die Manifeste an, wie kubectl apply (Strg+S)</translation>
+    </message>
+    <message>
+        <source>Makes the node load its files again, like SIGHUP (Ctrl+S)</source>
+        <translation>Lässt den Knoten seine Dateien neu laden, wie SIGHUP (Strg+S)</translation>
+    </message>
+    <message>
+        <source>Takes back your last change in the editor. The node loads nothing yet.</source>
+        <translation>Nimmt die letzte Änderung im Editor zurück. Der Knoten lädt noch nichts.</translation>
+    </message>
+    <message>
+        <source>Puts the lab&apos;s files and flags into the editor. The node loads nothing yet.</source>
+        <translation>Setzt Dateien und Flags im Editor auf die Vorgabe zurück. Der Knoten lädt noch nichts.</translation>
+    </message>
+    <message>
+        <source>All replicas</source>
+        <translation>Alle Replikate</translation>
+    </message>
+    <message>
+        <source>Reload and Restart also apply your change to the other replicas</source>
+        <translation>Neuladen und Neustart wenden die Änderung auch auf die anderen Replikate an</translation>
+    </message>
+    <message>
+        <source>%1 differs where you made this change. Edit it separately.</source>
+        <translation>%1 weicht an der geänderten Stelle ab und muss einzeln bearbeitet werden.</translation>
     </message>
 </context>
 <context>
@@ -15669,6 +16058,29 @@ ausgefallen für %2</translation>
     <message>
         <source>“%1” cannot be played as it is now.</source>
         <translation>„%1“ lässt sich so nicht spielen.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::CourseFilter</name>
+    <message>
+        <source>Ways through the course</source>
+        <translation>Wege durch den Kurs</translation>
+    </message>
+    <message>
+        <source>Whole course</source>
+        <translation>Ganzer Kurs</translation>
+    </message>
+    <message>
+        <source>Beginner</source>
+        <translation>Einsteiger</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Betrieb</translation>
+    </message>
+    <message>
+        <source>Expert</source>
+        <translation>Profi</translation>
     </message>
 </context>
 <context>
@@ -16392,12 +16804,31 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>A cluster without steps</source>
         <translation>Ein Cluster ohne Schritte</translation>
     </message>
+    <message>
+        <source>Present “%1”</source>
+        <translation>„%1“ präsentieren</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Explainer</name>
     <message>
         <source>replay with --cluster.peer-timeout=%1</source>
         <translation>Wiederholung mit --cluster.peer-timeout=%1</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ExportChooser</name>
+    <message>
+        <source>A ready-made pair on two machines</source>
+        <translation>Ein fertiges Paar auf zwei Maschinen</translation>
+    </message>
+    <message>
+        <source>A folder with your own files…</source>
+        <translation>Ein Ordner mit deinen Dateien…</translation>
+    </message>
+    <message>
+        <source>Choose a folder with configuration files, or a saved cluster</source>
+        <translation>Einen Ordner mit Konfigurationsdateien oder einen gespeicherten Cluster wählen</translation>
     </message>
 </context>
 <context>
@@ -16888,6 +17319,14 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
     </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Replace all</source>
+        <translation>Alle ersetzen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FindingCard</name>
@@ -17233,49 +17672,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::GettingStartedCard</name>
-    <message>
-        <source>LOOPBACK</source>
-        <translation>LOOPBACK</translation>
-    </message>
-    <message>
-        <source>SIMULATED</source>
-        <translation>SIMULIERT</translation>
-    </message>
-    <message>
-        <source>Open an exercise</source>
-        <translation>Eine Übung öffnen</translation>
-    </message>
-    <message>
-        <source>Follow the guide</source>
-        <translation>Der Anleitung folgen</translation>
-    </message>
-    <message>
-        <source>Create a silence or stop a server. The picture shows every packet, and the guide checks each step for you.</source>
-        <translation>Leg eine Silence an oder stoppe einen Server. Das Bild zeigt jedes Paket, und die Anleitung prüft jeden Schritt für dich.</translation>
-    </message>
-    <message>
-        <source>See the reasons</source>
-        <translation>Die Gründe sehen</translation>
-    </message>
-    <message>
-        <source>Each Alertmanager explains its decisions, including the decision not to notify.</source>
-        <translation>Jeder Alertmanager erklärt seine Entscheidungen, auch die, nicht zu benachrichtigen.</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols and real sockets, but only on this machine (127.0.0.0/8). You can pause time or speed it up.</source>
-        <translation>heißt: Die Knoten benutzen die echten Protokolle und echte Sockets, aber nur auf diesem Rechner (127.0.0.0/8). Du kannst die Zeit anhalten oder beschleunigen.</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
-        <translation>heißt: Die Knoten benutzen die echten Protokolle in einem simulierten Netzwerk. Du kannst die Zeit anhalten oder beschleunigen.</translation>
-    </message>
-    <message>
-        <source>A small cluster starts inside this window, with ordinary configuration files.</source>
-        <translation>In diesem Fenster startet ein kleiner Cluster mit gewöhnlichen Konfigurationsdateien.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::GlossaryView</name>
     <message>
         <source>Search the glossary</source>
@@ -17443,22 +17839,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <translation>Der Kurs</translation>
     </message>
     <message>
-        <source>All levels</source>
-        <translation>Alle Stufen</translation>
-    </message>
-    <message>
-        <source>Beginner</source>
-        <translation>Einsteiger</translation>
-    </message>
-    <message>
-        <source>Operator</source>
-        <translation>Betrieb</translation>
-    </message>
-    <message>
-        <source>Expert</source>
-        <translation>Profi</translation>
-    </message>
-    <message>
         <source>Search the exercises</source>
         <translation>Übungen durchsuchen</translation>
     </message>
@@ -17503,6 +17883,70 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>You have finished “%1”.</source>
         <translation>Du hast „%1“ abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Demo: %1</source>
+        <translation>Demo: %1</translation>
+    </message>
+    <message>
+        <source>Talk: %1</source>
+        <translation>Vortrag: %1</translation>
+    </message>
+    <message>
+        <source>Slides as PDF: %1…</source>
+        <translation>Folien als PDF: %1…</translation>
+    </message>
+    <message>
+        <source>Design a cluster</source>
+        <translation>Cluster entwerfen</translation>
+    </message>
+    <message>
+        <source>Draw it or open your files, and test it against failures.</source>
+        <translation>Zeichne ihn oder öffne deine Dateien, und teste Ausfälle.</translation>
+    </message>
+    <message>
+        <source>Build cluster…</source>
+        <translation>Cluster bauen…</translation>
+    </message>
+    <message>
+        <source>Ctrl+N</source>
+        <translation>Ctrl+N</translation>
+    </message>
+    <message>
+        <source>Open files…</source>
+        <translation>Dateien öffnen…</translation>
+    </message>
+    <message>
+        <source>Open a running cluster…</source>
+        <translation>Laufenden Cluster öffnen…</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>Öffnen…</translation>
+    </message>
+    <message>
+        <source>Export for real servers</source>
+        <translation>Für echte Server exportieren</translation>
+    </message>
+    <message>
+        <source>Get the files for Docker Compose, Debian or Kubernetes.</source>
+        <translation>Hol dir die Dateien für Docker Compose, Debian oder Kubernetes.</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Present a workshop</source>
+        <translation>Workshop halten</translation>
+    </message>
+    <message>
+        <source>Show live demos on a projector, or save them as slides.</source>
+        <translation>Zeig Live-Demos am Projektor oder speichere sie als Folien.</translation>
+    </message>
+    <message>
+        <source>Present…</source>
+        <translation>Präsentieren…</translation>
     </message>
 </context>
 <context>
@@ -17855,6 +18299,10 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
     <message>
         <source>The lab is running. Ctrl+Space pauses it.</source>
         <translation>Das Lab läuft. Strg+Leertaste hält es an.</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>Präsentieren</translation>
     </message>
 </context>
 <context>
@@ -18371,6 +18819,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LiveChart</name>
+    <message>
+        <source>earlier result</source>
+        <translation>früheres Ergebnis</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LoadedConfigPage</name>
     <message>
         <source>Configuration</source>
@@ -18734,10 +19189,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::NextExerciseCard</name>
     <message>
-        <source>Start here</source>
-        <translation>Fang hier an</translation>
-    </message>
-    <message>
         <source>Not finished yet</source>
         <translation>Noch nicht fertig</translation>
     </message>
@@ -18796,6 +19247,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Start</source>
         <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Learn by doing. Start here</source>
+        <translation>Lerne durch Ausprobieren. Fang hier an</translation>
     </message>
 </context>
 <context>
@@ -19094,6 +19549,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Notes that no scene has shown</source>
         <translation>Notizen, die keine Szene gezeigt hat</translation>
     </message>
+    <message>
+        <source>Space skips to the next event. Home returns to the script.</source>
+        <translation>Die Leertaste springt zum nächsten Ereignis. Pos1 führt zurück zum Drehbuch.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NoticeBar</name>
@@ -19240,41 +19699,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Enter at least one address.</source>
         <translation>Gib mindestens eine Adresse ein.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::OwnClusterCard</name>
-    <message>
-        <source>Your own cluster</source>
-        <translation>Dein eigener Cluster</translation>
-    </message>
-    <message>
-        <source>Ctrl+N</source>
-        <translation>Ctrl+N</translation>
-    </message>
-    <message>
-        <source>Open files…</source>
-        <translation>Dateien öffnen…</translation>
-    </message>
-    <message>
-        <source>Ctrl+O</source>
-        <translation>Ctrl+O</translation>
-    </message>
-    <message>
-        <source>Build a new cluster, or start one from your own configuration files. Nothing leaves this machine.</source>
-        <translation>Bau einen neuen Cluster oder starte einen aus deinen eigenen Konfigurationsdateien. Nichts verlässt diesen Rechner.</translation>
-    </message>
-    <message>
-        <source>Build cluster…</source>
-        <translation>Cluster bauen…</translation>
-    </message>
-    <message>
-        <source>Open a running cluster…</source>
-        <translation>Laufenden Cluster öffnen…</translation>
-    </message>
-    <message>
-        <source>Watch servers that are running. HA Lab only reads from them.</source>
-        <translation>Laufende Server beobachten. HA Lab liest nur von ihnen.</translation>
     </message>
 </context>
 <context>
@@ -19588,6 +20012,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Plan…</source>
         <translation>Plan…</translation>
     </message>
+    <message>
+        <source>Present</source>
+        <translation>Präsentieren</translation>
+    </message>
+    <message>
+        <source>Show the demo of this exercise on the projector</source>
+        <translation>Die Demo dieser Übung auf dem Projektor zeigen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::PredictionView</name>
@@ -19617,6 +20049,17 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PresentationLauncher</name>
+    <message>
+        <source>First open the exercise that you want to present.</source>
+        <translation>Öffne zuerst die Übung, die du vorführen möchtest.</translation>
+    </message>
+    <message>
+        <source>First open the exercise that you want to save as slides.</source>
+        <translation>Öffne zuerst die Übung, die du als Folien speichern willst.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::Presenter</name>
     <message>
         <source>The cluster is starting…</source>
@@ -19633,6 +20076,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Time is running.</source>
         <translation>Die Zeit läuft.</translation>
+    </message>
+    <message>
+        <source>The lab returns to this moment…</source>
+        <translation>Das Lab kehrt zu diesem Moment zurück …</translation>
+    </message>
+    <message>
+        <source>%1 A moment ago:</source>
+        <translation>%1 Gerade eben:</translation>
     </message>
 </context>
 <context>
@@ -20605,10 +21056,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Job oder Empfänger</translation>
     </message>
     <message>
-        <source>Also for the replicas with this file</source>
-        <translation>Auch für die Replikate mit dieser Datei</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>Einstellungen</translation>
     </message>
@@ -21386,10 +21833,6 @@ Zum Ansehen klicken</translation>
         <translation>Du bist nicht mehr in der Klasse: %1</translation>
     </message>
     <message>
-        <source>First open the exercise that you want to present.</source>
-        <translation>Öffne zuerst die Übung, die du vorführen möchtest.</translation>
-    </message>
-    <message>
         <source>Open “%1” for the whole class?</source>
         <translation>„%1“ für die ganze Klasse öffnen?</translation>
     </message>
@@ -21476,10 +21919,6 @@ Zum Ansehen klicken</translation>
     <message>
         <source>Send it again</source>
         <translation>Erneut senden</translation>
-    </message>
-    <message>
-        <source>First open the exercise that you want to save as slides.</source>
-        <translation>Öffne zuerst die Übung, die du als Folien speichern willst.</translation>
     </message>
 </context>
 <context>
@@ -21789,22 +22228,22 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
-    <name>halab::app::TrackSelector</name>
+    <name>halab::app::TrackCard</name>
     <message>
-        <source>Ways through the course</source>
-        <translation>Wege durch den Kurs</translation>
+        <source>Present</source>
+        <translation>Präsentieren</translation>
     </message>
     <message>
-        <source>Whole course</source>
-        <translation>Ganzer Kurs</translation>
+        <source>Present from…</source>
+        <translation>Präsentieren ab…</translation>
+    </message>
+    <message>
+        <source>Save as slides…</source>
+        <translation>Als Folien speichern…</translation>
     </message>
     <message>
         <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
         <translation>%1 allein, %2 in einer Klasse. Erledigt: %3 von %4.</translation>
-    </message>
-    <message>
-        <source>The whole course takes %1 on your own. The other choices include time for discussion in a class.</source>
-        <translation>Allein brauchst du für den ganzen Kurs %1. Die anderen Optionen enthalten Zeit für Diskussionen in einer Klasse.</translation>
     </message>
 </context>
 <context>

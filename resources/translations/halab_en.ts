@@ -229,13 +229,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n older alert|%n older alerts</source>
-        <translation>
-            <numerusform>%n older alert</numerusform>
-            <numerusform>%n older alerts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n silence|%n silences</source>
         <translation>
             <numerusform>%n silence</numerusform>

@@ -88,7 +88,26 @@
     </message>
 </context>
 <context>
-    <name>AlertHistory</name>
+    <name>AlertTexts</name>
+    <message>
+        <source>an alert without a name</source>
+        <translation>une alerte sans nom</translation>
+    </message>
+</context>
+<context>
+    <name>AlertWording</name>
+    <message>
+        <source>expires in %2</source>
+        <translation>expire dans %2</translation>
+    </message>
+    <message>
+        <source>checks its log</source>
+        <translation>consulte son journal</translation>
+    </message>
+    <message>
+        <source>flushes the group</source>
+        <translation>flush du groupe</translation>
+    </message>
     <message>
         <source>pending for %1</source>
         <translation>pending depuis %1</translation>
@@ -98,12 +117,28 @@
         <translation>n&apos;est plus active</translation>
     </message>
     <message>
-        <source>waits %1, %2 left</source>
-        <translation>attend %1, reste %2</translation>
+        <source>start delay, %2 left</source>
+        <translation>délai de démarrage, reste %2</translation>
+    </message>
+    <message>
+        <source>start delay</source>
+        <translation>délai de démarrage</translation>
     </message>
     <message>
         <source>group waits %1, %2 left</source>
         <translation>le groupe attend %1, reste %2</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <translation>le groupe attend</translation>
+    </message>
+    <message>
+        <source>waits %1, %2 left</source>
+        <translation>attend %1, reste %2</translation>
+    </message>
+    <message>
+        <source>waits its turn</source>
+        <translation>attend son tour</translation>
     </message>
     <message>
         <source>sending</source>
@@ -116,6 +151,14 @@
     <message>
         <source>notification sent</source>
         <translation>notification envoyée</translation>
+    </message>
+    <message>
+        <source>has sent it</source>
+        <translation>l&apos;a envoyée</translation>
+    </message>
+    <message>
+        <source>sent, also by a peer</source>
+        <translation>envoyée, par un pair aussi</translation>
     </message>
     <message>
         <source>stays quiet, already sent</source>
@@ -135,54 +178,47 @@
     </message>
     <message>
         <source>not sent</source>
-        <translation>non envoyée</translation>
-    </message>
-    <message>
-        <source>sends nothing more</source>
-        <translation>n&apos;envoie plus rien</translation>
-    </message>
-    <message>
-        <source>start delay, %1 left</source>
-        <translation>délai de démarrage, reste %1</translation>
-    </message>
-    <message>
-        <source>checks its log</source>
-        <translation>consulte son journal</translation>
+        <translation>non envoyé</translation>
     </message>
     <message>
         <source>waits for the next flush</source>
         <translation>attend le prochain flush</translation>
     </message>
     <message>
+        <source>has the alert</source>
+        <translation>a l&apos;alerte</translation>
+    </message>
+    <message>
+        <source>reminder due, waits for a flush</source>
+        <translation>rappel dû, attend un flush</translation>
+    </message>
+    <message>
+        <source>reminder due in %2</source>
+        <translation>rappel dû dans %2</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>expirée</translation>
+    </message>
+    <message>
+        <source>expired after %1</source>
+        <translation>expirée après %1</translation>
+    </message>
+    <message>
+        <source>sends nothing more</source>
+        <translation>n&apos;envoie plus rien</translation>
+    </message>
+    <message>
         <source>sent “resolved”</source>
         <translation>«&#xa0;resolved&#xa0;» envoyé</translation>
     </message>
     <message>
-        <source>start delay</source>
-        <translation>délai de démarrage</translation>
+        <source>sent old “firing”</source>
+        <translation>ancien «&#xa0;firing&#xa0;» envoyé</translation>
     </message>
     <message>
-        <source>group waits</source>
-        <translation>le groupe attend</translation>
-    </message>
-    <message>
-        <source>waits its turn</source>
-        <translation>attend son tour</translation>
-    </message>
-    <message>
-        <source>has sent it</source>
-        <translation>l&apos;a envoyée</translation>
-    </message>
-    <message>
-        <source>has the alert</source>
-        <translation>a l&apos;alerte</translation>
-    </message>
-</context>
-<context>
-    <name>AlertTexts</name>
-    <message>
-        <source>an alert without a name</source>
-        <translation>une alerte sans nom</translation>
+        <source>holds old “firing”</source>
+        <translation>garde l’ancien «&#xa0;firing&#xa0;»</translation>
     </message>
 </context>
 <context>
@@ -6708,13 +6744,6 @@
         <translation>envoi : %1, dernier « resolved »</translation>
     </message>
     <message numerus="yes">
-        <source>%n older alert|%n older alerts</source>
-        <translation>
-            <numerusform>%n alerte plus ancienne</numerusform>
-            <numerusform>%n alertes plus anciennes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n silence|%n silences</source>
         <translation>
             <numerusform>%n silence</numerusform>
@@ -10527,6 +10556,14 @@
         <translation>Un Alertmanager n’enregistre son journal de notifications que lorsqu’on l’arrête, et par défaut toutes les 15 minutes. Il avait donc perdu les dernières entrées.</translation>
     </message>
     <message>
+        <source>no external labels</source>
+        <translation>aucun label externe</translation>
+    </message>
+    <message>
+        <source>has external labels</source>
+        <translation>a des labels externes</translation>
+    </message>
+    <message>
         <source>other nodes: web port %1</source>
         <translation>autres nœuds&#xa0;: port web %1</translation>
     </message>
@@ -11587,10 +11624,6 @@
         <translation>Aucun message n’est arrivé en 4 minutes.</translation>
     </message>
     <message>
-        <source>After %1, it gets this message:</source>
-        <translation>Après %1, il reçoit ce message&#xa0;:</translation>
-    </message>
-    <message>
         <source>Write it on one line.</source>
         <translation>Écrivez-le sur une seule ligne.</translation>
     </message>
@@ -11653,10 +11686,6 @@
     <message>
         <source>Service</source>
         <translation>Service</translation>
-    </message>
-    <message>
-        <source>It gets an alert that always fires, about every 5 minutes. Let it call you when that stops.</source>
-        <translation>Il reçoit environ toutes les 5 minutes une alerte toujours active. Faites-vous appeler quand cela cesse.</translation>
     </message>
     <message>
         <source>In the lab, a stand-in answers. Nothing leaves this machine.</source>
@@ -11835,10 +11864,6 @@
         <translation>Écrivez chaque adresse sous la forme host:port. Le schéma et le chemin ont leurs propres champs.</translation>
     </message>
     <message>
-        <source>“%1” is no address. Write host:port.</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse. Écrivez host:port.</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>Job</translation>
     </message>
@@ -11921,6 +11946,294 @@
     <message>
         <source>“%1” has no port. Write host:port, as in web1:9100.</source>
         <translation>« %1 » n’a pas de port. Écrivez hôte:port, comme web1:9100.</translation>
+    </message>
+    <message>
+        <source>After %1 in a separate simulation, it got this message:</source>
+        <translation>Après %1 dans une simulation à part, il a reçu ce message&#xa0;:</translation>
+    </message>
+    <message>
+        <source>It gets an alert that always fires, every 5 to 10 minutes. Let it call you after 15 minutes without one.</source>
+        <translation>Il reçoit toutes les 5 à 10 minutes une alerte toujours active. Faites-vous appeler après 15 minutes sans elle.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address. Write host:port, with a port up to 65535.</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse. Écrivez host:port, avec un port jusqu’à 65535.</translation>
+    </message>
+    <message>
+        <source>HA Lab had to adapt %1 for the lab, and cannot place your changes in it. Make them by hand.</source>
+        <translation>HA Lab a dû adapter %1 pour le lab et ne peut pas y placer vos modifications. Faites-les à la main.</translation>
+    </message>
+    <message>
+        <source>%1 came because an Alertmanager has or had a wrong clock.</source>
+        <translation>%1 est arrivée parce que l&apos;horloge d&apos;un Alertmanager est ou était fausse.</translation>
+    </message>
+    <message>
+        <source>The notification log of %1 has an entry that is dated in the future. That entry stays the newest, so %1 cannot log what it sends. It notifies again at every flush.</source>
+        <translation>Le journal des notifications de %1 a une entrée datée dans le futur. Elle reste la plus récente, donc %1 ne peut pas noter ses envois. Il notifie de nouveau à chaque flush.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks of all servers, for example with NTP.</source>
+        <translation>Synchronisez les horloges de tous les serveurs, par exemple avec NTP.</translation>
+    </message>
+    <message>
+        <source>no scrape yet</source>
+        <translation>pas encore de scrape</translation>
+    </message>
+    <message>
+        <source>only the heartbeat</source>
+        <translation>heartbeat seul</translation>
+    </message>
+    <message>
+        <source>a wrong clock has dated its log entry in the future, so it cannot log what it sends</source>
+        <translation>une horloge fausse a daté son entrée de journal dans le futur, donc il ne peut pas noter ses envois</translation>
+    </message>
+    <message>
+        <source>%1: its moment did not come, or it had no line to show.</source>
+        <translation>%1&#xa0;: son moment n’est pas venu, ou elle n’avait aucune ligne à montrer.</translation>
+    </message>
+    <message>
+        <source>restarted</source>
+        <translation>redémarré</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Pause</translation>
+    </message>
+    <message>
+        <source>Agenda</source>
+        <translation>Programme</translation>
+    </message>
+    <message>
+        <source>Agenda of day %1</source>
+        <translation>Programme du jour %1</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>Prometheus and Alertmanager,
+highly available</source>
+        <translation>Prometheus et Alertmanager
+en haute disponibilité</translation>
+    </message>
+    <message>
+        <source>We break a small cluster, and see what it does.</source>
+        <translation>Nous perturbons un petit cluster et observons sa réaction.</translation>
+    </message>
+    <message>
+        <source>Ask who has been paged twice for one failure, and who has missed an alert.</source>
+        <translation>Demandez qui a déjà été notifié deux fois pour une panne, et qui a manqué une alerte.</translation>
+    </message>
+    <message>
+        <source>%1, then a break of %2</source>
+        <translation>%1, puis une pause de %2</translation>
+    </message>
+    <message>
+        <source>%1, part %2 of %3</source>
+        <translation>%1, partie %2 sur %3</translation>
+    </message>
+    <message>
+        <source>Ask which of these topics matter most to the audience.</source>
+        <translation>Demandez lesquels de ces sujets comptent le plus pour le public.</translation>
+    </message>
+    <message>
+        <source>Exercise %1</source>
+        <translation>Exercice %1</translation>
+    </message>
+    <message>
+        <source>Your turn: %1 on HA Lab&apos;s start page, %2</source>
+        <translation>À vous&#xa0;: %1 sur la page d’accueil de HA Lab, %2</translation>
+    </message>
+    <message>
+        <source>Let the audience try it, then compare their solutions. The challenge&apos;s own demo shows one of them.</source>
+        <translation>Laissez le public essayer, puis comparez les solutions. La démo du défi en montre une.</translation>
+    </message>
+    <message>
+        <source>After the break: %1</source>
+        <translation>Après la pause&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>We continue in %1.</source>
+        <translation>Nous reprenons dans %1.</translation>
+    </message>
+    <message>
+        <source>Say at what time you continue.</source>
+        <translation>Annoncez l’heure de la reprise.</translation>
+    </message>
+    <message>
+        <source>Thank you</source>
+        <translation>Merci</translation>
+    </message>
+    <message>
+        <source>You can repeat each exercise in HA Lab.</source>
+        <translation>Vous pouvez refaire chaque exercice dans HA Lab.</translation>
+    </message>
+    <message>
+        <source>Ask what everybody will check first in their own cluster.</source>
+        <translation>Demandez ce que chacun vérifiera d’abord dans son propre cluster.</translation>
+    </message>
+    <message>
+        <source>Tried in a copy of the cluster</source>
+        <translation>Essayé dans une copie du cluster</translation>
+    </message>
+    <message>
+        <source>start %1</source>
+        <translation>démarrer %1</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <translation>relancer %1</translation>
+    </message>
+    <message>
+        <source>pause %1</source>
+        <translation>mettre %1 en pause</translation>
+    </message>
+    <message>
+        <source>kill %1</source>
+        <translation>tuer %1</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <translation>redémarrer %1</translation>
+    </message>
+    <message>
+        <source>reload %1</source>
+        <translation>recharger %1</translation>
+    </message>
+    <message>
+        <source>wipe the disk of %1</source>
+        <translation>effacer le disque de %1</translation>
+    </message>
+    <message>
+        <source>restart %1 with a new address</source>
+        <translation>redémarrer %1 avec une nouvelle adresse</translation>
+    </message>
+    <message>
+        <source>delete the pod %1</source>
+        <translation>supprimer le pod %1</translation>
+    </message>
+    <message>
+        <source>set the clock of %1</source>
+        <translation>régler l’horloge de %1</translation>
+    </message>
+    <message>
+        <source>cut the link between %1</source>
+        <translation>couper le lien entre %1</translation>
+    </message>
+    <message>
+        <source>restore the link between %1</source>
+        <translation>rétablir le lien entre %1</translation>
+    </message>
+    <message>
+        <source>change the link between %1</source>
+        <translation>modifier le lien entre %1</translation>
+    </message>
+    <message>
+        <source>switch off %1</source>
+        <translation>éteindre %1</translation>
+    </message>
+    <message>
+        <source>switch on %1</source>
+        <translation>allumer %1</translation>
+    </message>
+    <message>
+        <source>drain %1</source>
+        <translation>drainer %1</translation>
+    </message>
+    <message>
+        <source>uncordon %1</source>
+        <translation>remettre %1 en service</translation>
+    </message>
+    <message>
+        <source>upgrade %1</source>
+        <translation>mettre à niveau %1</translation>
+    </message>
+    <message>
+        <source>The Home key returns to the script.</source>
+        <translation>La touche Début ramène au scénario.</translation>
+    </message>
+    <message>
+        <source>These flags change.</source>
+        <translation>Ces options changent.</translation>
+    </message>
+    <message>
+        <source>These lines of %1 change.</source>
+        <translation>Ces lignes de %1 changent.</translation>
+    </message>
+    <message>
+        <source>Flags</source>
+        <translation>Options</translation>
+    </message>
+    <message>
+        <source>Scene “%1”</source>
+        <translation>Scène «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Changes in “%1”</source>
+        <translation>Modifications dans «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>create a silence on %1</source>
+        <translation>créer un silence sur %1</translation>
+    </message>
+    <message>
+        <source>end a silence on %1</source>
+        <translation>terminer un silence sur %1</translation>
+    </message>
+    <message>
+        <source>save the silences of %1</source>
+        <translation>enregistrer les silences de %1</translation>
+    </message>
+    <message>
+        <source>import the silences into %1</source>
+        <translation>importer les silences dans %1</translation>
+    </message>
+    <message>
+        <source>send test alerts to %1</source>
+        <translation>envoyer des alertes de test à %1</translation>
+    </message>
+    <message>
+        <source>apply “%1” to %2</source>
+        <translation>appliquer «&#xa0;%1&#xa0;» à %2</translation>
+    </message>
+    <message>
+        <source>%1, then %2</source>
+        <comment>two planned actions</comment>
+        <translation>%1, puis %2</translation>
+    </message>
+    <message>
+        <source>change the configuration</source>
+        <translation>modifier la configuration</translation>
+    </message>
+    <message>
+        <source>We will %1.</source>
+        <translation>Nous allons %1.</translation>
+    </message>
+    <message>
+        <source>To begin with, we will %1.</source>
+        <translation>Pour commencer, nous allons %1.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <comment>above the announcement of an action</comment>
+        <translation>Ensuite</translation>
+    </message>
+    <message>
+        <source>A question for you</source>
+        <translation>Une question pour vous</translation>
+    </message>
+    <message>
+        <source>With a lost alert: %1. With a duplicate: %2.</source>
+        <translation>Avec une alerte perdue&#xa0;: %1. Avec un doublon&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>partly silenced, partly inhibited</source>
+        <translation>en partie sous silence, en partie inhibées</translation>
+    </message>
+    <message>
+        <source>not sent: partly silenced, partly inhibited</source>
+        <translation>non envoyé&#xa0;: en partie sous silence, en partie inhibées</translation>
     </message>
 </context>
 <context>
@@ -12675,6 +12988,10 @@
         <source>Next: %1, %2</source>
         <translation>Ensuite : %1, %2</translation>
     </message>
+    <message>
+        <source>starts at %1</source>
+        <translation>commence à %1</translation>
+    </message>
 </context>
 <context>
     <name>OwnClusters</name>
@@ -12768,16 +13085,16 @@
         <translation>%1 ne contient pas de fichier index.html.</translation>
     </message>
     <message>
-        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. A release has it as an archive.</source>
-        <translation>Cette installation n&apos;a pas d&apos;application web. Dans le dossier des sources, la commande web/build.sh la construit. Une version publiée la fournit en archive.</translation>
-    </message>
-    <message>
         <source>The web app in %1 is not HA Lab.</source>
         <translation>L’application web dans %1 n’est pas HA Lab.</translation>
     </message>
     <message>
         <source>The web app in %1 is incomplete: %2 is missing or damaged.</source>
         <translation>L’application web dans %1 est incomplète&#xa0;: %2 manque ou est endommagé.</translation>
+    </message>
+    <message>
+        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.</source>
+        <translation>Cette installation n’a pas d’application web. Dans le dossier des sources, la commande web/build.sh la construit. Ou décompressez halab-VERSION-web.tar.gz, sous Releases sur le site où vous avez obtenu HA Lab.</translation>
     </message>
 </context>
 <context>
@@ -13380,6 +13697,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>échantillon</translation>
     </message>
     <message>
+        <source>merged series</source>
+        <translation>série fusionnée</translation>
+    </message>
+    <message>
         <source>in the store</source>
         <translation>dans le stockage</translation>
     </message>
@@ -13457,6 +13778,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>no silence</source>
         <translation>aucun silence</translation>
+    </message>
+    <message>
+        <source>has no alert</source>
+        <translation>n’a aucune alerte</translation>
+    </message>
+    <message>
+        <source>does not have this alert</source>
+        <translation>n’a pas cette alerte</translation>
     </message>
 </context>
 <context>
@@ -13801,6 +14130,30 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>Cancel</source>
         <translation>Annuler</translation>
     </message>
+    <message>
+        <source>Making the slides: %1 %</source>
+        <translation>Création des diapositives&#xa0;: %1 %</translation>
+    </message>
+    <message>
+        <source>No font can print %1, so the PDF has boxes or gaps.</source>
+        <translation>Aucune police ne peut imprimer %1, le PDF contient donc des cases ou des vides.</translation>
+    </message>
+    <message>
+        <source>Save “%1” as slides</source>
+        <translation>Enregistrer «&#xa0;%1&#xa0;» en diapositives</translation>
+    </message>
+    <message>
+        <source>The PDF can have the speaker&apos;s notes below each slide, including those that you wrote.</source>
+        <translation>Le PDF peut afficher les notes sous chaque diapositive, y compris les vôtres.</translation>
+    </message>
+    <message>
+        <source>Slides only</source>
+        <translation>Diapositives seules</translation>
+    </message>
+    <message>
+        <source>With notes</source>
+        <translation>Avec les notes</translation>
+    </message>
 </context>
 <context>
     <name>SpreadFigure</name>
@@ -14111,6 +14464,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Group keys · bold: written here</source>
         <translation>Clés de groupe · gras&#xa0;: écrite ici</translation>
+    </message>
+    <message>
+        <source>Silences · %1 lost</source>
+        <translation>Silences · perte de %1</translation>
     </message>
     <message>
         <source>Active silences</source>
@@ -14471,16 +14828,28 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
 <context>
     <name>halab::app::AnswerCard</name>
     <message>
-        <source>Explain to all</source>
-        <translation>Expliquer à tous</translation>
-    </message>
-    <message>
         <source>Question</source>
         <translation>Question</translation>
     </message>
     <message>
         <source>Send everybody the exercise&apos;s explanation of the right answer</source>
         <translation>Envoyer à tous l&apos;explication de la bonne réponse donnée par l&apos;exercice</translation>
+    </message>
+    <message>
+        <source>Explain to all…</source>
+        <translation>Expliquer à tous…</translation>
+    </message>
+    <message>
+        <source>This gives the answer away. Students who have not answered yet: %1</source>
+        <translation>Cela dévoile la réponse. Participants qui n’ont pas encore répondu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Send this explanation to all students?</source>
+        <translation>Envoyer cette explication à tous les participants&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Send to all</source>
+        <translation>Envoyer à tous</translation>
     </message>
 </context>
 <context>
@@ -14750,6 +15119,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Restoring the run: %1 %</source>
         <translation>Restauration de l&apos;exécution : %1 %</translation>
+    </message>
+    <message>
+        <source>Show the present</source>
+        <translation>Voir le présent</translation>
+    </message>
+    <message>
+        <source>You see the deciding moment, at %1.</source>
+        <translation>Vous voyez le moment décisif, à %1.</translation>
     </message>
 </context>
 <context>
@@ -15563,28 +15940,12 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>%1 le charge…</translation>
     </message>
     <message>
-        <source>Takes back the last change that was sent to the node</source>
-        <translation>Annule la dernière modification envoyée au nœud</translation>
-    </message>
-    <message>
-        <source>Resets all files and flags to the lab&apos;s versions</source>
-        <translation>Remet tous les fichiers et options du lab</translation>
-    </message>
-    <message>
         <source>Restarts the node with these files and flags</source>
         <translation>Redémarre le nœud avec ces fichiers et options</translation>
     </message>
     <message>
-        <source>Makes the node load its files again, like SIGHUP (Ctrl+Enter)</source>
-        <translation>Fait recharger ses fichiers au nœud, comme SIGHUP (Ctrl+Entrée)</translation>
-    </message>
-    <message>
         <source>Not applied yet.</source>
         <translation>Pas encore appliqué.</translation>
-    </message>
-    <message>
-        <source>Applies the manifests, like kubectl apply (Ctrl+Enter)</source>
-        <translation>Applique les manifestes, comme kubectl apply (Ctrl+Entrée)</translation>
     </message>
     <message>
         <source>Apply</source>
@@ -15605,6 +15966,34 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Apply would fail: error in %1.</source>
         <translation>L&apos;application échouerait : erreur à la %1.</translation>
+    </message>
+    <message>
+        <source>Applies the manifests, like kubectl apply (Ctrl+S)</source>
+        <translation>Applique les manifestes, comme kubectl apply (Ctrl+S)</translation>
+    </message>
+    <message>
+        <source>Makes the node load its files again, like SIGHUP (Ctrl+S)</source>
+        <translation>Fait recharger ses fichiers au nœud, comme SIGHUP (Ctrl+S)</translation>
+    </message>
+    <message>
+        <source>Takes back your last change in the editor. The node loads nothing yet.</source>
+        <translation>Annule votre dernière modification dans l&apos;éditeur. Le nœud ne charge encore rien.</translation>
+    </message>
+    <message>
+        <source>Puts the lab&apos;s files and flags into the editor. The node loads nothing yet.</source>
+        <translation>Remet les fichiers et les options d&apos;origine dans l&apos;éditeur. Le nœud ne charge encore rien.</translation>
+    </message>
+    <message>
+        <source>All replicas</source>
+        <translation>Tous les replicas</translation>
+    </message>
+    <message>
+        <source>Reload and Restart also apply your change to the other replicas</source>
+        <translation>Recharger et Redémarrer appliquent aussi votre modification aux autres replicas</translation>
+    </message>
+    <message>
+        <source>%1 differs where you made this change. Edit it separately.</source>
+        <translation>%1 diffère à l&apos;endroit de cette modification. Modifiez-le séparément.</translation>
     </message>
 </context>
 <context>
@@ -15669,6 +16058,29 @@ arrêté pendant %2</translation>
     <message>
         <source>“%1” cannot be played as it is now.</source>
         <translation>« %1 » ne peut pas être joué en l’état.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::CourseFilter</name>
+    <message>
+        <source>Ways through the course</source>
+        <translation>Parcours du cours</translation>
+    </message>
+    <message>
+        <source>Whole course</source>
+        <translation>Tout le cours</translation>
+    </message>
+    <message>
+        <source>Beginner</source>
+        <translation>Débutant</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Exploitation</translation>
+    </message>
+    <message>
+        <source>Expert</source>
+        <translation>Expert</translation>
     </message>
 </context>
 <context>
@@ -16392,12 +16804,31 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>A cluster without steps</source>
         <translation>Un cluster sans étapes</translation>
     </message>
+    <message>
+        <source>Present “%1”</source>
+        <translation>Présenter «&#xa0;%1&#xa0;»</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Explainer</name>
     <message>
         <source>replay with --cluster.peer-timeout=%1</source>
         <translation>rejoué avec --cluster.peer-timeout=%1</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ExportChooser</name>
+    <message>
+        <source>A ready-made pair on two machines</source>
+        <translation>Une paire toute prête sur deux machines</translation>
+    </message>
+    <message>
+        <source>A folder with your own files…</source>
+        <translation>Un dossier avec vos fichiers…</translation>
+    </message>
+    <message>
+        <source>Choose a folder with configuration files, or a saved cluster</source>
+        <translation>Choisir un dossier de fichiers de configuration ou un cluster enregistré</translation>
     </message>
 </context>
 <context>
@@ -16888,6 +17319,14 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
     </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Remplacer par</translation>
+    </message>
+    <message>
+        <source>Replace all</source>
+        <translation>Tout remplacer</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FindingCard</name>
@@ -17233,49 +17672,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::GettingStartedCard</name>
-    <message>
-        <source>LOOPBACK</source>
-        <translation>LOOPBACK</translation>
-    </message>
-    <message>
-        <source>SIMULATED</source>
-        <translation>SIMULÉ</translation>
-    </message>
-    <message>
-        <source>Open an exercise</source>
-        <translation>Ouvrez un exercice</translation>
-    </message>
-    <message>
-        <source>Follow the guide</source>
-        <translation>Suivez le guide</translation>
-    </message>
-    <message>
-        <source>Create a silence or stop a server. The picture shows every packet, and the guide checks each step for you.</source>
-        <translation>Créez un silence ou arrêtez un serveur. L&apos;image montre chaque paquet, et le guide vérifie chaque étape pour vous.</translation>
-    </message>
-    <message>
-        <source>See the reasons</source>
-        <translation>Voyez les raisons</translation>
-    </message>
-    <message>
-        <source>Each Alertmanager explains its decisions, including the decision not to notify.</source>
-        <translation>Chaque Alertmanager explique ses décisions, même celle de ne pas notifier.</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols and real sockets, but only on this machine (127.0.0.0/8). You can pause time or speed it up.</source>
-        <translation>veut dire : les nœuds utilisent les vrais protocoles et de vraies sockets, mais seulement sur cette machine (127.0.0.0/8). Vous pouvez suspendre le temps ou l&apos;accélérer.</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
-        <translation>veut dire : les nœuds utilisent les vrais protocoles sur un réseau simulé. Vous pouvez suspendre le temps ou l’accélérer.</translation>
-    </message>
-    <message>
-        <source>A small cluster starts inside this window, with ordinary configuration files.</source>
-        <translation>Un petit cluster démarre dans cette fenêtre, avec des fichiers de configuration ordinaires.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::GlossaryView</name>
     <message>
         <source>Search the glossary</source>
@@ -17443,22 +17839,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <translation>Le cours</translation>
     </message>
     <message>
-        <source>All levels</source>
-        <translation>Tous les niveaux</translation>
-    </message>
-    <message>
-        <source>Beginner</source>
-        <translation>Débutant</translation>
-    </message>
-    <message>
-        <source>Operator</source>
-        <translation>Exploitation</translation>
-    </message>
-    <message>
-        <source>Expert</source>
-        <translation>Expert</translation>
-    </message>
-    <message>
         <source>Search the exercises</source>
         <translation>Rechercher un exercice</translation>
     </message>
@@ -17503,6 +17883,70 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>You have finished “%1”.</source>
         <translation>Vous avez terminé « %1 ».</translation>
+    </message>
+    <message>
+        <source>Demo: %1</source>
+        <translation>Démo&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Talk: %1</source>
+        <translation>Exposé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Slides as PDF: %1…</source>
+        <translation>Diapositives en PDF&#xa0;: %1…</translation>
+    </message>
+    <message>
+        <source>Design a cluster</source>
+        <translation>Concevoir un cluster</translation>
+    </message>
+    <message>
+        <source>Draw it or open your files, and test it against failures.</source>
+        <translation>Dessinez-le ou ouvrez vos fichiers, et testez des pannes.</translation>
+    </message>
+    <message>
+        <source>Build cluster…</source>
+        <translation>Construire un cluster…</translation>
+    </message>
+    <message>
+        <source>Ctrl+N</source>
+        <translation>Ctrl+N</translation>
+    </message>
+    <message>
+        <source>Open files…</source>
+        <translation>Ouvrir des fichiers…</translation>
+    </message>
+    <message>
+        <source>Open a running cluster…</source>
+        <translation>Ouvrir un cluster en production…</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>Ouvrir…</translation>
+    </message>
+    <message>
+        <source>Export for real servers</source>
+        <translation>Exporter pour de vrais serveurs</translation>
+    </message>
+    <message>
+        <source>Get the files for Docker Compose, Debian or Kubernetes.</source>
+        <translation>Obtenez les fichiers pour Docker Compose, Debian ou Kubernetes.</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exporter…</translation>
+    </message>
+    <message>
+        <source>Present a workshop</source>
+        <translation>Présenter un atelier</translation>
+    </message>
+    <message>
+        <source>Show live demos on a projector, or save them as slides.</source>
+        <translation>Projetez des démos en direct, ou créez des diapositives.</translation>
+    </message>
+    <message>
+        <source>Present…</source>
+        <translation>Présenter…</translation>
     </message>
 </context>
 <context>
@@ -17855,6 +18299,10 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     <message>
         <source>The lab is running. Ctrl+Space pauses it.</source>
         <translation>Le lab tourne. Ctrl+Espace le suspend.</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>Présenter</translation>
     </message>
 </context>
 <context>
@@ -18371,6 +18819,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LiveChart</name>
+    <message>
+        <source>earlier result</source>
+        <translation>résultat précédent</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LoadedConfigPage</name>
     <message>
         <source>Configuration</source>
@@ -18734,10 +19189,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::NextExerciseCard</name>
     <message>
-        <source>Start here</source>
-        <translation>Commencez ici</translation>
-    </message>
-    <message>
         <source>Not finished yet</source>
         <translation>Pas encore fini</translation>
     </message>
@@ -18796,6 +19247,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Start</source>
         <translation>Démarrer</translation>
+    </message>
+    <message>
+        <source>Learn by doing. Start here</source>
+        <translation>Apprenez en pratiquant. Commencez ici</translation>
     </message>
 </context>
 <context>
@@ -19094,6 +19549,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Notes that no scene has shown</source>
         <translation>Notes qu&apos;aucune scène n&apos;a affichées</translation>
     </message>
+    <message>
+        <source>Space skips to the next event. Home returns to the script.</source>
+        <translation>Espace passe à l’événement suivant. La touche Début ramène au scénario.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NoticeBar</name>
@@ -19240,41 +19699,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Enter at least one address.</source>
         <translation>Saisissez au moins une adresse.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::OwnClusterCard</name>
-    <message>
-        <source>Your own cluster</source>
-        <translation>Votre propre cluster</translation>
-    </message>
-    <message>
-        <source>Ctrl+N</source>
-        <translation>Ctrl+N</translation>
-    </message>
-    <message>
-        <source>Open files…</source>
-        <translation>Ouvrir des fichiers…</translation>
-    </message>
-    <message>
-        <source>Ctrl+O</source>
-        <translation>Ctrl+O</translation>
-    </message>
-    <message>
-        <source>Build a new cluster, or start one from your own configuration files. Nothing leaves this machine.</source>
-        <translation>Construisez un nouveau cluster, ou démarrez-en un à partir de vos fichiers de configuration. Rien ne quitte cette machine.</translation>
-    </message>
-    <message>
-        <source>Build cluster…</source>
-        <translation>Construire un cluster…</translation>
-    </message>
-    <message>
-        <source>Open a running cluster…</source>
-        <translation>Ouvrir un cluster en production…</translation>
-    </message>
-    <message>
-        <source>Watch servers that are running. HA Lab only reads from them.</source>
-        <translation>Observer des serveurs en production. HA Lab ne fait que les lire.</translation>
     </message>
 </context>
 <context>
@@ -19588,6 +20012,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Plan…</source>
         <translation>Plan…</translation>
     </message>
+    <message>
+        <source>Present</source>
+        <translation>Présenter</translation>
+    </message>
+    <message>
+        <source>Show the demo of this exercise on the projector</source>
+        <translation>Montrer la démo de cet exercice au projecteur</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::PredictionView</name>
@@ -19617,6 +20049,17 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PresentationLauncher</name>
+    <message>
+        <source>First open the exercise that you want to present.</source>
+        <translation>Ouvrez d’abord l’exercice que vous voulez présenter.</translation>
+    </message>
+    <message>
+        <source>First open the exercise that you want to save as slides.</source>
+        <translation>Ouvrez d’abord l’exercice à enregistrer en diapositives.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::Presenter</name>
     <message>
         <source>The cluster is starting…</source>
@@ -19633,6 +20076,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Time is running.</source>
         <translation>Le temps s&apos;écoule.</translation>
+    </message>
+    <message>
+        <source>The lab returns to this moment…</source>
+        <translation>Le lab revient à ce moment…</translation>
+    </message>
+    <message>
+        <source>%1 A moment ago:</source>
+        <translation>%1 Il y a un instant&#xa0;:</translation>
     </message>
 </context>
 <context>
@@ -20605,10 +21056,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Job ou destinataire</translation>
     </message>
     <message>
-        <source>Also for the replicas with this file</source>
-        <translation>Aussi pour les réplicas qui ont ce fichier</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>Réglages</translation>
     </message>
@@ -21386,10 +21833,6 @@ Cliquez pour revoir</translation>
         <translation>Vous n&apos;êtes plus dans la classe : %1</translation>
     </message>
     <message>
-        <source>First open the exercise that you want to present.</source>
-        <translation>Ouvrez d&apos;abord l&apos;exercice que vous voulez présenter.</translation>
-    </message>
-    <message>
         <source>Open “%1” for the whole class?</source>
         <translation>Ouvrir « %1 » pour toute la classe ?</translation>
     </message>
@@ -21476,10 +21919,6 @@ Cliquez pour revoir</translation>
     <message>
         <source>Send it again</source>
         <translation>Le renvoyer</translation>
-    </message>
-    <message>
-        <source>First open the exercise that you want to save as slides.</source>
-        <translation>Ouvrez d&apos;abord l&apos;exercice à enregistrer en diapositives.</translation>
     </message>
 </context>
 <context>
@@ -21789,22 +22228,22 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::TrackSelector</name>
+    <name>halab::app::TrackCard</name>
     <message>
-        <source>Ways through the course</source>
-        <translation>Parcours du cours</translation>
+        <source>Present</source>
+        <translation>Présenter</translation>
     </message>
     <message>
-        <source>Whole course</source>
-        <translation>Tout le cours</translation>
+        <source>Present from…</source>
+        <translation>Présenter depuis…</translation>
+    </message>
+    <message>
+        <source>Save as slides…</source>
+        <translation>Enregistrer en diapositives…</translation>
     </message>
     <message>
         <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
-        <translation>%1 en autonomie, %2 en classe. Terminés : %3 sur %4.</translation>
-    </message>
-    <message>
-        <source>The whole course takes %1 on your own. The other choices include time for discussion in a class.</source>
-        <translation>Le cours complet prend %1 en autonomie. Les autres choix incluent du temps de discussion en classe.</translation>
+        <translation>%1 en autonomie, %2 en classe. Terminés&#xa0;: %3 sur %4.</translation>
     </message>
 </context>
 <context>

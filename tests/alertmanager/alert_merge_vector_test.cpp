@@ -35,7 +35,7 @@ private:
         };
         Alert alert;
         alert.labels = {{"alertname", "A"}};
-        alert.annotations = {{"ann", value["ann"].text()}};
+        alert.annotations = Annotations{{"ann", value["ann"].text()}};
         alert.startsAt = at(value["start"]);
         alert.endsAt = at(value["end"]);
         alert.updatedAt = at(value["updated"]);
@@ -45,7 +45,7 @@ private:
 
     static void compare(const Alert& ours, const Alert& theirs)
     {
-        QCOMPARE(ours.annotations.at("ann"), theirs.annotations.at("ann"));
+        QCOMPARE(ours.annotations.toMap().at("ann"), theirs.annotations.toMap().at("ann"));
         QVERIFY(ours.startsAt == theirs.startsAt);
         QVERIFY(ours.endsAt == theirs.endsAt);
         QVERIFY(ours.updatedAt == theirs.updatedAt);

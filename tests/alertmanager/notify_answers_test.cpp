@@ -150,8 +150,7 @@ private Q_SLOTS:
         NotifyWorld world("discord_configs: [{webhook_url: 'http://service/hook', message: '{{ range .Alerts }}{{ "
                           ".Annotations.huge }}{{ end }}'}]");
         auto alert = std::make_shared<Alert>(*NotifyWorld::alert("a"));
-        for (int i = 0; i < 50'000; ++i)
-            alert->annotations["huge"] += "ä";
+        alert->annotations = Annotations{{"huge", QByteArray("ä").repeated(50'000).toStdString()}};
         QVERIFY(!world.send({alert}).error);
         const auto sent = world.of(kind::notificationRequest).at(0);
         QCOMPARE(sent.fieldText("url"), std::string("<secret>"));

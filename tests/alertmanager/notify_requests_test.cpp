@@ -171,7 +171,7 @@ private Q_SLOTS:
         NotifyWorld world("pagerduty_configs: [{routing_key: k, url: 'http://service/e', details: {x: '{{ range "
                           ".Alerts }}{{ .Annotations.huge }}{{ end }}'}}]");
         auto alert = std::make_shared<Alert>(*NotifyWorld::alert("a"));
-        alert->annotations["huge"] = std::string(520'000, 'x');
+        alert->annotations = Annotations{{"huge", std::string(520'000, 'x')}};
         QVERIFY(!world.send({alert}).error);
         const auto body = json::parse(world.requests.at(0).body);
         QCOMPARE((*body)["payload"]["custom_details"]["error"].text(),

@@ -51,7 +51,7 @@ struct NotifyWorld {
     {
         auto alert = std::make_shared<Alert>();
         alert->labels = model::Labels{{"alertname", "Down"}, {"instance", instance}};
-        alert->annotations = {{"summary", "<b> & " + instance}};
+        alert->annotations = Annotations{{"summary", "<b> & " + instance}};
         alert->startsAt = {Time{std::chrono::seconds{1'767'000'000}}, 0};
         if (isResolved)
             alert->endsAt = {Time{std::chrono::seconds{1'767'000'060}}, 0};

@@ -16,7 +16,7 @@ class TemplatesTest : public QObject {
         auto alert = std::make_shared<alertmanager::Alert>();
         alert->labels.set("alertname", "Down");
         alert->labels.set("job", "web");
-        alert->annotations["summary"] = "It is <down>";
+        alert->annotations = alertmanager::Annotations{{"summary", "It is <down>"}};
         alert->startsAt = parseRfc3339("2024-02-03T04:05:06Z").value();
         return alertmanager::templateData({"team.a", "{}", alert->labels, "http://am:9093"}, {alert},
             parseRfc3339("2024-02-03T05:05:06Z").value().instant, traits);
@@ -38,6 +38,13 @@ class TemplatesTest : public QObject {
     }
 
 private Q_SLOTS:
+    void packedAnnotationsKeepEmptyAndLongTexts()
+    {
+        const alertmanager::Annotations all{{"", "a"}, {"empty", ""}, {"long", std::string(300, 'x')}, {"z", ""}};
+        QVERIFY(alertmanager::PackedAnnotations(all).toMap() == all);
+        QVERIFY(alertmanager::PackedAnnotations().toMap().empty());
+    }
+
     void whatTheySeeOfAGroup_data()
     {
         QTest::addColumn<QString>("text");

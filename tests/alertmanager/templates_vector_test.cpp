@@ -32,8 +32,10 @@ class TemplatesVectorTest : public QObject {
             auto alert = std::make_shared<alertmanager::Alert>();
             for (const auto& [name, value] : *item["labels"].object())
                 alert->labels.set(name, value.text());
+            alertmanager::Annotations annotations;
             for (const auto& [name, value] : *item["annotations"].object())
-                alert->annotations[name] = value.text();
+                annotations[name] = value.text();
+            alert->annotations = annotations;
             alert->startsAt = parseRfc3339(item["startsAt"].text()).value();
             if (item["status"].text() == "resolved")
                 alert->endsAt = parseRfc3339(item["endsAt"].text()).value();

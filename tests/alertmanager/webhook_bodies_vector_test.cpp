@@ -55,8 +55,10 @@ private:
             for (const auto& given : *(*body)["alerts"].array()) {
                 auto alert = std::make_shared<Alert>();
                 alert->labels = labels(given["labels"]);
+                Annotations annotations;
                 for (const auto& [name, value] : *given["annotations"].object())
-                    alert->annotations[name] = value.text();
+                    annotations[name] = value.text();
+                alert->annotations = annotations;
                 alert->startsAt = *parseRfc3339(given["startsAt"].text());
                 if (given["status"].text() == "resolved")
                     alert->endsAt = *parseRfc3339(given["endsAt"].text());

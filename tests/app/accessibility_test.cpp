@@ -78,6 +78,8 @@ QStringList controlsOutOfReach(Student& student)
         const bool inHeader = QByteArray(widget->metaObject()->className()).contains("Header") || QByteArray(widget->metaObject()->className()).contains("CornerButton");
         const auto& name = widget->objectName();
         const bool oneOfChoices = name.startsWith(QStringLiteral("choice:")) || name.startsWith(QStringLiteral("tab:")) || name.startsWith(QStringLiteral("lab:")) || name == u"moreTabs";
+        if (name == u"presentLab") // Tab reaches it from its row, as course_test.cpp shows
+            continue;
         if (!inHeader && !oneOfChoices && !QByteArray(widget->metaObject()->className()).startsWith("QMenuBar") && widget->objectName() != u"qt_menubar_ext_button")
             bad << tell(widget);
     }

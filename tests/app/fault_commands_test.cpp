@@ -122,6 +122,18 @@ private Q_SLOTS:
             out.contains("> wait 1s") && out.contains("Score ") && !out.contains("not be judged"), qPrintable(out));
     }
 
+    void proposesThePortThatTheLinkUses()
+    {
+        const auto session = halab::test::pair::openSession({.runtime = "simulated", .headless = true});
+        QVERIFY(session);
+        for (const auto& [other, port] : {std::pair{"am-2", "9094"}, {"pager", "8080"}}) {
+            QWidget page;
+            const auto* menu = halab::app::makeLinkMenu((*session)->snapshot(), other, "am-1", &page, {});
+            menu->findChild<QAction*>("Block a port")->trigger();
+            QCOMPARE(page.findChild<QLineEdit*>("faultValue")->text(), port);
+        }
+    }
+
     void menusOfferOnlyApplicableFaults()
     {
         const auto session = halab::test::pair::openSession({.runtime = "simulated", .headless = true});

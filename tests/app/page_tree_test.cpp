@@ -178,7 +178,8 @@ private Q_SLOTS:
             [](QWidget& window) { addToLayout(window, new QLabel("00:07"), "Time")->setTextFormat(Qt::PlainText); },
             "paragraph 'Time: 00:07'");
         addRow("one answer", questionBuilder(false), "radiogroup 'Who sends?' (radio 'one', radio 'both')");
-        addRow("several answers", questionBuilder(true), "region 'Who sends?' (checkbox 'one', checkbox 'both')");
+        addRow("several answers", questionBuilder(true),
+            "region 'Who sends?' (checkbox 'one', checkbox 'both'), button 'Answer'");
         addRow(
             "a number", [](QWidget& window) { addToLayout(window, new NumberField, "How many?"); },
             "spinbutton 'How many?', button 'One less', button 'One more'");

@@ -4,13 +4,13 @@
 // the paint level, so it covers custom-drawn views as well as labels.
 
 #include "app/interface/clipped.h"
+#include "gui/kit/widgets/text/text_probe.h"
 
 #include <QAbstractButton>
 #include <QFontMetricsF>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPaintDevice>
 #include <QPaintEngine>
 #include <QPainter>
 #include <QPlainTextEdit>
@@ -30,29 +30,18 @@ struct PaintedText {
     qreal fontPixels = 0; ///< the font size, after all scaling
 };
 
-/// A paint engine that records text and discards all other drawing.
-class TextRecordingPaintEngine final : public QPaintEngine {
+/// A paint device with the size and DPI of a window. Render the window into it to collect its painted text.
+class TextRecordingDevice final : public app::TextProbe {
 public:
-    TextRecordingPaintEngine()
-        : QPaintEngine(QPaintEngine::AllFeatures)
+    explicit TextRecordingDevice(const QWidget& window)
+        : TextProbe(window,
+              [this](const QPainter& painter, const QPointF& at, const QTextItem& item) { record(painter, at, item); })
     {
     }
+    const QList<PaintedText>& texts() const { return m_texts; }
 
-    QList<PaintedText> texts;
-
-    bool begin(QPaintDevice* /*device*/) override { return true; }
-    bool end() override { return true; }
-    Type type() const override { return User; }
-    void updateState(const QPaintEngineState& /*state*/) override { }
-    void drawPixmap(const QRectF& /*to*/, const QPixmap& /*pixmap*/, const QRectF& /*from*/) override { }
-    void drawImage(const QRectF& /*to*/, const QImage& /*image*/, const QRectF& /*from*/,
-        Qt::ImageConversionFlags /*flags*/) override
-    {
-    }
-    void drawPath(const QPainterPath& /*path*/) override { }
-    void drawPolygon(const QPointF* /*points*/, int /*pointCount*/, PolygonDrawMode /*mode*/) override { }
-
-    void drawTextItem(const QPointF& at, const QTextItem& item) override
+private:
+    void record(const QPainter& painter, const QPointF& at, const QTextItem& item)
     {
         auto text = item.text();
         while (!text.isEmpty() && text.back().isSpace())
@@ -61,53 +50,13 @@ public:
             return;
         const QRectF bounds(at.x(), at.y() - item.ascent(), QFontMetricsF(item.font()).horizontalAdvance(text),
             item.ascent() + item.descent());
-        const auto* activePainter = painter();
-        const auto toWindow = activePainter->combinedTransform();
-        const QRectF clipRect = activePainter->hasClipping() ? activePainter->clipBoundingRect() : bounds;
-        texts.append({text, toWindow.mapRect(bounds), toWindow.mapRect(clipRect),
+        const auto toWindow = painter.combinedTransform();
+        const QRectF clipRect = painter.hasClipping() ? painter.clipBoundingRect() : bounds;
+        m_texts.append({text, toWindow.mapRect(bounds), toWindow.mapRect(clipRect),
             QFontInfo(item.font()).pixelSize() * toWindow.m22()});
     }
-};
 
-/// A paint device with the size and DPI of a window. Render the window into it to collect its painted text.
-class TextRecordingDevice final : public QPaintDevice {
-public:
-    explicit TextRecordingDevice(const QWidget& window)
-        : m_window(window)
-    {
-    }
-    QPaintEngine* paintEngine() const override { return &m_engine; }
-    const QList<PaintedText>& texts() const { return m_engine.texts; }
-
-protected:
-    int metric(PaintDeviceMetric metric) const override
-    {
-        switch (metric) {
-        case PdmWidth:
-            return m_window.width();
-        case PdmHeight:
-            return m_window.height();
-        case PdmWidthMM:
-            return m_window.widthMM();
-        case PdmHeightMM:
-            return m_window.heightMM();
-        case PdmDpiX:
-        case PdmDpiY:
-        case PdmPhysicalDpiX:
-        case PdmPhysicalDpiY:
-            return m_window.logicalDpiX();
-        case PdmDevicePixelRatio:
-            return 1;
-        case PdmDepth:
-            return 32;
-        default:
-            return QPaintDevice::metric(metric);
-        }
-    }
-
-private:
-    const QWidget& m_window;
-    mutable TextRecordingPaintEngine m_engine;
+    QList<PaintedText> m_texts;
 };
 
 /// Returns the full texts of all visible widgets under `root`, both raw and with HTML removed, separated by newlines.

@@ -53,6 +53,7 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"dispatch"},
                 {"api"},
                 {"generation"},
+                {"held_alerts"},
                 {"server"},
             }},
         {"engine/prometheus/", "prometheus/",

@@ -1,5 +1,6 @@
 #include "base/json.h"
 #include "base/json_plain.h"
+#include "base/json_quote.h"
 #include "support/registry.h"
 
 using namespace halab;
@@ -77,6 +78,13 @@ private Q_SLOTS:
         QCOMPARE(json::quote("\u2028\u00e9"), "\"\\u2028\u00e9\"");
         QCOMPARE(json::quote("a\xff"), "\"a\\ufffd\"");
         QCOMPARE(json::quotePlain("<a>"), "\"<a>\"");
+        for (int byte = 0; byte < 256; ++byte) {
+            const std::string text{static_cast<char>(byte), 'a'};
+            std::string verbatim(4, ' ');
+            bool needsEscaping = false;
+            QVERIFY(json::writeQuotedVerbatim(verbatim.data(), text, needsEscaping) == verbatim.data() + 4);
+            QCOMPARE(needsEscaping, verbatim != json::quote(text));
+        }
     }
 
     void asGoMembersStayAsWritten()

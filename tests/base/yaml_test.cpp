@@ -268,6 +268,11 @@ private Q_SLOTS:
         QTest::newRow("a text among keys") << "a: 1\nfoo\nb: 2\n" << 3;
         QTest::newRow("an open list") << "a: 1\nb: [c\n" << 2;
         QTest::newRow("an unknown anchor") << "a: 1\nb: *c\n" << 2;
+        QTest::newRow("a tab before an item") << "a:\n\t- b\n" << 2;
+        QTest::newRow("a tab before a key") << "a:\n\tb: 1\n" << 2;
+        QTest::newRow("a tab after spaces") << "a:\n  b:\n  \tc: 1\n" << 3;
+        QTest::newRow("a tab after a value") << "a:\n  b: 1\n\tc: 1\n" << 3;
+        QTest::newRow("a tab before a text") << "a: |\n\tb\n" << 2;
         QTest::newRow("a deep one") << QString(300, u'[') << 1;
     }
 
@@ -278,6 +283,7 @@ private Q_SLOTS:
         const auto root = yaml::load(text.toStdString(), "lab.yaml");
         QVERIFY(!root);
         QCOMPARE(root.error().line, line);
+        QCOMPARE(root.error().message.ends_with("with a tab; use spaces"), text.contains(u'\t'));
     }
 
     /// As the originals read it: the colon is a part of the text.

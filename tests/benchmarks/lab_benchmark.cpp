@@ -1,7 +1,6 @@
-// What a lab costs, without a window: how long until it is ready, how fast it runs in virtual
-// time, how much memory a node needs.
+// What a lab costs, without a window: how fast it runs in virtual time, and how much memory a node needs.
 //
-//     benchmark_lab [ready] [speed] [memory]        (default: all three)
+//     benchmark_lab [speed] [memory]        (default: both)
 
 #include "benchmarks/usage.h"
 #include "exercise/exercise.h"
@@ -37,11 +36,11 @@ std::string sourceFolder()
     std::exit(1);
 }
 
-std::unique_ptr<lab::Session> openLab(const std::string& runtime, const std::string& timing)
+std::unique_ptr<lab::Session> openLab(const std::string& timing)
 {
     lab::SessionOptions options;
     options.labFolder = sourceFolder() + "/labs/lose-one-prometheus";
-    options.runtime = runtime;
+    options.runtime = "simulated";
     options.timing = timing;
     options.headless = true;
     options.solveCounts = true;
@@ -49,43 +48,6 @@ std::unique_ptr<lab::Session> openLab(const std::string& runtime, const std::str
     if (!session)
         giveUp(session.error().toString());
     return std::move(*session);
-}
-
-int alertmanagers(lab::Session& session, bool (*fits)(const lab::NodeView&))
-{
-    int count = 0;
-    for (const auto& node : session.snapshot().nodes)
-        count += node.kind == lab::NodeKind::Alertmanager && fits(node);
-    return count;
-}
-
-/// From Session::open to the moments that a student waits for.
-void timeUntilReady(const std::string& timing)
-{
-    const auto begin = usageNow();
-    const auto session = openLab("loopback", timing);
-    const auto opened = usageNow();
-    double joined = 0, settled = 0, looked = 0;
-    const bool ready = session->world().runUntil(
-        [&] {
-            const auto now = usageNow().wall - begin.wall;
-            if (now - looked < 0.005) // a look costs a snapshot
-                return false;
-            looked = now;
-            if (joined == 0 && alertmanagers(*session, [](const auto& node) { return node.members == 2; }) == 2)
-                joined = now;
-            if (settled == 0 && alertmanagers(*session, [](const auto& node) { return node.clusterReady; }) == 2)
-                settled = now;
-            return session->runner().isReady();
-        },
-        3min);
-    const auto after = usageNow();
-    if (!ready)
-        giveUp("the lab did not get ready: " + session->runner().view().waitingFor);
-    std::printf("%-10s open() %.1f ms, 2+2 running and joined %.0f ms, cluster settled %.0f ms, "
-                "exercise ready %.0f ms, %.0f ms of CPU\n",
-        timing.c_str(), (opened.wall - begin.wall) * 1e3, joined * 1e3, settled * 1e3, (after.wall - begin.wall) * 1e3,
-        (after.cpu - begin.cpu) * 1e3);
 }
 
 void solve(lab::Session& session)
@@ -109,7 +71,7 @@ void solve(lab::Session& session)
 /// Virtual seconds for each real second: the exercise with its solution, then one more hour.
 void simulatedSpeed(const std::string& timing)
 {
-    const auto session = openLab("simulated", timing);
+    const auto session = openLab(timing);
     const auto begin = usageNow();
     solve(*session);
     const auto solved = usageNow();
@@ -209,7 +171,4 @@ int main(int argc, char** argv)
     if (wants("speed"))
         for (const auto* timing : {"classroom", "workshop"})
             simulatedSpeed(timing);
-    if (wants("ready"))
-        for (const auto* timing : {"classroom", "workshop"})
-            timeUntilReady(timing);
 }

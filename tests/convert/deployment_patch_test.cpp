@@ -49,12 +49,11 @@ class DeploymentPatchTest : public QObject {
             const auto word = [words = text.split(u' ')](int i) { return words.value(i).toStdString(); };
             lab::DesignEdit change{
                 .verb = word(0), .name = word(1), .to = word(2), .layer = word(3), .onlyNode = word(4)};
-            if (change.verb == lab::DesignEdit::configure)
-                change = {.verb = word(0),
-                    .name = word(1),
-                    .part = word(2),
-                    .values = {{splitAt(word(3), '=')[0], splitAt(word(3), '=')[1]}},
-                    .onlyNode = word(4)};
+            if (change.verb == lab::DesignEdit::configure) {
+                change = {.verb = word(0), .name = word(1), .part = word(2), .onlyNode = word(4)};
+                for (const std::string& entry : splitAt(word(3), ','))
+                    change.values[splitAt(entry, '=')[0]] = splitAt(entry, '=')[1];
+            }
             if (const auto result = lab::applyDesignEdit(design, change); !result)
                 return QString::fromStdString(result.error().message);
         }
@@ -114,6 +113,35 @@ private Q_SLOTS:
         const auto alertmanagers = compose.find("  a:\n");
         compose = "services:\n" + compose.substr(compose.find("  b:\n")) + compose.substr(10, alertmanagers - 10);
         QCOMPARE(patchAfter(files, {"link p b alert"}), "+- localhost:9193");
+    }
+
+    void patchesFileThatTheLabHadToAdapt_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<QString>("ending");
+        QTest::newRow("unknown key") << "conf/p.yml"
+                                     << "global:\n  scrape_interval: 1m\n  typo: 1\n";
+        QTest::newRow("misplaced key") << "conf/p.yml"
+                                       << "scrape_configs:\n- job_name: j\n  static_configs:\n  - scheme: https\n";
+        QTest::newRow("placeholder") << "conf/a.yml"
+                                     << "  - url: <YOUR URL> # ask the team\n";
+    }
+    void patchesFileThatTheLabHadToAdapt()
+    {
+        QFETCH(const QString, file);
+        QFETCH(const QString, ending);
+        auto files = makeProject(" [--config.file=/c/a.yml, '--web.listen-address=:9193']");
+        files[file.toStdString()] += ending.toStdString();
+        QCOMPARE(patchAfter(files, {"link p b alert", "configure a server group_wait=9s"}), "+- localhost:9193");
+    }
+
+    void newRuleGoesIntoTheEmptyRuleFile()
+    {
+        auto files = makeProject(" [--config.file=/c/a.yml, '--web.listen-address=:9193']");
+        files["conf/p.yml"] += "rule_files:\n  - own.yml\n";
+        files["conf/own.yml"] = "";
+        const QString patch = patchAfter(files, {"configure  rule name=Down,expression=up<1"});
+        QVERIFY2(patch.contains("+- alert: Down") && !patch.contains("alerts.yml"), qPrintable(patch));
     }
 
     void linkToStandInHasItsRealAddress()

@@ -28,13 +28,15 @@ private Q_SLOTS:
     void initTestCase()
     {
         qputenv("XDG_DATA_HOME", m_folder.filePath("data").toUtf8());
-        writeTexts({{"broken/prometheus.yml", "scrape_configs: [\n"},
-                       {"own/prometheus.yml",
-                           "scrape_configs:\n"
-                           "- job_name: '<web>'\n"
-                           "  static_configs: [{targets: ['a.example:80', 'b.example:80']}]\n"
-                           "  file_sd_configs: [{files: ['more/*.yml']}]\n"},
-                       {"own/more/web.yml", "- targets: ['c.example:80']\n"}},
+        writeTexts(
+            {{"broken/prometheus.yml", "scrape_configs: [\n"}, {"large/prometheus.yml", "rule_files: [rules.yml]\n"},
+                {"large/rules.yml", "groups: []\n#" + std::string(4U << 20U, ' ')},
+                {"own/prometheus.yml",
+                    "scrape_configs:\n"
+                    "- job_name: '<web>'\n"
+                    "  static_configs: [{targets: ['a.example:80', 'b.example:80']}]\n"
+                    "  file_sd_configs: [{files: ['more/*.yml']}]\n"},
+                {"own/more/web.yml", "- targets: ['c.example:80']\n"}},
             m_folder.path());
     }
 
@@ -48,6 +50,7 @@ private Q_SLOTS:
         QTest::newRow("no-such-lab --to=@x.svg") << "there is no lab 'no-such-lab'";
         QTest::newRow("no-such-lab --to=@x.png") << "there is no lab 'no-such-lab'";
         QTest::newRow("@broken --to=@x.svg") << "prometheus.yml";
+        QTest::newRow("@large --to=@x.svg") << ": rules.yml is larger than 4 MiB";
     }
     void rejectsInvalidUsage()
     {

@@ -32,6 +32,8 @@ private Q_SLOTS:
         row("help expotr", 0, "export");
         row("split-brian", 2, "split-brain");
         row("run split-brian", 2, "split-brain");
+        row("run half-dya", 2, "half-day");
+        row("run two-day --demo", 2, "two-days");
         row("--tehme=dark", 2, "--theme");
         row("drill --bugdet=1m", 2, "--budget");
         row("export --no-trail", 2, "--no-trial");

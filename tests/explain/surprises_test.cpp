@@ -62,6 +62,10 @@ private Q_SLOTS:
         addRow("nothing wrong", "news", "all alerts of the group are resolved", "because", runAppOutage);
         addRow("a reminder", "reminder", "is a reminder", "because",
             [](TracedLab& lab) { runAppOutage(lab.configure({.repeatInterval = "5s"})); });
+        addRow("a clock ahead", "clocks-differ", "dated in the future", "new alerts", [](TracedLab& lab) {
+            lab.perform("stop", "app").runFor(15s);
+            lab.perform({.fault = "skew", .node = "am-1", .otherNode = {}, .duration = 10min}).runFor(40s);
+        });
         addRow("two routes", "two-routes", "two routes lead to team", "labeldrop", [](TracedLab& lab) {
             runAppOutage(lab.configure(
                 {.childRoutesYaml = "{matchers: [job=app], continue: true}, {matchers: [alertname=AppDown]}"}));

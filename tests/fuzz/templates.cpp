@@ -14,7 +14,7 @@ gotemplate::Value sampleData()
     const auto alert = [](const char* name, Time end) {
         Alert made;
         made.labels = {{"alertname", name}, {"job", "j<1>"}};
-        made.annotations = {{"summary", "it's \"down\" & out"}};
+        made.annotations = Annotations{{"summary", "it's \"down\" & out"}};
         made.startsAt.instant = Time{std::chrono::seconds{1'767'225'600}};
         made.endsAt.instant = end;
         made.generatorUrl = "http://p:9090/graph?g0.expr=up";

@@ -433,6 +433,18 @@ private Q_SLOTS:
             QCOMPARE(gzipped ? *gunzip(body, 10000) : body, std::string(5000, 'x'));
     }
 
+    void gzipOnlyStoresBetweenLoopbackHosts_data() { bothWorlds(); }
+    void gzipOnlyStoresBetweenLoopbackHosts()
+    {
+        const QString kind = QTest::currentDataTag();
+        Lab lab(kind);
+        lab.talk("GET /big HTTP/1.1\r\nHost: x\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n");
+        QVERIFY(lab.world->runUntil([&] { return lab.ended; }, patience));
+        const auto body = lab.text.substr(lab.text.find("\r\n\r\n") + 4);
+        QCOMPARE(gunzip(body, 10000).value_or(""), std::string(5000, 'x'));
+        QCOMPARE(body.size() > 5000, kind == "loopback");
+    }
+
     void theHandlerRunsUnderTheCauseOfTheRequest_data() { bothWorlds(); }
     void theHandlerRunsUnderTheCauseOfTheRequest()
     {

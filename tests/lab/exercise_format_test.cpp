@@ -90,6 +90,7 @@ private Q_SLOTS:
         row("a timing forgotten", "{slow: 10s, fast: 2s}", "{slow: 10s}", "lab/lab.yaml:29:30", "has no value for the timing “fast”");
         row("a timing too many", "{slow: 10s, fast: 2s}", "{slow: 10s, fast: 2s, odd: 1s}", "", "names “odd”, which is not one of the timings");
         row("two predicates", "node: {name: hook, state: stopped}\n", "node: {name: hook, state: stopped}\n        ui: {opened: x}\n", "", "has two predicates");
+        row("an address without a port", "node: {name: hook, state: stopped}", "config: {at: hook, flag: x, reaches: spare}", "", "“reaches” needs a node and a port");
         row("no predicate", "        node: {name: hook, state: stopped}\n", "", "lab/lab.yaml:26:9", "a check needs a predicate");
         row("two temporals", "        pass: Stopped", "        never: {until: 3s}\n        pass: Stopped", "lab/lab.yaml:26:9", "more than one of eventually, always, never and count");
         row("a count of a state", "eventually: {within: {slow: 10s, fast: 2s}}", "count: {window: [0s, 9s]}", "", "“count” counts events");

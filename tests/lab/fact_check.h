@@ -147,9 +147,11 @@ private:
             return std::to_string(m_trace.findAll(eventKind, isAtNode).size()) == captures[2];
         });
         verifyClaims(node.badge, "card: cause", "^(stays quiet|silenced)", [&](const auto& captures) {
+            if (captures[1] == "silenced") // a silence applies at once, without a flush
+                return m_trace.findLast({kind::silenceCreated, kind::silenceMerged}, name);
             return m_trace.findLast({kind::decision}, name, [&](const Event& event) {
                 return event.id > m_trace.lastStartId(name) &&
-                    event.reason == (captures[1] == "silenced" ? reason::silenced : reason::deduplicated);
+                    (event.reason == reason::deduplicated || event.reason == reason::alreadyNotified);
             });
         });
         verifyClaims(node.badge, "card: wait", R"(^waits ([\d.]+) s, ([\d.]+) left)", [&](const auto& captures) {

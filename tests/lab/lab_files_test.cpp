@@ -127,6 +127,24 @@ private Q_SLOTS:
         QVERIFY2(labs[0].error.find("is not a text file") != std::string::npos, labs[0].error.c_str());
     }
 
+    void summaryFollowsChangedFiles()
+    {
+        const LabDirectoryFixture tree;
+        const auto machine = halab::makeMachineHost();
+        const auto summarize = [&] {
+            return halab::lab::summarizeExercise(machine->host().disk(), tree.absolutePath("labs/mine").toStdString());
+        };
+        QVERIFY(tree.load("own.txt"));
+        QCOMPARE(summarize().configuration, "own\n");
+        QCOMPARE(summarize().configuration, "own\n");
+        tree.write("labs/mine/own.txt", "new");
+        QCOMPARE(summarize().configuration, "new\n");
+        QVERIFY(tree.load("to-conf.txt"));
+        QCOMPARE(summarize().configuration, "shared\n");
+        QVERIFY(QFile::remove(tree.absolutePath("conf/shared.txt")));
+        QVERIFY(!summarize().error.empty());
+    }
+
     void validatesNodeNames_data()
     {
         QTest::addColumn<bool>("allowed");

@@ -47,7 +47,8 @@ struct PolledNode {
         {"/api/checked", '"' + std::string(300'000, 'x') + '"'}};
     std::map<std::string, int> requestCountByPath;
     std::unique_ptr<http::Server> server;
-    lab::Poller poller{student, [](const std::string&) { return lab::Poller::Web{port, ""}; }, [] { return 1.0; }};
+    double pace = 1;
+    lab::Poller poller{student, [](const std::string&) { return lab::Poller::Web{port, ""}; }, [this] { return pace; }};
     Timer timer;
 };
 
@@ -68,6 +69,15 @@ private Q_SLOTS:
         QCOMPARE(real.requestCountByPath["/api/large"], large);
         QVERIFY(simulated.waitForRequests("/api/checked", 4));
         QVERIFY(simulated.requestCountByPath["/api/large"] >= 3);
+    }
+
+    void pollsForChecksEachLabSecondAtAnySpeed()
+    {
+        PolledNode polled(makeSimulatedWorld());
+        polled.pace = 50;
+        polled.responseByPath.clear();
+        QVERIFY(polled.waitForRequests("/api/small", 2)); // only shown, so 50 s apart
+        QVERIFY(polled.requestCountByPath["/api/checked"] >= 50);
     }
 
     void responseVersionChangesOnlyWithContent()

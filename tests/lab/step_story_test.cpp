@@ -2,6 +2,7 @@
 // two Alertmanagers, and the course's labs.
 
 #include "base/rfc3339.h"
+#include "exercise/snapshot.h"
 #include "host/vocabulary.h"
 #include "lab/solved_labs.h"
 #include "lab/words/step_story.h"
@@ -10,6 +11,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 
 using namespace std::chrono_literals;
 using halab::lab::Session;
@@ -107,6 +109,35 @@ public:
         const halab::lab::LabCommand command{
             .fault = isCut ? "partition" : "heal", .node = "am-1", .otherNode = "am-2"};
         QVERIFY(session->perform(command, halab::lab::Actor::Student).has_value());
+    }
+    /// Replaces a file of `node`, and reloads it.
+    void reconfigure(const char* node, const char* file, const std::string& text)
+    {
+        const halab::lab::LabCommand command{
+            .fault = "config.set", .node = node, .otherNode = {}, .file = file, .text = text};
+        QVERIFY(session->perform(command, halab::lab::Actor::Student).has_value());
+        performFault("reload", node);
+    }
+    /// Stops both apps after am-1 has been set to put their alerts in one group, where app-1 inhibits app-2.
+    void stopAppsWithInhibition()
+    {
+        performFault("stop", "am-2");
+        reconfigure("am-1", "/am.yml",
+            "route: {receiver: team, group_wait: 3s, group_interval: 6s}\n"
+            "inhibit_rules: [{source_match: {instance: 'app-1:8080'}, target_match: {instance: 'app-2:8080'}}]\n"
+            "receivers: [{name: team, webhook_configs: [{url: 'http://pager:8080/'}]}]\n");
+        performFault("stop", "app-1");
+        performFault("stop", "app-2");
+    }
+    /// Returns the phases of the unresolved alerts that `node` reports.
+    std::multiset<halab::model::AlertPhase> alertPhases(const char* node) const
+    {
+        std::multiset<halab::model::AlertPhase> out;
+        const auto nodes = session->snapshot().nodes;
+        for (const auto& alert : *std::ranges::find(nodes, node, &halab::lab::NodeView::name)->alerts)
+            if (!alert.isResolved)
+                out.insert(alert.phase);
+        return out;
     }
     void createSilence()
     {
@@ -220,6 +251,16 @@ class StepStoryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void labelNamesReceiverOnce()
+    {
+        halab::lab::StoryBlock block;
+        block.kind = halab::lab::StoryBlock::Kind::Notification;
+        block.subjectKey = "{}\nwebhook";
+        block.group = "webhook";
+        block.text = "notifies webhook";
+        QCOMPARE(halab::lab::storyLabels(block, halab::zeroTime).front(), block.text);
+    }
+
     void describesScenario_data()
     {
         QTest::addColumn<StoryScenario>("play");
@@ -254,6 +295,27 @@ private Q_SLOTS:
             "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified | "
             "waits for position 0: 3 s | receives a “resolved” entry | “resolved” not sent: already notified\n"
             "pager: firing from am-1 | resolved from am-1");
+        row(
+            "send_resolved is off",
+            [](StoryFixture& fixture) {
+                for (const char* node : {"am-1", "am-2"}) {
+                    auto text = fixture.session->settings(node).files.front().text;
+                    text.insert(text.find("url:"), "send_resolved: false, ");
+                    fixture.reconfigure(node, "/am.yml", text);
+                }
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(15s);
+                fixture.performFault("start", "app-1");
+                fixture.runFor(30s);
+            },
+            "app-1: stopped by you | started by you\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
+            "am-1: new /am.yml by you | configuration reloaded | group waits 2 s | notifies pager | "
+            "“resolved” not sent: nothing to send\n"
+            "am-2: new /am.yml by you | configuration reloaded | group waits 2 s | waits for position 0: 3 s | "
+            "receives the log entry | not sent: already notified | waits for position 0: 3 s | "
+            "receives a “resolved” entry | “resolved” not sent: nothing to send\n"
+            "pager: firing from am-1");
         row(
             "its resolved alert is repeated",
             [](StoryFixture& fixture) {
@@ -380,6 +442,16 @@ private Q_SLOTS:
                 fixture.runFor(3s);
             },
             "am-1 – am-2: cut by you | restored by you");
+        row(
+            "a cut of a few milliseconds",
+            [](StoryFixture& fixture) {
+                fixture.setPartitioned(true);
+                fixture.performFault("stop", "app-2");
+                fixture.runFor(50ms);
+                fixture.setPartitioned(false);
+                fixture.runFor(1ms);
+            },
+            "app-2: stopped by you\nam-1 – am-2: cut by you | restored by you");
     }
 
     void describesScenario()
@@ -412,6 +484,45 @@ private Q_SLOTS:
         QVERIFY(blocks[1].isFailed && !blocks[3].isFailed);
         QCOMPARE(blocks[2].text, std::string("not confirmed by pager, tries again"));
         QVERIFY(blocks[2].from == blocks[1].to && blocks[2].to == blocks[3].from);
+    }
+
+    void agreesWithNodeAboutMutedAlerts()
+    {
+        using enum halab::model::AlertPhase;
+        StoryFixture fixture;
+        fixture.createSilence();
+        fixture.stopAppsWithInhibition();
+        fixture.runFor(20s);
+        QCOMPARE(fixture.alertPhases("am-1"), (std::multiset{Silenced, Inhibited}));
+        auto text = fixture.storyText();
+        QVERIFY2(text.contains("not sent: partly silenced, partly inhibited\n") && !text.contains("pager"),
+            qPrintable(text));
+
+        fixture.performFault("start", "app-1");
+        fixture.runFor(20s);
+        QCOMPARE(fixture.alertPhases("am-1"), std::multiset{Sent});
+        text = fixture.storyText();
+        QVERIFY2(
+            text.contains("inhibited | notifies pager") && text.endsWith("pager: firing from am-1"), qPrintable(text));
+    }
+
+    void agreesWithNodeAboutAlertOfRemovedRule()
+    {
+        StoryFixture fixture;
+        fixture.performFault("pause", "am-2"); // so that it receives the alert after the reload
+        fixture.performFault("stop", "app-1");
+        fixture.runUntilEvent(halab::kind::groupCreated, "am-1");
+        fixture.reconfigure("prometheus-1", "/rules.yml", "groups: []\n");
+        fixture.runFor(1s);
+        fixture.performFault("resume", "am-2");
+        fixture.runFor(1s);
+        QVERIFY(fixture.alertPhases("prometheus-1").empty() && !fixture.alertPhases("am-2").empty());
+        QVERIFY(std::ranges::none_of(
+            fixture.reader.blocks(), [](const auto& block) { return isAlertBlock(block.kind) && block.isOpen(); }));
+
+        fixture.runFor(5min); // the alert expires
+        const auto text = fixture.storyText();
+        QVERIFY2(text.endsWith("| resolved from am-1"), qPrintable(text));
     }
 
     void timeAxisOmitsIdleTime()

@@ -168,7 +168,8 @@ private Q_SLOTS:
         };
         using Kind = halab::lab::Scene::Kind;
         QVERIFY(traced.isPaused());
-        QCOMPARE(session.snapshot().scenes->back().kind, Kind::Opening);
+        QCOMPARE(session.snapshot().scenes->front().kind, Kind::Opening);
+        QCOMPARE(session.snapshot().scenes->back().kind, Kind::Announcement);
         while (session.runner().currentStep() == 0)
             QVERIFY(runToScene());
         QCOMPARE(session.snapshot().scenes->back().kind, Kind::Takeaway);

@@ -33,6 +33,8 @@ inline http::Request makeSilenceRequest(const std::string& alertNameRegex)
 /// "alertmanager-1", is returned as it is.
 inline std::string resolveReference(const halab::lab::Session& session, std::string text)
 {
+    if (!text.starts_with("{{") && text.find("{{") != std::string::npos)
+        return halab::lab::resolveName(text, session.runner().evidence()).value_or(text);
     if (text.starts_with("{{") && text.ends_with("}}"))
         text = text.substr(2, text.size() - 4);
     if (auto node = session.runner().role(text))

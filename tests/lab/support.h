@@ -28,11 +28,6 @@ inline char* toString(const halab::lab::ExerciseVerdict& verdict)
 
 namespace halab::test::lab {
 
-/// As in the program: labs can ask the linter.
-inline const bool hasLinter = [] {
-    return true;
-}();
-
 /// One receiver that has to be stopped and started again; correct as it stands.
 inline std::string smallLab()
 {

@@ -128,7 +128,9 @@ public:
         return findAll(kind::notificationReceived, [&](const Event& event) {
             const auto alerts = std::to_string(event.fieldInteger("firing") + event.fieldInteger("resolved"));
             const auto matchesLabel = [&](const auto& label) {
-                return hasLabel(event, label.key.scalar, resolve(label.value.scalar));
+                const std::string& value = label.value.scalar;
+                const auto start = value.find("{{") == std::string::npos ? 0 : value.find("{{");
+                return hasLabel(event, label.key.scalar, value.substr(0, start) + resolve(value.substr(start)));
             };
             return event.id >= since && matches("receiver", event.node) &&
                 matches("status", event.fieldText("status")) && matches("from", event.fieldText("from")) &&

@@ -1,5 +1,7 @@
 // Tests that Undo takes back only the last move, and that a retry keeps the student's edits, on both runtimes.
+// On loopback, the lab fast-forwards to the step.
 
+#include "host/fast_forward.h"
 #include "lab/student_script.h"
 #include "support/real_time.h"
 
@@ -26,9 +28,44 @@ private Q_SLOTS:
         }
         QVERIFY(run->runner().hasFailed());
         QVERIFY(run.restartWith(&halab::lab::LessonController::undoMove));
+        QCOMPARE(halab::isFastForwarding(run->world()), runtime == u"loopback"); // until the second move
         run.runFor(std::chrono::seconds{30});
+        QVERIFY(!halab::isFastForwarding(run->world()));
         QCOMPARE(run.stepView(0).moves->names, "Kill (store), Kill (prometheus-1)");
         QVERIFY(!run->runner().hasFailed());
+    }
+
+    static void fastForwardsOnlyUntilTheStep_data()
+    {
+        QTest::addColumn<int>("step");
+        QTest::newRow("warm-up") << 0;
+        QTest::newRow("finished step") << 1;
+    }
+
+    static void fastForwardsOnlyUntilTheStep()
+    {
+        QFETCH_GLOBAL(const QString, runtime);
+        QFETCH(const int, step);
+        auto options = lt::courseLabOptions("silence-sync", runtime.toStdString());
+        if (step > 0)
+            options.resume.steps.emplace_back().id = "create";
+        const auto opened = halab::lab::Session::open(options);
+        QVERIFY(opened);
+        auto& session = **opened;
+        auto& world = session.world();
+        const bool isLoopback = runtime == u"loopback";
+        session.run(0, halab::lab::RunUntil::Nothing);
+        const auto pausedAt = world.now();
+        QVERIFY(!isLoopback || world.pace().behind > std::chrono::seconds{1}); // it starts in the past
+        QCOMPARE(session.snapshot().now, pausedAt);
+
+        session.run(2, halab::lab::RunUntil::Nothing);
+        const auto isAtStep = [&] { return session.runner().isReady() && !session.isResuming(); };
+        QVERIFY(world.runUntil(
+            [&] { return isAtStep() || halab::isFastForwarding(world) != isLoopback; }, std::chrono::minutes{1}));
+        QVERIFY(isAtStep() && !halab::isFastForwarding(world));
+        QCOMPARE(session.runner().currentStep(), step);
+        QCOMPARE(session.snapshot().speed, 2.0);
     }
 
     void retryKeepsEdits()

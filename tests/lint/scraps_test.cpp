@@ -171,6 +171,9 @@ private Q_SLOTS:
         QTest::newRow("echo 'skew alertmanager-1 -2d' | halab run pair --runtime=simulated --script=-")
             << "has stopped";
         QTest::newRow("! halab run 999") << "there is no exercise 999";
+        QTest::newRow("echo nodes | halab run pair --runtime=simulated --script=-") << ":9093  ";
+        QTest::newRow("trap '' XFSZ; ulimit -f 0; ! halab run 2 --script=quit.txt") << "set TMPDIR";
+        QTest::newRow("! TMPDIR=/proc halab run 2 --script=quit.txt") << "set TMPDIR";
     }
     void acceptsOrdinaryForms()
     {

@@ -3,6 +3,12 @@
 #
 # The screenshots come from GUI tests and from the script player (tests/app/guide/script_player.h). Needs the target test_app
 # and ImageMagick, but no display. docs/images changes only if every picture succeeds.
+#
+# The tests do not reach the moments of these screenshots. Take them from the real window, at 1366 × 820:
+# - start: the start page without any progress
+# - weak-spots, cluster, export: the example of docs/clusters.md before "Fix it", after the first heartbeat, and at its end
+# - drill: the finished drill of docs/examples/monitoring
+# - terminal: `halab run 2` at its first pause, in a terminal of 110 × 39
 set -euo pipefail
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
 bin=$(realpath -m "${1:-$root/build/quick/bin}")
@@ -45,7 +51,7 @@ save_image() {
 # record_frames FIRST LAST: prints commands that take a frame after each second of lab time.
 record_frames() { seq -f $'wait 1\npicture frame-%02g' "$1" "$2"; }
 
-# The README's pictures show labs on real sockets.
+# The animation shows a lab on real sockets.
 HALAB_RUNTIME=loopback play 'open lose-one-prometheus' 'number 1 8' 'click nextStep' 'picture frame-00' 'stop prometheus-2' \
     "$(record_frames 1 5)" 'wait 5' 'picture frame-06' 'click Continue' "$(record_frames 7 10)" 'until one' \
     'picture frame-11' 'click nextStep' 'wait 1' 'picture deduplication' \
@@ -58,8 +64,6 @@ save_image editor editor
 play 'open split-brain' 'number 2 3' 'click nextStep' 'cut alertmanager-1 alertmanager-2' 'stop app-1' \
     'click Continue' 'wait 5' 'wait 5' 'until alone' 'picture partition'
 save_image ha-partition partition 1080x845+360+55
-run_test course listsEveryBuiltInLab
-save_image start course-real-light 1440x740+0+0
 run_test evidence 'showsWhatTheLabIsAbout:a failover' 'showsWhatTheLabIsAbout:a crash loop'
 save_image samples evidence-elected-replica-5
 save_image pods evidence-killed-by-a-probe-4
@@ -67,36 +71,27 @@ run_test figures capturesScreenshots:large
 save_image details figures-large-light
 run_test accessibility_menu buttonsAreLargeEnough
 save_image contrast accessibility-contrast-lab-light
-run_test runs branchesNewRunFromPastMoment
-save_image runs runs-two-light
+run_test loopback runsWhatIfFork:simulated
+save_image runs runs-what-if-light 1080x845+360+55
 run_test recordings finishCardOffersReportAndRecording opensRecordingWithAllViews
 save_image recording recording-light
-HALAB_RUNTIME=loopback run_test present stepsThroughLessonByKeyboard
+run_test present stepsThroughLessonByKeyboard
 save_image projector present-takeaway
 save_image ha-replicas present-light 1440x710+0+0
 run_test class displaysAndExportsSampleClass
-save_image class class-light 1100x590+0+265
+save_image class class-light 1090x580+0+275
 run_test course trackPrefillsDayPlan
 save_image plan course-plan-from-a-way
 run_test sharing momentLinkRestoresRunAndResumes
 save_image link link-moment 624x240+0+0
 run_test embed showsTopologyAndGuideWithInspectorOnDemand:wide
 save_image embed embed-wide
-run_test side_panel designsCompanyPairWithoutYaml
-save_image cluster design-light
-HALAB_RUNTIME=loopback run_test drawing drawsPairFromEmptyCanvas
-save_image weak-spots drawing-weak-spots-light
 run_test fire_alert firesAndResolvesByMouse
 save_image fire cluster-fire-light
-run_test drill_page replaysAndFixesFinding
-save_image drill drill-finding-light 1366x683+0+85
 run_test watching showsWatchedServersAsNodes reportsOutageAsEvents
 save_image watch watching-incident-light
 run_test story savesScreenshots:large
 save_image explain story-large-light
-run_test export capturesScreenshots:large
-save_image export export-large-light
 
-rm -rf "$root/docs/images"
-cp -r images "$root/docs/images"
+cp images/* "$root/docs/images"
 du -sh "$root/docs/images"

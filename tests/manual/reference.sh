@@ -16,19 +16,15 @@ print_commands() {
         group != "" && /^  [a-z]/ { name = $1; sub(/^ *[a-z]+ +/, ""); print "| " group " | `" name "` | " $0 " |" }'
 }
 
-# A rule's row has the first sentence of its description.
 print_rules() {
-    printf '| Rule | Severity | What it finds |\n|---|---|---|\n'
-    "$halab" check --explain | awk -v RS= -F '\n' '{
-        split($1, head, /[ ()]+/)
-        text = ""
-        for (i = 2; i <= NF && $i !~ /^    What happens/; i++)
-            text = text substr($i, 4)
-        if (match(text, /\. /))
-            text = substr(text, 1, RSTART)
-        gsub(/[|<*]/, "\\\\&", text)
-        print "| `" head[1] "` | " head[2] " |" text " |"
-    }' | LC_ALL=C sort
+    printf '| Severity | Rules |\n|---|---|\n'
+    "$halab" check --explain | awk -v RS= -F '[ ()\n]+' '{ print $1, $2 }' | LC_ALL=C sort | awk '
+        { names[$2] = names[$2] ", `" $1 "`" }
+        END {
+            split("error warning hint", severities)
+            for (i = 1; i in severities; i++)
+                print "| " severities[i] " | " substr(names[severities[i]], 3) " |"
+        }'
 }
 
 is_in_table=false

@@ -17,6 +17,7 @@
 
 using halab::alertmanager::Alert;
 using halab::alertmanager::Alerts;
+using halab::alertmanager::Annotations;
 using halab::alertmanager::MessageContext;
 
 namespace {
@@ -43,7 +44,7 @@ class TemplatesTest : public QObject {
         auto made = std::make_shared<Alert>();
         for (auto& [name, value] : labels)
             made->labels.set(name, value);
-        made->annotations["summary"] = "s aab";
+        made->annotations = Annotations{{"summary", "s aab"}};
         made->startsAt = halab::parseRfc3339(start).value();
         if (*end != '\0')
             made->endsAt = halab::parseRfc3339(end).value();
@@ -81,12 +82,12 @@ class TemplatesTest : public QObject {
                     made->labels.set(name, value());
             if (random() % 2 == 0)
                 made->labels.set("severity", pick({"critical", "warning", "info", "page"}));
-            if (random() % 4 == 0)
-                made->annotations.clear();
-            else
-                made->annotations["summary"] = value();
+            Annotations annotations;
+            if (random() % 4 != 0)
+                annotations["summary"] = value();
             if (random() % 3 == 0)
-                made->annotations["desc"] = value();
+                annotations["desc"] = value();
+            made->annotations = annotations;
             made->generatorUrl = value();
             message.alerts.push_back(made);
         }

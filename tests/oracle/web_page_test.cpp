@@ -74,6 +74,7 @@ private Q_SLOTS:
         QVERIFY(text("#groups").contains("alertname=\"InstanceDown\""));
         QVERIFY(text("#groups").contains("2 alerts for receiver team"));
         QVERIFY(text("#node").startsWith("cluster "));
+        QVERIFY(text("h1").startsWith("Alertmanager · ") && !text("h1").contains("{{"));
     }
 
     void whatAnAlertSaysStaysText()

@@ -190,6 +190,7 @@ private Q_SLOTS:
             qPrintable(elementText("#main").left(500)));
         QCOMPARE(elementText("#problem"), QString());
         QVERIFY(elementText("#node").endsWith("replica=a"));
+        QVERIFY(elementText("#spoken").contains('.'));
         QCOMPARE(
             m_browser->evaluate("document.querySelectorAll('#injected, #main img, #main script').length").toInt(), 0);
         QVERIFY(!m_browser->evaluate("'attacked' in window").toBool());

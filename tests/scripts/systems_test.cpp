@@ -1,4 +1,4 @@
-// Tests where the README's scripts get their dependencies.
+// Tests where the README's scripts get their dependencies, and how they share them.
 
 #include "scripts/fake_system.h"
 #include "support/registry.h"
@@ -65,6 +65,30 @@ private Q_SLOTS:
         QCOMPARE(result.code, 1);
         QVERIFY2(output.contains(QRegularExpression(expected)), result.out.constData());
         QVERIFY2(!output.contains(QRegularExpression(unexpected + "|not found")), result.out.constData());
+    }
+
+    static void buildsThatShareFolderTakeTurns_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("folder");
+        QTest::newRow("chroot") << "tests/systems/run.sh trixie --web --folder=."
+                                << "trixie/system";
+        QTest::newRow("unpacked Qt") << "web/build.sh"
+                                     << "halab/web";
+    }
+    /// The test holds the lock first. The fake mount and tar, which would change the folder, end the script.
+    static void buildsThatShareFolderTakeTurns()
+    {
+        QFETCH(const QString, script);
+        QFETCH(const QString, folder);
+        const QString system = "export shared=" + folder + R"sh(
+            export HALAB_SYSTEMS_INSIDE=1 XDG_CACHE_HOME=$PWD HALAB_QT_WASM=environment.yml
+            cp -r "$SOURCES/tests/systems" tests; ln -s "$(command -v flock)" bin; mkdir -p $shared
+            root; apt 6.4.2; fake dpkg-query 'echo "ii , iproute2, rsync, zstd,"'
+            for tool in mount tar; do fake $tool 'flock -n $shared.lock cat /dev/null || echo locked; exit 1'; done
+            exec 9>$shared.lock; flock 9)sh";
+        const auto result = runOnSystem(system, script + " 9>&- | { read -r word _; echo $word; flock -u 9; cat; }");
+        QVERIFY2(result.out.startsWith("Waiting\nlocked\n"), result.out.constData());
     }
 };
 

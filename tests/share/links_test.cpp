@@ -115,6 +115,9 @@ private Q_SLOTS:
             QVERIFY(parsed ? "#" + share::encodeLink(*parsed) == fullLink
                            : parsed.error().message.starts_with("The link is incomplete"));
         }
+        for (const char* text : {"halab1-", "halab1-900-H4", "See halab1-4-abcd"})
+            QVERIFY2(openError(text).starts_with("The link is incomplete"), text);
+        QVERIFY(openError("halab1-" + std::string(share::linkFileLengthMax, 'A')).starts_with("This is too much"));
         QVERIFY(openError("#halab2-4-abcd").starts_with("This link was made by a later version"));
     }
 

@@ -41,7 +41,7 @@ inline std::vector<halab::lab::DesignEdit> companyDesignEdits(int targets = 12)
             {{"name", "ShopDown"}, {"expression", R"(sum(up{job="shop"}) == 0)"}, {"for", "1m"},
                 {"severity", "critical"}}),
         addPart(Receiver, {{"name", "team"}, {"service", "slack"}, {"channel", "#alerts"}}),
-        addPart(Receiver, {{"name", "on-call"}, {"service", "pagerduty"}}),
+        addPart(Receiver, {{"name", "on-call"}, {"service", "pagerduty"}, {"matchers", R"(severity="critical")"}}),
         addPart(Receiver, {{"name", "heartbeat"}, {"service", "heartbeat"}})};
 }
 

@@ -21,6 +21,7 @@ fi
 own_namespaces "${BASH_SOURCE[0]}" "$@"
 release=$1 files=${2:-$project/build/dist}
 system=${TMPDIR:-/var/tmp}/halab-systems/$release/bare
+lock_until_exit "$system"
 (cd "$files" && sha256sum --quiet -c SHA256SUMS)
 
 as_user() {

@@ -14,7 +14,7 @@
 #   --folder   where chroots and their caches are kept; by default under $TMPDIR or /var/tmp
 #
 # Uses the working tree, including uncommitted changes. Run it as root; it also works in a container without systemd.
-# The chroot uses the host's package mirror. With CI=true, warnings are errors.
+# The chroot uses the host's package mirror. With CI=true, warnings are errors. Runs that share a chroot take turns.
 set -euo pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -51,6 +51,7 @@ mkdir -p "$folder/$release$conda"/{ccache,halab}
 folder=$(cd "$folder/$release$conda" && pwd)
 [ -O "$folder" ] || { echo "$folder belongs to somebody else." >&2; exit 1; }
 system=$folder/system
+lock_until_exit "$system"
 
 # timed NAME COMMAND...: runs COMMAND and records its duration. A failure ends the script.
 timed() {

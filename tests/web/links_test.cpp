@@ -88,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(page.waitForStart());
         page.evaluate(
             "void (" + visitLinksScript() + ")(window, " + fragmentsJson() + ").then((all) => { window.said = all; })");
-        QVERIFY(page.becomes("window.said", WebAppTab::timeoutMs));
+        QVERIFY(page.becomes("window.said", int(m_links.size()) * WebAppTab::timeoutMs));
         verifyDigests(page.evaluate("window.said").toArray());
         QVERIFY(page.waitForWidget("What the link says"));
         QCOMPARE(page.evaluate("location.hash.slice(1)").toString().toStdString(), m_links.back().fragment);

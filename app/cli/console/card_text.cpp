@@ -14,7 +14,7 @@ QString formatCardRow(const CardRow& row)
     using enum CardRow::Mark;
     const char* mark = row.mark == Done ? "✔ "
         : row.mark == Stop              ? "✖ "
-        : row.mark == Current           ? "⧗ "
+        : row.mark == Current           ? "◷ "
         : row.mark == Todo              ? "○ "
                                         : "";
     return QString::fromUtf8(mark) + sanitizeLine(row.text) +

@@ -7,6 +7,7 @@
 #include "common/cards/group_cards.h"
 #include "common/cards/sent_cards.h"
 #include "common/node_state/state_texts.h"
+#include "common/text_wrap.h"
 #include "exercise/exercise.h"
 #include "explain/history/trace.h"
 #include "explain/report.h"
@@ -82,6 +83,17 @@ CommandResponse explainNotifications(const RunHistory& history, lab::Session& se
                                   : redact::redactMessage(joined(explain::writeText(report), "\n"));
 }
 
+std::string listNodeAddresses(const lab::Snapshot& snapshot)
+{
+    int nameWidth = 0;
+    for (const auto& node : snapshot.nodes)
+        nameWidth = std::max(nameWidth, displayWidth(node.name) + 2);
+    return joined(snapshot.nodes, "\n", [&](const lab::NodeView& node) {
+        const auto address = snapshot.runtime == "simulated" ? node.address : "http://" + node.address + '/';
+        return padText(node.name, nameWidth) + (isProcessDown(node) ? "" : address + "  ") + node.stateText;
+    });
+}
+
 } // namespace
 
 void addPageCommands(CommandSet& commands, const RunHistory& history)
@@ -124,6 +136,11 @@ void addPageCommands(CommandSet& commands, const RunHistory& history)
         .group = ConsoleCommand::Group::Look,
         .nodeKinds = {Alertmanager},
         .run = [&history](const CommandCall& call) { return explainNotifications(history, call.session); }});
+    commands.add({.name = "nodes",
+        .summary = "Lists the nodes with their addresses, for curl, amtool or a browser.",
+        .group = ConsoleCommand::Group::Look,
+        .aliases = {"ls"},
+        .run = [](const CommandCall& call) { return listNodeAddresses(call.session.snapshot()); }});
 }
 
 } // namespace halab::app

@@ -9,8 +9,6 @@
 #include "cli/lesson/command_help.h"
 #include "cli/lesson/edit_command.h"
 #include "cli/lesson/terminal_lesson.h"
-#include "common/node_state/state_texts.h"
-#include "common/text_wrap.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/skipping_speed.h"
 
@@ -29,17 +27,6 @@ std::optional<std::size_t> findStepWithCommand(
         if (!(guide.steps[std::size_t(i)].*command).empty())
             return std::size_t(i);
     return std::nullopt;
-}
-
-std::string listNodeAddresses(const lab::Snapshot& snapshot)
-{
-    int nameWidth = 0;
-    for (const auto& node : snapshot.nodes)
-        nameWidth = std::max(nameWidth, displayWidth(node.name) + 2);
-    return joined(snapshot.nodes, "\n", [&](const lab::NodeView& node) {
-        const auto address = snapshot.runtime == "simulated" ? node.address : "http://" + node.address + '/';
-        return padText(node.name, nameWidth) + (isProcessDown(node) ? "" : address + "  ") + node.stateText;
-    });
 }
 
 } // namespace
@@ -98,11 +85,6 @@ void TerminalLesson::addViewCommands()
             m_screen.printStatus(call.session.snapshot());
             return CommandResponse();
         }});
-    m_commands.add({.name = "nodes",
-        .summary = "Lists the nodes with their addresses, for curl, amtool or a browser.",
-        .group = Look,
-        .aliases = {"ls"},
-        .run = [](const CommandCall& call) { return listNodeAddresses(call.session.snapshot()); }});
     m_commands.add({.name = "events",
         .arguments = "[NUMBER|on|off]",
         .summary = "Prints the last 15 events, or as many as you say. With on, prints each event as it happens.",

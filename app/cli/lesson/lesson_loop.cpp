@@ -8,6 +8,7 @@
 #include "common/terminal.h"
 #include "common/user_labs.h"
 #include "exercise/exercise.h"
+#include "host/fast_forward.h"
 #include "lab/loading/course.h"
 #include "lab/runner/runner.h"
 
@@ -31,19 +32,26 @@ void runLabBriefly(TerminalLesson& lesson, const std::function<bool()>& isDone)
 {
     constexpr std::chrono::milliseconds simulatedSlice{10};
     auto& world = lesson.session().world();
-    const double speed = world.speed();
+    const bool isSimulated = world.kind() == "simulated";
+    const auto currentSpeed = [&] {
+        const bool isFast = isSimulated ? lesson.session().isResuming() : isFastForwarding(world);
+        return isFast && world.speed() > 0 ? fastForwardSpeed : world.speed();
+    };
+    const double speed = currentSpeed();
+    const auto hasSpeedChanged = [&] { return currentSpeed() != speed; };
     const auto inLabTime = [&](Duration wallTime) {
         return std::min(
             lesson.timeUntilUpdate(), std::chrono::duration_cast<Duration>(wallTime * (speed > 0 ? speed : 1)));
     };
-    if (world.kind() != "simulated") {
-        world.runUntil([&] { return isDone() || world.speed() != speed; }, inLabTime(screenUpdateInterval));
+    if (!isSimulated) {
+        world.runUntil([&] { return isDone() || hasSpeedChanged(); }, inLabTime(screenUpdateInterval));
         return;
     }
     // A simulation has no pace of its own.
-    for (auto left = screenUpdateInterval; left.count() > 0 && !isDone(); left -= simulatedSlice) {
+    for (auto left = screenUpdateInterval; left.count() > 0 && !isDone() && !hasSpeedChanged();
+         left -= simulatedSlice) {
         const auto sliceEnd = std::chrono::steady_clock::now() + simulatedSlice;
-        world.runUntil([] { return false; }, inLabTime(simulatedSlice));
+        world.runUntil(hasSpeedChanged, inLabTime(simulatedSlice));
         std::this_thread::sleep_until(sliceEnd);
     }
 }

@@ -2,6 +2,7 @@
 
 #include "base/display_escape.h"
 #include "base/text.h"
+#include "common/inline_markdown.h"
 #include "common/text_wrap.h"
 #include "exercise/code_blocks.h"
 #include "redact/messages.h"
@@ -107,28 +108,20 @@ std::string LessonPage::colourOf(Tone tone) const
 
 std::string LessonPage::styleInline(const std::string& line, Tone tone, bool isMarkdown) const
 {
-    // An asterisk beside a space is no emphasis, as in "2 * 15 s".
-    static const QRegularExpression span(
-        QStringLiteral(R"((`[^`]+`)|\*\*([^*\s](?:[^*]*[^*\s])?)\*\*|\*([^*\s](?:[^*]*[^*\s])?)\*)"));
     constexpr int indentMax = 12;
     static const QRegularExpression spaceBeforeUnit(QStringLiteral(R"((?<=\d) (?=(?:ms|s|min|h)\b))"));
     const auto text = QString::fromStdString(line).replace(spaceBeforeUnit, QString(QLatin1Char(unbreakableSpace)));
     auto out = colourOf(tone);
-    qsizetype from = 0;
-    for (auto matches = span.globalMatch(text); matches.hasNext();) {
-        const auto match = matches.next();
-        const auto code = match.captured(1).toStdString();
-        if (code.empty() && !isMarkdown)
-            continue;
-        out += text.mid(from, match.capturedStart() - from).toStdString();
-        from = match.capturedEnd();
-        if (!code.empty())
-            out += (m_output.hasColour ? codeSequence : "") + keepOnOneRow(code, columns() - indentMax);
+    for (const auto& span : splitInlineMarkdown(text)) {
+        if (span.kind == InlineSpan::Kind::Code)
+            out += (m_output.hasColour ? codeSequence : "") +
+                keepOnOneRow(span.source.toStdString(), columns() - indentMax) + colourOf(tone);
+        else if (span.kind == InlineSpan::Kind::Emphasis && isMarkdown)
+            out += colourOf(Tone::Bold) + span.text.toStdString() + colourOf(tone);
         else
-            out += colourOf(Tone::Bold) + (match.captured(2) + match.captured(3)).toStdString();
-        out += colourOf(tone);
+            out += (isMarkdown ? span.text : span.source).toStdString();
     }
-    return out + text.mid(from).toStdString() + colourOf(Tone::Plain);
+    return out + colourOf(Tone::Plain);
 }
 
 void LessonPage::writeRow(std::string row)

@@ -228,7 +228,7 @@ void StepPrinter::printCountdown(const lab::Snapshot& snapshot, const lab::StepV
     if (longest >= waitMin)
         m_page.text(
             formatText(I18n::tr("The lab is watching, for up to %1 s."), {goFormatG(std::ceil(seconds(longest)))}),
-            Tone::Dim, timedPrefix(snapshot, snapshot.now, "⧗"));
+            Tone::Dim, timedPrefix(snapshot, snapshot.now, "◷"));
 }
 
 void StepPrinter::printRounds(const lab::Snapshot& snapshot, const lab::StepView& step)

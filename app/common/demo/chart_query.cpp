@@ -8,13 +8,15 @@
 
 namespace halab::app {
 
-ChartQuery makeChartQuery(const lab::StepChart& chart, const lab::Snapshot& snapshot, Time stepStart)
+ChartQuery makeChartQuery(const lab::StepChart& chart, Time labStart, Time stepStart, Time until)
 {
     using namespace std::chrono_literals;
-    const Time until = std::chrono::floor<std::chrono::seconds>(snapshot.now);
-    const Time from =
-        std::max<Time>({snapshot.startedAt, std::max(stepStart, snapshot.startedAt) - 30s, until - 10min});
-    const double end = seconds(until.time_since_epoch());
+    return makeChartQuery(chart, std::max<Time>({labStart, std::max(stepStart, labStart) - 30s, until - 10min}), until);
+}
+
+ChartQuery makeChartQuery(const lab::StepChart& chart, Time from, Time until)
+{
+    const double end = double(unixMilliseconds(until)) / 1000;
     const double start = end - std::max(1.0, std::floor(seconds(until - from)));
     return {.start = start,
         .end = end,

@@ -13,9 +13,10 @@ struct ChartQuery {
     QByteArray target; ///< The path and query string of a GET request.
 };
 
-/// Returns the query for the time up to `snapshot`. It begins shortly before `stepStart`, and covers at most ten
+ChartQuery makeChartQuery(const lab::StepChart& chart, Time from, Time until);
+/// Returns the query for the time up to `until`. It begins shortly before `stepStart`, and covers at most ten
 /// minutes.
-ChartQuery makeChartQuery(const lab::StepChart& chart, const lab::Snapshot& snapshot, Time stepStart);
+ChartQuery makeChartQuery(const lab::StepChart& chart, Time labStart, Time stepStart, Time until);
 
 /// A node's response to a ChartQuery. If `status` is 0, no response came, and `body` says why.
 struct ChartResponse {

@@ -1,6 +1,7 @@
 #include "common/demo/demo_player.h"
 
 #include "base/i18n.h"
+#include "lab/demo/note_keys.h"
 #include "lab/loading/theory.h"
 #include "lab/pilot/skipping_speed.h"
 #include "lab/runner/runner.h"
@@ -65,6 +66,8 @@ void DemoPlayer::deliverScenes()
     const auto snapshot = std::make_shared<const lab::Snapshot>(m_controller.snapshot());
     const auto events = std::exchange(m_events, {});
     m_history.add(events);
+    for (const auto& event : events)
+        m_story.onEvent(event);
     if (m_callbacks.onEvents)
         m_callbacks.onEvents(events);
     for (const auto& scene : *snapshot->scenes) {
@@ -76,11 +79,27 @@ void DemoPlayer::deliverScenes()
             m_failure = describeFailure(snapshot->guide);
             return;
         }
-        auto played = makePlayedScene(scene, snapshot, m_history);
+        if (scene.subject != lab::SceneSubject::File || !scene.lines.empty())
+            m_shownNoteKeys.insert(scene.noteKeys.begin(), scene.noteKeys.end());
+        auto played = makePlayedScene(scene, snapshot, m_history, m_story);
         if (scene.subject == lab::SceneSubject::Chart)
             fetchChart(played);
         m_callbacks.onScene(played);
     }
+}
+
+std::vector<std::string> DemoPlayer::findMissedScenes() const
+{
+    std::vector<std::string> out;
+    const auto check = [&](const std::string& stepId, const lab::Storyboard& scenes) {
+        for (const auto& scene : scenes)
+            if (const auto key = lab::sceneNoteKey(stepId, scene.id); !m_shownNoteKeys.contains(key))
+                out.push_back(formatText(I18n::tr("%1: its moment did not come, or it had no line to show."), {key}));
+    };
+    check({}, session().exercise().demo.opening);
+    for (const auto& step : session().exercise().steps)
+        check(step.id, step.storyboard.value_or(lab::Storyboard()));
+    return out;
 }
 
 /// Queries the chart's node. That takes a little lab time, during which the lab may pause for further scenes.

@@ -7,6 +7,7 @@
 #include "lab/pilot/lesson_controller.h"
 
 #include <functional>
+#include <set>
 #include <vector>
 
 namespace halab::app {
@@ -33,6 +34,9 @@ public:
     /// Returns why the demo has ended before its summary, or an empty string.
     const std::string& failure() const { return m_failure; }
 
+    /// Returns a warning for each scene of a storyboard that has not come, or whose file had no line to show.
+    std::vector<std::string> findMissedScenes() const;
+
     /// Returns the running lab. Requires a successful open().
     lab::Session& session() const { return *m_controller.run(); }
     const StateHistory& history() const { return m_history; }
@@ -46,6 +50,8 @@ private:
     Callbacks m_callbacks;
     std::vector<Event> m_events; ///< The events that m_history does not have yet.
     StateHistory m_history;
+    lab::StoryBuilder m_story;
+    std::set<std::string> m_shownNoteKeys; ///< Of the scenes that had something to show.
     lab::LessonController m_controller{*this}; ///< After m_events, to which its lab writes until it is destroyed.
     Status m_openStatus;
     double m_speed = 1;

@@ -1,16 +1,101 @@
 #include "common/demo/played_scene.h"
 
+#include <algorithm>
+#include <memory>
+
 namespace halab::app {
 
-PlayedScene makePlayedScene(lab::Scene scene, const lab::SnapshotPtr& snapshot, const StateHistory& history)
+namespace {
+
+lab::SnapshotPtr snapshotOfScene(const lab::Scene& scene, const lab::SnapshotPtr& present)
 {
-    PlayedScene out{.scene = std::move(scene), .snapshot = snapshot};
-    out.state = history.forAudience(*snapshot, out.scene.step);
-    if (out.scene.subject == lab::SceneSubject::Chart) {
-        const bool isAboutStep = out.state.parts.evidence == lab::StepEvidence::Charts;
-        out.chart.query = makeChartQuery(out.scene.chart, *snapshot, isAboutStep ? out.state.stepStart : zeroTime);
+    if (!scene.moment)
+        return present;
+    auto past = std::make_shared<lab::Snapshot>(*scene.moment->snapshot);
+    past->guide = present->guide;
+    past->hasHiddenFaults = present->hasHiddenFaults;
+    return past;
+}
+
+/// Returns the tokens whose titles contain one of `alerts`, in the order of `alerts`.
+std::vector<CardToken> selectSceneTokens(const std::vector<CardToken>& tokens, const std::vector<std::string>& alerts)
+{
+    std::vector<CardToken> out;
+    for (const auto& alert : alerts) {
+        for (const auto& token : tokens) {
+            const auto title = token.title.toStdString(), name = title.substr(0, title.find(' '));
+            const bool matches = title.find(alert) != std::string::npos || title == alertTitle(name, alert);
+            if (matches && std::ranges::count(out, token) == 0)
+                out.push_back(token);
+        }
     }
     return out;
+}
+
+AlertDetail chooseAlertDetail(const lab::Scene& scene, const TopologyState& state)
+{
+    if (!scene.focus.alerts.empty())
+        return scene.focus.alerts.size() > 1 ? AlertDetail::TwoAlerts : AlertDetail::Instance;
+    if (scene.kind == lab::Scene::Kind::Event)
+        return AlertDetail::Instance;
+    const auto hasRelatedAlerts = [](const auto& entry) {
+        const auto& tokens = entry.second;
+        return tokens.size() > 1 &&
+            (tokens[0].phase == model::AlertPhase::Inhibited) != (tokens[1].phase == model::AlertPhase::Inhibited);
+    };
+    const bool hasRoom = scene.kind != lab::Scene::Kind::Question;
+    return hasRoom && std::ranges::any_of(state.tokens, hasRelatedAlerts) ? AlertDetail::TwoAlerts : AlertDetail::Name;
+}
+
+} // namespace
+
+PlayedScene makePlayedScene(
+    lab::Scene scene, const lab::SnapshotPtr& present, const StateHistory& history, const lab::StoryBuilder& story)
+{
+    PlayedScene out{.scene = std::move(scene)};
+    out.snapshot = snapshotOfScene(out.scene, present);
+    const auto& snapshot = *out.snapshot;
+    const auto& focus = out.scene.focus;
+    out.state = history.forAudience(snapshot, out.scene.step);
+    if (!focus.alerts.empty())
+        for (auto& [node, tokens] : out.state.tokens)
+            tokens = selectSceneTokens(tokens, focus.alerts);
+    if (out.scene.kind == lab::Scene::Kind::Announcement) // they belong to what came before, and would hide the ring
+        out.state.linkNotes.clear();
+    out.state.cardTopic = focus.cardTopic;
+    out.state.alertDetail = chooseAlertDetail(out.scene, out.state);
+    out.state.highlightedNodes = {focus.pointedParts.begin(), focus.pointedParts.end()};
+    if (out.scene.moment && focus.pointedParts.empty())
+        out.state.highlightedNodes = out.scene.moment->highlightedNodes;
+    if (out.scene.subject == lab::SceneSubject::Story)
+        out.story = selectSceneStory(out.scene, snapshot, story);
+    if (out.scene.subject == lab::SceneSubject::Chart) {
+        const bool isAboutStep = out.state.parts.evidence == lab::StepEvidence::Charts;
+        out.chart.query = focus.range.count() > 0
+            ? makeChartQuery(
+                  out.scene.chart, std::max<Time>(snapshot.startedAt, snapshot.now - focus.range), snapshot.now)
+            : makeChartQuery(
+                  out.scene.chart, snapshot.startedAt, isAboutStep ? out.state.stepStart : zeroTime, snapshot.now);
+    }
+    return out;
+}
+
+std::vector<lab::TrialView> listEntriesOf(const PlayedScene& played)
+{
+    const auto& scene = played.scene;
+    if (scene.subject == lab::SceneSubject::Trials && scene.step >= 0)
+        return played.snapshot->guide.steps.at(std::size_t(scene.step)).trials;
+    std::vector<lab::TrialView> out;
+    out.reserve(scene.lessons.size());
+    for (const auto& lesson : scene.lessons)
+        out.push_back({.title = lesson, .finding = {}});
+    return out;
+}
+
+QString lineSignOf(const lab::SceneLine& line)
+{
+    using enum lab::SceneLine::Kind;
+    return QLatin1String(line.kind == Heading ? "" : line.kind == Added ? "+ " : line.kind == Removed ? "- " : "  ");
 }
 
 } // namespace halab::app

@@ -48,18 +48,32 @@ std::optional<SceneCard> lifecycleCard(const lab::NodeView& node)
     return std::nullopt;
 }
 
-SceneCard::Label notificationLabel(const PhoneNotification& notification)
+QString alertNameIn(const QString& title) { return title.section(QStringLiteral(" · "), 0, 0); }
+
+/// Returns the part of an alert's title that tells it from `other`: its name, or else its instance or another label.
+QString distinctPartOf(const QString& title, const QString& other)
+{
+    return alertNameIn(title) == alertNameIn(other) ? title.section(QStringLiteral(" · "), -1) : alertNameIn(title);
+}
+
+/// Returns a label such as "firing". Unless `detail` is Name, it also names the alert if the phone lists several.
+SceneCard::Label notificationLabel(const PhoneNotification& notification, const PhoneState& phone, AlertDetail detail)
 {
     using enum PhoneNotification::Kind;
     const auto kind = notification.kind;
     const char* color = kind == Resolved || kind == Heartbeat ? "ok"
         : kind == Firing || kind == Failed                    ? "alert"
                                                               : "pending";
-    return {.text = sanitizeLine(explain::notificationKindText(kind)), .colorName = QLatin1String(color)};
+    auto text = sanitizeLine(explain::notificationKindText(kind));
+    const auto other = std::ranges::find_if(
+        phone.recentNotifications, [&](const PhoneNotification& entry) { return entry.title != notification.title; });
+    if (detail != AlertDetail::Name && other != phone.recentNotifications.end())
+        text = distinctPartOf(sanitizeLine(notification.title), sanitizeLine(other->title)) + u' ' + text;
+    return {.text = text, .colorName = QLatin1String(color)};
 }
 
 /// Returns the kinds of a few notifications. Of more, returns their numbers by status, and the latest unwanted kind.
-QList<SceneCard::Label> notificationLabels(const PhoneState& phone)
+QList<SceneCard::Label> notificationLabels(const PhoneState& phone, AlertDetail detail)
 {
     using enum PhoneNotification::Kind;
     constexpr int listedMax = 2;
@@ -72,12 +86,12 @@ QList<SceneCard::Label> notificationLabels(const PhoneState& phone)
         const auto kind = notification.kind;
         if (!notification.isFromEarlierStep &&
             (!isMixed || kind == Duplicate || kind == Outdated || kind == FalseResolved))
-            out << notificationLabel(notification);
+            out << notificationLabel(notification, phone, detail);
     }
     return out.mid(0, listedMax + int(isMixed));
 }
 
-SceneCard phoneCard(const lab::NodeView& node, const PhoneState& phone)
+SceneCard phoneCard(const lab::NodeView& node, const PhoneState& phone, AlertDetail detail)
 {
     const int count = phone.stepCount();
     const auto words = phone.receivedCount > count
@@ -92,7 +106,7 @@ SceneCard phoneCard(const lab::NodeView& node, const PhoneState& phone)
     if (!isZero(phone.silentSince))
         card.notifications << SceneCard::Label{StateText::noHeartbeat(), QStringLiteral("alert")};
     else
-        card.notifications << notificationLabels(phone);
+        card.notifications << notificationLabels(phone, detail);
     return card;
 }
 
@@ -103,7 +117,7 @@ SceneCard tokenCard(const lab::NodeView& node, const std::vector<CardToken>& tok
     const auto& token = tokens.front();
     if (token.briefStatus.isEmpty())
         return {.state = {.text = token.title, .colorName = token.colorName}};
-    const auto nameOf = [](const CardToken& alert) { return alert.title.section(QStringLiteral(" · "), 0, 0); };
+    const auto nameOf = [](const CardToken& alert) { return alertNameIn(alert.title); };
     SceneCard card{.topics = {token.title, nameOf(token)},
         .state = {.text = token.briefStatus, .colorName = token.colorName},
         .isAlarm = token.isFiring && node.kind == lab::NodeKind::Prometheus};
@@ -113,10 +127,18 @@ SceneCard tokenCard(const lab::NodeView& node, const std::vector<CardToken>& tok
     });
     if (namesakes > 1)
         card.topics = QStringList{QStringLiteral("%1 × %2").arg(namesakes).arg(nameOf(token))};
-    if (state.parts.groupKeys && own.log)
+    if (state.alertDetail != AlertDetail::Name)
+        card.topics = QStringList{token.title};
+    if (state.alertDetail == AlertDetail::TwoAlerts && tokens.size() > 1 && tokens[1].phase) {
+        card.topics = QStringList{distinctPartOf(token.title, tokens[1].title)};
+        card.secondTopic = distinctPartOf(tokens[1].title, token.title);
+        card.secondState = {.text = tokens[1].briefStatus, .colorName = tokens[1].colorName};
+        card.isAlarm = false;
+    } else if (state.parts.groupKeys && own.log) {
         for (const auto& entry : {own.log->previous, own.log->newest})
-            if (entry && entry->isLocal)
+            if (entry && entry->isLocal && entry->at > state.stepStart) // a reload may have changed an older key
                 card.topics = QStringList{sanitizeLine(entry->groupKey)};
+    }
     return card;
 }
 
@@ -145,20 +167,44 @@ SceneCard idleCard(const lab::NodeView& node, const NodeCardState& own, const To
     return makeSceneCard(SceneCardText::tr("running"));
 }
 
-} // namespace
-
-SceneCard sceneCardOf(const lab::NodeView& node, const TopologyState& state)
+SceneCard membersCard(const lab::NodeView& node)
 {
-    const auto* found = state.findCard(node.name);
-    const auto own = found ? *found : NodeCardState();
-    if (own.phone)
-        return phoneCard(node, *own.phone);
+    const int expected = std::max(node.members, node.membersExpected);
+    return makeSceneCard(SceneCardText::tr("sees %1 of %2 members").arg(node.members).arg(expected),
+        node.members < expected ? "pending" : "gossip");
+}
+
+/// Returns the card of a running Alertmanager for the topic that the scene has chosen, or std::nullopt.
+std::optional<SceneCard> topicCard(const lab::NodeView& node, const NodeCardState& own, const TopologyState& state)
+{
+    using enum lab::CardTopic;
+    if (node.kind != lab::NodeKind::Alertmanager || lifecycleCard(node))
+        return std::nullopt;
+    if (state.cardTopic == Members && node.members > 0)
+        return membersCard(node);
+    if (state.cardTopic == Silences && own.silences && own.silences->newest)
+        return silenceCard(*own.silences->newest);
+    if (state.cardTopic == Silences && node.silencesActive == 0)
+        return makeSceneCard(SceneCardText::tr("no silence"));
+    if (state.cardTopic != Alerts)
+        return std::nullopt;
+    if (const auto tokens = state.tokens.find(node.name); tokens != state.tokens.end() && !tokens->second.empty())
+        return tokenCard(node, tokens->second, own, state);
+    if (!node.alerts)
+        return std::nullopt;
+    return makeSceneCard(
+        node.alerts->empty() ? SceneCardText::tr("has no alert") : SceneCardText::tr("does not have this alert"));
+}
+
+SceneCard latestChangeCard(const lab::NodeView& node, const NodeCardState& own, const TopologyState& state)
+{
     auto down = lifecycleCard(node);
     const auto tokens = state.tokens.find(node.name);
     const auto* token = tokens == state.tokens.end() || tokens->second.empty() ? nullptr : &tokens->second.front();
     const bool isTokenNews = token && token->changedAt > state.stepStart;
     const auto* silence = own.silences && own.silences->newest ? &*own.silences->newest : nullptr;
-    const bool isSilenceNewer = silence && (!token || silence->at > token->changedAt);
+    const bool isSilenceNewer =
+        silence && (!token || (silence->at > token->changedAt && token->phase != model::AlertPhase::Silenced));
     if (own.copies && (!isTokenNews || isSilenceNewer)) {
         const auto lines = StateText::silenceCopiesInBrief(*own.copies);
         return down ? makeSceneCard(lines.last(), "", {down->state.text})
@@ -173,13 +219,49 @@ SceneCard sceneCardOf(const lab::NodeView& node, const TopologyState& state)
     if (silence && (isTokenOver || (isSilenceNewer && silence->at > state.stepStart)))
         return silenceCard(*silence);
     if (node.members < node.membersExpected && node.members > 0 && !isTokenNews)
-        return makeSceneCard(
-            SceneCardText::tr("sees %1 of %2 members").arg(node.members).arg(node.membersExpected), "pending");
+        return membersCard(node);
     if (token)
         return tokenCard(node, tokens->second, own, state);
     if (own.silences && own.silences->isComplete && own.silences->otherCount == 0)
         return makeSceneCard(SceneCardText::tr("no silence"));
     return idleCard(node, own, state);
+}
+
+} // namespace
+
+SceneCard sceneCardOf(const lab::NodeView& node, const TopologyState& state)
+{
+    const auto* found = state.findCard(node.name);
+    const auto own = found ? *found : NodeCardState();
+    if (own.phone)
+        return phoneCard(node, *own.phone, state.alertDetail);
+    const auto chosen = topicCard(node, own, state);
+    return chosen ? *chosen : latestChangeCard(node, own, state);
+}
+
+std::map<std::string, std::set<std::string>> findAudienceSenders(
+    const lab::Snapshot& snapshot, const TopologyState& state)
+{
+    auto out = state.senders();
+    const auto showsFiring = [&](const std::string& node) {
+        const auto tokens = state.tokens.find(node);
+        return tokens != state.tokens.end() && std::ranges::any_of(tokens->second, &CardToken::isFiring);
+    };
+    std::set<std::string> balancers;
+    for (const auto& node : snapshot.nodes)
+        if (node.kind == lab::NodeKind::Balancer)
+            balancers.insert(node.name);
+    for (const bool isFromBalancer : {false, true}) {
+        for (const auto& link : snapshot.links) {
+            if (link.layer != lab::LinkLayer::Alert || balancers.contains(link.from) != isFromBalancer)
+                continue;
+            auto& senders = out[link.to];
+            const bool sends = isFromBalancer ? !out[link.from].empty() : showsFiring(link.from);
+            if (sends && (balancers.contains(link.to) || showsFiring(link.to)))
+                senders.insert(link.from);
+        }
+    }
+    return out;
 }
 
 } // namespace halab::app

@@ -4,9 +4,14 @@
 // these cards.
 
 #include "common/node_state/topology_state.h"
+#include "exercise/snapshot.h"
 
 #include <QList>
 #include <QStringList>
+
+#include <map>
+#include <set>
+#include <string>
 
 namespace halab::app {
 
@@ -22,8 +27,13 @@ struct SceneCard {
     bool isAlarm = false; ///< True for a firing alert on a Prometheus.
     int count = -1; ///< The number of a receiver's notifications in the current experiment, or -1.
     QList<Label> notifications = {}; ///< The kinds of the latest of those, newest first.
+    QString secondTopic = {}; ///< A second alert on the same node. May be empty.
+    Label secondState = {};
 };
 
 SceneCard sceneCardOf(const lab::NodeView& node, const TopologyState& state);
+/// Returns for each receiver, Alertmanager and balancer the nodes that have sent what the cards show.
+std::map<std::string, std::set<std::string>> findAudienceSenders(
+    const lab::Snapshot& snapshot, const TopologyState& state);
 
 } // namespace halab::app

@@ -1,15 +1,12 @@
 #include "common/node_state/alert_history.h"
 
-#include "base/i18n.h"
 #include "base/text.h"
-#include "common/lab_time.h"
 #include "common/node_state/event_fields.h"
-#include "common/plain_text.h"
 #include "explain/history/group_history.h"
+#include "explain/reload_survivors.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace halab::app {
 
@@ -21,7 +18,9 @@ Time expiryOf(const Event& event) { return event.at + boundedDuration(event, "va
 
 model::Labels labelsOf(const Event& event)
 {
-    const auto values = explain::parseGroupKey(':' + event.fieldText("labels")).values;
+    auto values = explain::parseGroupKey(':' + event.fieldText("labels")).values;
+    for (const char* name : {"alertname", "instance"})
+        values.emplace(name, event.fieldText(name));
     return model::Labels::from({values.begin(), values.end()});
 }
 
@@ -34,9 +33,9 @@ AlertHistory::State AlertHistory::State::asOf(Time moment) const
 
 AlertHistory::State AlertHistory::State::after(const std::optional<MuteChange>& change) const
 {
-    using enum Phase;
+    using enum model::AlertPhase;
     // A flush that is under way has already passed its silence stage.
-    const bool isBetweenFlushes = phase == Received || phase >= Sent;
+    const bool isBetweenFlushes = (phase >= NotSent && phase <= Received) || phase == Silenced || phase == Inhibited;
     if (!change || change->at <= at || isResolved || !isBetweenFlushes || change->isMuted == (phase == Silenced))
         return *this;
     State out = *this;
@@ -59,11 +58,9 @@ void AlertHistory::add(const Event& event)
 {
     if (!m_isComplete)
         return;
-    if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled ||
-        (event.kind == kind::configReloaded && event.field("fingerprints"))) {
-        const auto survivors = event.fieldText("fingerprints");
+    if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled || explain::listsReloadSurvivors(event)) {
         for (auto& [fingerprint, alert] : m_alerts[event.node])
-            if (survivors.find(fingerprint) == std::string::npos)
+            if (!explain::survivesReload(event, fingerprint))
                 append(alert, {}, event.at);
     } else if (event.kind == kind::alertMerged) {
         extendValidity(event);
@@ -80,19 +77,19 @@ void AlertHistory::addAlertEvent(const Event& event)
     m_isComplete = m_alerts[event.node].size() <= alertsPerNodeMax &&
         (event.kind != kind::alertReceived || event.field("valid_for"));
     if (alert.states.empty()) {
-        alert = {.title = sanitizeLine(alertTitle(event)), .labels = labelsOf(event), .states = {State{}}};
+        alert = {.labels = labelsOf(event), .states = {State{}}};
     }
     if (event.kind != kind::alertReceived) {
-        const auto phase = event.kind == kind::alertPending ? Phase::Pending
-            : event.kind == kind::alertDropped              ? Phase::Gone
-                                                            : Phase::Firing;
+        if (event.kind == kind::alertDropped)
+            return append(alert, {}, event.at);
+        const auto phase = event.kind == kind::alertPending ? Phase::Pending : Phase::Firing;
         return append(
             alert, {.at = event.at, .phase = phase, .isResolved = event.kind == kind::alertResolved}, event.at);
     }
     m_lastReceived[event.node] = {event.id, event.fieldText("fingerprint")};
     const bool isResolved = event.fieldText("status") == "resolved";
     const auto current = alert.states.back().asOf(event.at);
-    if (current.phase == Phase::Gone ? !isResolved : current.isResolved != isResolved)
+    if (!current.phase ? !isResolved : current.isResolved != isResolved)
         append(alert, {.at = event.at, .phase = Phase::Received, .isResolved = isResolved}, event.at);
     if (!isResolved)
         alert.states.back().expiresAt = expiryOf(event);
@@ -107,7 +104,7 @@ void AlertHistory::extendValidity(const Event& event)
     const auto alert = node->second.find(event.fieldText("fingerprint"));
     if (alert == node->second.end())
         return;
-    if (auto& state = alert->second.states.back(); state.phase != Phase::Gone && !state.asOf(event.at).isResolved)
+    if (auto& state = alert->second.states.back(); state.phase && !state.asOf(event.at).isResolved)
         state.expiresAt = expiryOf(event);
 }
 
@@ -130,7 +127,7 @@ void AlertHistory::addGroupEvent(const Event& event)
         if (alert == m_alerts[event.node].end())
             continue;
         auto state = alert->second.states.back().asOf(event.at);
-        if (state.phase == Phase::Gone || state.since > batch.flushedAt)
+        if (!state.phase || state.since > batch.flushedAt)
             continue; // the event is about an earlier state of the alert
         const auto& notified = event.kind == kind::decision ? m_notifications[group].fingerprints : listed;
         advance(state, event, std::ranges::count(notified, fingerprint) > 0);
@@ -142,14 +139,15 @@ void AlertHistory::addGroupEvent(const Event& event)
 /// on yet gets a countdown.
 void AlertHistory::advance(State& state, const Event& event, bool isInNotification)
 {
-    using enum Phase;
-    const bool isUndecided = state.phase <= PeerWait;
+    using enum model::AlertPhase;
+    const bool isUndecided = (state.phase >= Received && state.phase <= GroupWait) || state.phase == PeerWait;
     if (isUndecided && (event.kind == kind::groupCreated || event.kind == kind::notifyWait)) {
         const auto groupPhase = event.field("start_delay") ? StartDelay : GroupWait;
         state.phase = event.kind == kind::notifyWait ? PeerWait : groupPhase;
-        state.waitStart = event.at;
-        state.waitSeconds = std::max(
-            {boundedSeconds(event, "wait"), boundedSeconds(event, "group_wait"), boundedSeconds(event, "start_delay")});
+        state.wait = {event.at,
+            event.at +
+                std::max({boundedDuration(event, "wait"), boundedDuration(event, "group_wait"),
+                    boundedDuration(event, "start_delay")})};
     } else if (event.kind == kind::nflogMerged) {
         state.hasLogEntry = true;
     } else if (isInNotification && event.kind == kind::notificationSend && state.phase != Failing) {
@@ -172,140 +170,25 @@ void AlertHistory::advance(State& state, const Event& event, bool isInNotificati
     }
 }
 
-QString AlertHistory::describeBriefly(const State& state)
+model::HeldAlerts AlertHistory::alertsAt(
+    const std::string& node, Time moment, const FindMuteChange& findMuteChange) const
 {
-    if (state.isResolved)
-        return state.phase == Phase::Sent ? tr("sent “resolved”") : QStringLiteral("resolved");
-    switch (state.phase) {
-    case Phase::Pending:
-        return QStringLiteral("pending");
-    case Phase::Firing:
-        return QStringLiteral("firing");
-    case Phase::StartDelay:
-        return tr("start delay");
-    case Phase::GroupWait:
-        return tr("group waits");
-    case Phase::PeerWait:
-        return tr("waits its turn");
-    case Phase::Sending:
-        return tr("sending");
-    case Phase::Failing:
-        return tr("sending failed");
-    case Phase::Sent:
-        return tr("has sent it");
-    case Phase::Deduplicated:
-        return tr("stays quiet");
-    case Phase::Silenced:
-        return tr("silenced");
-    case Phase::Inhibited:
-        return tr("inhibited");
-    case Phase::NotSent:
-        return tr("not sent");
-    case Phase::Received:
-    case Phase::Gone:
-        break;
-    }
-    return tr("has the alert");
-}
-
-CardToken AlertHistory::describe(const State& state, Time moment)
-{
-    const auto token = [&](const QString& status, const char* color, double waitFraction = -1) {
-        return CardToken{.title = {},
-            .status = state.isResolved ? QStringLiteral("resolved · ") + status : status,
-            .colorName = QLatin1String(state.isResolved ? "ok" : color),
-            .waitFraction = waitFraction,
-            .hasLogEntry = state.hasLogEntry,
-            .isResolved = state.isResolved,
-            .isFiring = !state.isResolved && state.phase != Phase::Pending,
-            .briefStatus = describeBriefly(state),
-            .changedAt = state.at};
-    };
-    const auto idle = [&] {
-        return token(state.phase == Phase::PeerWait ? tr("checks its log") : tr("waits for the next flush"), "alert");
-    };
-    const double waited = isZero(state.waitStart) ? 0 : seconds(moment - state.waitStart);
-    const double secondsLeft = std::ceil((state.waitSeconds - waited) * 10) / 10;
-    const auto countdown = [&](const QString& status) {
-        return secondsLeft > 0 ? token(status, "pending", std::max(0.0, 1 - secondsLeft / state.waitSeconds)) : idle();
-    };
-    // The node may have sent "firing", so the token names what it does not send.
-    if (state.isResolved && (state.phase == Phase::Deduplicated || state.phase == Phase::NotSent))
-        return token(tr("sends nothing more"), "ok");
-    switch (state.phase) {
-    case Phase::Pending:
-        return token(tr("pending for %1").arg(spanText(std::floor(seconds(moment - state.since)))), "pending");
-    case Phase::Firing:
-        return token(state.isResolved ? tr("no longer firing") : QStringLiteral("firing"), "alert");
-    case Phase::StartDelay:
-        return countdown(tr("start delay, %1 left").arg(spanText(secondsLeft)));
-    case Phase::GroupWait:
-        return countdown(tr("group waits %1, %2 left").arg(spanText(state.waitSeconds), spanText(secondsLeft)));
-    case Phase::PeerWait:
-        return countdown(tr("waits %1, %2 left").arg(spanText(state.waitSeconds), spanText(secondsLeft)));
-    case Phase::Sending:
-        return token(tr("sending"), "notification");
-    case Phase::Failing:
-        return token(tr("sending failed"), "alert");
-    case Phase::Sent:
-        return token(tr("notification sent"), "notification");
-    case Phase::Deduplicated:
-        return token(state.hasLogEntry ? tr("stays quiet, already sent") : tr("stays quiet"), "gossip");
-    case Phase::Silenced:
-        return token(tr("silenced"), "gossip");
-    case Phase::Inhibited:
-        return token(tr("inhibited"), "gossip");
-    case Phase::NotSent:
-        return token(tr("not sent"), "");
-    case Phase::Received:
-    case Phase::Gone:
-        break;
-    }
-    return idle();
-}
-
-std::vector<CardToken> AlertHistory::tokens(
-    const std::string& node, Time moment, Time stepStart, Time knownUntil, const FindMuteChange& findMuteChange) const
-{
+    model::HeldAlerts out;
     if (!m_alerts.contains(node))
-        return {};
-    std::vector<std::pair<State, const Alert*>> held;
-    // An old alert that reaches this node late is still old, so its age is that on the first node that holds it.
-    std::map<std::pair<QString, bool>, Time> onsets;
-    for (const auto& [holder, alerts] : m_alerts)
-        for (const auto& [fingerprint, alert] : alerts) {
-            const auto after = std::ranges::upper_bound(alert.states, moment, {}, &State::at);
-            const auto state =
-                after == alert.states.begin() ? State{} : std::prev(after)->asOf(std::min(moment, knownUntil));
-            if (state.phase == Phase::Gone || (state.isResolved && state.since <= stepStart))
-                continue;
-            auto& onset = onsets.try_emplace({alert.title, state.isResolved}, state.since).first->second;
-            onset = std::min(onset, state.since);
-            if (holder == node)
-                held.emplace_back(findMuteChange ? state.after(findMuteChange(alert.labels)) : state, &alert);
-        }
-    const bool hasNewAlert = std::ranges::any_of(onsets, [&](const auto& entry) { return entry.second > stepStart; });
-    const auto isOld = [&](const State& state, const Alert& alert) {
-        return (hasNewAlert ? onsets.at({alert.title, state.isResolved}) : state.at) <= stepStart;
-    };
-    std::ranges::stable_sort(held, std::greater(), [&](const auto& entry) {
-        const auto& [state, alert] = entry;
-        return std::tuple(!isOld(state, *alert), !state.isResolved, onsets.at({alert->title, state.isResolved}));
-    });
-    // A card shows at most two tokens. It must not look all clear while the node holds an active alert.
-    const auto active = std::ranges::find_if(held, [](const auto& entry) { return !entry.first.isResolved; });
-    if (active != held.end() && active != held.begin())
-        std::rotate(held.begin() + 1, active, active + 1);
-    std::vector<CardToken> out;
-    for (const auto& [state, alert] : held) {
-        auto& token = out.emplace_back(describe(state, moment));
-        token.title = alert->title;
-        for (const auto& [otherState, other] : held) // show the label that tells two namesakes apart
-            for (const auto& [name, value] : other->title == alert->title ? alert->labels : model::Labels())
-                if (other->labels.get(name) != value)
-                    token.title = QStringLiteral("%1 · %2=\"%3\"")
-                                      .arg(alert->title.section(QStringLiteral(" · "), 0, 0), sanitizeLine(name),
-                                          sanitizeLine(value));
+        return out;
+    for (const auto& [fingerprint, alert] : m_alerts.at(node)) {
+        const auto after = std::ranges::upper_bound(alert.states, moment, {}, &State::at);
+        auto state = after == alert.states.begin() ? State{} : std::prev(after)->asOf(moment);
+        if (findMuteChange)
+            state = state.after(findMuteChange(alert.labels));
+        if (state.phase)
+            out.push_back({.labels = alert.labels,
+                .phase = *state.phase,
+                .isResolved = state.isResolved,
+                .hasLogEntry = state.hasLogEntry,
+                .since = state.since,
+                .changedAt = state.at,
+                .wait = state.wait});
     }
     return out;
 }

@@ -111,7 +111,8 @@ void GossipHistory::addSilence(const Event& event)
             .starts = event.fieldText("state") == "pending" ? parseTimeField(event, "starts", zeroTime) : zeroTime,
             .ends = isExpired ? event.at : parseTimeField(event, "ends", Time::max()),
             .matchers =
-                alertmanager::parseMatchers(event.fieldText("matchers")).value_or(std::vector<model::Matcher>())});
+                alertmanager::parseMatchers(event.fieldText("matchers")).value_or(std::vector<model::Matcher>()),
+            .cause = event.cause});
 }
 
 /// Records UDP gossip that a cut link drops. TCP traffic is delayed rather than lost.
@@ -123,6 +124,10 @@ void GossipHistory::addGossipSend(const Event& event)
         return;
     const auto link = m_links.find({event.node, event.fieldText("to")});
     const auto state = message == "nflog" ? State::EntryLost : State::SilenceLost;
+    // An entry that goes back to the peer from which it came is not missed there.
+    if (const auto& log = m_members[event.node].log;
+        state == State::EntryLost && !log.empty() && log.back().record.peer == event.fieldText("to"))
+        return;
     if (link != m_links.end() && link->second.back().state != State::Open && link->second.back().state != state)
         appendBounded(link->second, {.at = event.at, .state = state});
 }
@@ -168,11 +173,20 @@ StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) co
     const auto member = m_members.find(node.name);
     const auto changes = member == m_members.end() ? std::vector<const RecordChange*>()
                                                    : latestChanges(member->second, member->second.silences, moment);
-    if (changes.empty())
-        return {.otherCount = std::max(node.silencesActive, 0), .isComplete = isResponding && node.silencesActive >= 0};
     const auto isActive = [&](const RecordChange* silence) {
         return silence->starts <= moment && moment < silence->ends;
     };
+    if (changes.empty()) {
+        StoredRecords out{
+            .otherCount = std::max(node.silencesActive, 0), .isComplete = isResponding && node.silencesActive >= 0};
+        if (member != m_members.end() && isResponding && node.silencesActive == 0 && node.silencesOnDisk == 0) {
+            const auto& history = member->second;
+            if (const Time start = lastStart(history, moment).at; start != zeroTime)
+                out.lostCount =
+                    int(std::ranges::count_if(latestChanges(history, history.silences, start - Duration{1}), isActive));
+        }
+        return out;
+    }
     // Prefer the node's own silence, because its peers' cards show theirs.
     auto active = std::ranges::find_if(
         changes, [&](const RecordChange* silence) { return isActive(silence) && silence->record.isLocal; });
@@ -217,11 +231,13 @@ std::optional<StoredRecord> GossipHistory::recentArrival(const std::string& node
     if (!last || last->record.isLocal || moment - last->at >= gossipNoteDuration)
         return std::nullopt;
     // A full exchange brings all silences at once. The expired ones among them are no news.
-    constexpr std::chrono::milliseconds exchangeDuration{50};
-    const Time exchangeStart = last->at - exchangeDuration;
+    // Real programs report no cause, so their exchanges are told apart by time.
+    const auto isOfSameExchange = [newest = last](const RecordChange& change) {
+        return newest->cause != 0 ? change.cause == newest->cause : change.at == newest->at;
+    };
     if (isSilence && last->ends <= last->at)
         for (const auto* change : latestChanges(member->second, member->second.silences, moment))
-            if (change->at >= exchangeStart && !change->record.isLocal && change->ends > change->at)
+            if (isOfSameExchange(*change) && !change->record.isLocal && change->ends > change->at)
                 last = change;
     auto record = last->record;
     if (last->ends <= last->at)

@@ -48,6 +48,7 @@ private:
         /// The start and end of the period in which a silence is active. Unused for notification log entries.
         Time starts = zeroTime, ends = Time::max();
         std::vector<model::Matcher> matchers = {}; ///< Of a silence. Empty if they cannot be parsed.
+        EventId cause = 0; ///< Of a merged silence: the gossip message that brought it.
     };
     struct NodeStart {
         Time at = zeroTime;

@@ -43,7 +43,7 @@ void RemoteWriteHistory::append(const std::string& node, const Event& event, con
     constexpr std::size_t changesMax = 1000;
     auto& changes = m_changes[node];
     if (changes.empty() || changes.back().kind != event.kind || changes.back().peer != peer)
-        changes.push_back({.at = event.at, .kind = event.kind, .peer = peer});
+        changes.push_back({.at = event.at, .kind = event.kind, .peer = peer, .error = event.fieldText("error")});
     if (changes.size() > changesMax)
         changes.pop_front();
 }
@@ -66,8 +66,13 @@ std::optional<CardToken> RemoteWriteHistory::token(const std::string& node, Time
         return make(tr("%1 accepts its samples"), "ok");
     if (change.kind == kind::remoteWriteSkipped)
         return make(tr("%1 drops its samples"), "");
-    if (change.kind == kind::remoteWriteRefused)
-        return make(tr("%1 refuses its samples"), "alert");
+    if (change.kind == kind::remoteWriteRefused) {
+        constexpr std::size_t shownErrorMax = 30;
+        auto token = make(tr("%1 refuses its samples"), "alert");
+        if (!change.error.empty() && change.error.size() <= shownErrorMax)
+            token.status = sanitizeLine(change.error);
+        return token;
+    }
     if (change.kind == kind::remoteWriteFailed)
         return make(tr("samples wait for %1"), "pending");
     return std::nullopt;

@@ -25,6 +25,7 @@ private:
         Time at = zeroTime;
         std::string kind; ///< The kind of the event.
         std::string peer; ///< A server's store, or the server that a store has elected.
+        std::string error = {};
     };
 
     void addElection(const Event& event);

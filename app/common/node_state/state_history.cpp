@@ -1,7 +1,10 @@
 #include "common/node_state/state_history.h"
 
+#include "base/i18n.h"
 #include "cluster/picture/columns.h"
+#include "common/node_state/alert_tokens.h"
 #include "common/node_state/state_texts.h"
+#include "common/plain_text.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 
@@ -82,6 +85,17 @@ TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::Gu
     return forStep(snapshot, guide, step, false);
 }
 
+TopologyState StateHistory::forMoment(const lab::DecidingMoment& moment, lab::GuideView guide) const
+{
+    auto snapshot = *moment.snapshot;
+    snapshot.hasHiddenFaults = guide.awaitsDiagnosis();
+    snapshot.guide = std::move(guide);
+    snapshot.guide.currentStep = moment.step + 1; // as when the step had just passed
+    auto out = forStep(snapshot, snapshot.guide, moment.step);
+    out.highlightedNodes = moment.highlightedNodes;
+    return out;
+}
+
 TopologyState StateHistory::forAudience(const lab::Snapshot& snapshot, int step) const
 {
     constexpr std::chrono::milliseconds pollDelayMax{300};
@@ -90,7 +104,7 @@ TopologyState StateHistory::forAudience(const lab::Snapshot& snapshot, int step)
         if (link.layer == lab::LinkLayer::Scrape && m_scrapes.isFailing(link.from, link.to, snapshot.now))
             ++out.failedScrapes[link.from];
     for (const auto& [node, change] : m_memberChanges)
-        if (snapshot.now - change.first < pollDelayMax)
+        if (change.first <= snapshot.now && snapshot.now - change.first < pollDelayMax)
             out.memberChanges[node] = change.second;
     return out;
 }
@@ -108,7 +122,8 @@ TopologyState StateHistory::forStep(
         return at(snapshot, parts);
     // The picture is live, so a phone cannot count for a step that later steps have already followed.
     const Time begin = experimentStart(guide, snapshot.now, step == guide.currentStep - 1 ? step : -1);
-    auto out = at(snapshot, parts, isForAudience ? std::max(begin, m_roundStart) : begin);
+    auto out =
+        at(snapshot, parts, isForAudience && m_roundStart <= snapshot.now ? std::max(begin, m_roundStart) : begin);
     out.charts = shown->charts;
     for (const auto& counted : guide.steps)
         if (const auto start = m_stepStarts.find(counted.id);
@@ -135,24 +150,43 @@ void StateHistory::countLikePrediction(Time start, Time moment, TopologyState& o
     }
 }
 
+std::map<std::string, model::HeldAlerts> StateHistory::findAlerts(const lab::Snapshot& snapshot) const
+{
+    // The real programs log too little to follow a single alert.
+    const bool canReconstruct =
+        m_alerts.isComplete() && (snapshot.runtime == "simulated" || snapshot.runtime == "loopback");
+    std::map<std::string, model::HeldAlerts> out;
+    for (const auto& node : snapshot.nodes) {
+        if (node.alerts)
+            out[node.name] = *node.alerts;
+        else if (canReconstruct)
+            out[node.name] = m_alerts.alertsAt(node.name, snapshot.now,
+                [&](const model::Labels& labels) { return m_gossip.lastMuteChange(node.name, labels, snapshot.now); });
+    }
+    return out;
+}
+
 void StateHistory::addTokens(const lab::Snapshot& snapshot, TopologyState& out) const
 {
-    // The real programs report too little to follow a single alert.
-    const bool knowsAlerts =
-        m_alerts.isComplete() && (snapshot.runtime == "simulated" || snapshot.runtime == "loopback");
+    const auto alerts = findAlerts(snapshot);
+    auto alertTokens = makeAlertTokens(alerts, snapshot.now, out.stepStart, out.parts);
     // A step that hides the samples may ask which replica the store has elected.
     const bool showsWrites =
         out.parts.evidence == lab::StepEvidence::Samples || out.parts.evidence == lab::StepEvidence::Charts;
     for (const auto& node : snapshot.nodes) {
-        const auto findMuteChange = [&](const model::Labels& labels) {
-            return m_gossip.lastMuteChange(node.name, labels, snapshot.now);
-        };
-        auto tokens = knowsAlerts
-            ? m_alerts.tokens(node.name, snapshot.now, out.stepStart, snapshot.eventsKnownUntil, findMuteChange)
-            : std::vector<CardToken>();
-        // A request on a cut link gets no answer for a while, so the last answer would stay on the card.
+        const bool knowsAlerts = alerts.contains(node.name);
+        auto tokens = std::move(alertTokens[node.name]);
+        if (const int count = node.alertsFiring + node.alertsPending; node.hasUnlistedAlerts() && count > 0)
+            tokens = {{.title = sanitizeLine(I18n::tr("%n alert|%n alerts", nullptr, count)),
+                .status = sanitizeLine(node.badge),
+                .colorName = QStringLiteral("alert")}};
+        // A request on a cut link or to a paused store gets no answer for a while, so the last answer would stay on the
+        // card.
         const bool isCutOff = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
-            return link.layer == lab::LinkLayer::Write && link.from == node.name && link.cut;
+            return link.layer == lab::LinkLayer::Write && link.from == node.name &&
+                (link.cut || std::ranges::any_of(snapshot.nodes, [&](const lab::NodeView& store) {
+                    return store.name == link.to && store.state == lab::NodeState::Paused;
+                }));
         });
         if (const auto write = m_writes.token(node.name, snapshot.now, snapshot.startedAt);
             write && showsWrites && !isProcessDown(node) && !(isCutOff && write->colorName == u"ok"))
@@ -218,12 +252,25 @@ TopologyState StateHistory::at(
     return out;
 }
 
+bool StateHistory::isOutdatedEntry(
+    const StoredRecord& entry, const std::string& node, const lab::Snapshot& snapshot) const
+{
+    if (entry.state != StoredRecord::State::Resolved)
+        return false;
+    const auto contradictsEntry = [&](const model::HeldAlert& alert) {
+        return !alert.isResolved && alert.since >= entry.at;
+    };
+    auto alerts = findAlerts(snapshot);
+    return std::ranges::any_of(alerts[node], contradictsEntry) ||
+        std::ranges::any_of(alerts[entry.peer], contradictsEntry);
+}
+
 void StateHistory::addGossipNotes(const lab::Snapshot& snapshot, TopologyState& out) const
 {
     for (const bool isSilence : {true, false})
         for (const auto& node : snapshot.nodes)
             if (const auto record = m_gossip.recentArrival(node.name, isSilence, snapshot.now);
-                record && !isProcessDown(node))
+                record && !isProcessDown(node) && !isOutdatedEntry(*record, node.name, snapshot))
                 out.linkNotes.push_back({.kind = isSilence ? LinkNote::Kind::Silence : LinkNote::Kind::LogEntry,
                     .from = record->peer,
                     .to = node.name,
@@ -264,15 +311,16 @@ void StateHistory::addSamples(const lab::Snapshot& snapshot, TopologyState& out)
     auto counting = scrapedNodes(snapshot, [&](const lab::NodeView& node) {
         return node.kind == lab::NodeKind::Target || actsAsScrapeTarget(snapshot, node);
     });
-    if (counting.empty() && serversWatchEachOther(snapshot, out.servers))
-        return addPeerStrips(snapshot, out);
-    if (counting.empty())
+    const bool showsPeers = counting.empty() && serversWatchEachOther(snapshot, out.servers);
+    if (counting.empty() && (!showsPeers || out.parts.evidence == lab::StepEvidence::Samples))
         counting =
             scrapedNodes(snapshot, [](const lab::NodeView& node) { return node.kind == lab::NodeKind::Alertmanager; });
     for (const auto& node : counting)
         for (const auto& server : out.servers)
             out.cards[node].scrapeCounts.push_back(
                 {.server = server, .count = m_scrapes.successCount(server, node, snapshot.now)});
+    if (showsPeers)
+        return addPeerStrips(snapshot, out);
     auto target = m_scrapes.lastTargetDown(scraped, snapshot.now);
     if (target.empty())
         target = counting.empty() ? scraped.front() : counting.front();

@@ -43,8 +43,10 @@ public:
     /// uses the step that is active at that time.
     TopologyState forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const;
 
-    /// Like forStep(), but with all that the cards of a demo need, also if the lab's picture leaves it out. `snapshot`
-    /// must not be older than the latest event.
+    /// Returns the state at the deciding moment of a step of `guide`.
+    TopologyState forMoment(const lab::DecidingMoment& moment, lab::GuideView guide) const;
+
+    /// Like forStep(), but with all that the cards of a demo need, also if the lab's picture leaves it out.
     TopologyState forAudience(const lab::Snapshot& snapshot, int step) const;
 
 private:
@@ -53,7 +55,12 @@ private:
     /// Returns the step that is active at `moment`, or nullptr if the guide has no steps.
     const lab::StepView* stepAt(const lab::GuideView& guide, Time moment) const;
     void countLikePrediction(Time start, Time moment, TopologyState& out) const;
+    /// Returns the alerts of each node for which they are known.
+    std::map<std::string, model::HeldAlerts> findAlerts(const lab::Snapshot& snapshot) const;
     void addTokens(const lab::Snapshot& snapshot, TopologyState& out) const;
+    /// Returns true if the log entry that `node` has received says "all resolved", but either end of the link holds an
+    /// alert that has begun to fire since.
+    bool isOutdatedEntry(const StoredRecord& entry, const std::string& node, const lab::Snapshot& snapshot) const;
     void addGossipNotes(const lab::Snapshot& snapshot, TopologyState& out) const;
     void addPeerStrips(const lab::Snapshot& snapshot, TopologyState& out) const;
     void addSamples(const lab::Snapshot& snapshot, TopologyState& out) const;

@@ -95,7 +95,11 @@ QString StateText::groupKeysHeading(const StoredRecords& log)
     return log.otherCount > 1 ? tr("Last 2 keys · bold: written here") : tr("Group keys · bold: written here");
 }
 
-QString StateText::copiesHeading() { return tr("Active silences"); }
+QString StateText::copiesHeading(const NodeCardState& card)
+{
+    const int lostCount = card.silences ? card.silences->lostCount : 0;
+    return lostCount > 0 ? tr("Silences · %1 lost").arg(lostCount) : tr("Active silences");
+}
 
 QString StateText::silencesHeading() { return tr("Silences"); }
 
@@ -236,7 +240,8 @@ QString StateText::accessibleDescription(const TopologyState& state, const lab::
                    .arg(groupKeysHeading(*card->log), sanitizeLine(card->log->newest->groupKey),
                        sanitizeLine(card->log->previous.value_or(StoredRecord()).groupKey));
     if (card->copies)
-        out << QStringLiteral("%1: %2").arg(copiesHeading(), silenceCopies(*card->copies).join(QStringLiteral(", ")));
+        out << QStringLiteral("%1: %2").arg(
+            copiesHeading(*card), silenceCopies(*card->copies).join(QStringLiteral(", ")));
     if (card->silences && !isProcessDown(node))
         out << describeRecords(silencesHeading(), *card->silences, noSilence(*card->silences), state.labStartTime);
     for (const auto& gossip : state.lostGossip)

@@ -26,7 +26,7 @@ public:
     static QString logHeading();
     static QString groupKeysHeading(const StoredRecords& log);
     static QString silencesHeading();
-    static QString copiesHeading();
+    static QString copiesHeading(const NodeCardState& card);
     /// Returns the two rows that compare memory and disk, such as "1 in memory" and "0 in the snapshot on disk".
     static QStringList silenceCopies(const SilenceCopies& copies);
     static QStringList silenceCopiesInBrief(const SilenceCopies& copies);

@@ -22,6 +22,20 @@ int TopologyState::serverIndexOf(const std::string& server) const
     return found == servers.end() ? -1 : int(found - servers.begin());
 }
 
+std::map<std::string, std::set<std::string>> TopologyState::senders() const
+{
+    std::map<std::string, std::set<std::string>> out;
+    for (const auto& [name, card] : cards) {
+        if (!card.phone)
+            continue;
+        auto& nodes = out[name];
+        for (const auto& notification : card.phone->recentNotifications)
+            if (!notification.isFromEarlierStep && notification.kind != PhoneNotification::Kind::Failed)
+                nodes.insert(notification.sender);
+    }
+    return out;
+}
+
 int TopologyState::tokenSlotsWanted() const
 {
     return std::ranges::any_of(tokens, [](const auto& entry) { return entry.second.size() > 1; }) ? 2 : 1;
@@ -39,9 +53,21 @@ bool TopologyState::hasSameParts(const TopologyState& other) const
         tokenSlotsWanted() == other.tokenSlotsWanted() && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
 }
 
-std::string alertTitle(const Event& event)
+std::string alertTitle(std::string_view name, std::string_view instance)
 {
     constexpr std::size_t titleMax = 200;
+    // Omit default ports. Other ports stay, because they distinguish an alert about app:9100 from one about app.
+    for (const std::string_view defaultPort : {":80", ":8080", ":9090", ":9093"})
+        if (instance.ends_with(defaultPort))
+            instance.remove_suffix(defaultPort.size());
+    std::string out(name);
+    if (!name.empty() && !instance.empty())
+        out.append(" · ").append(instance);
+    return out.substr(0, titleMax);
+}
+
+std::string alertTitle(const Event& event)
+{
     auto name = event.fieldText("alertname"),
          instance = event.fieldText(event.field("instance") ? "instance" : "instances");
     if (name.empty()) {
@@ -49,21 +75,15 @@ std::string alertTitle(const Event& event)
         name = labels["alertname"];
         instance = labels["instance"];
     }
-    // Omit default ports. Other ports stay, because they distinguish an alert about app:9100 from one about app.
-    for (const std::string_view defaultPort : {":80", ":8080", ":9090", ":9093"})
-        if (instance.ends_with(defaultPort))
-            instance.resize(instance.size() - defaultPort.size());
     const auto alerts = event.fieldInteger("firing") + event.fieldInteger("resolved");
     const bool isMixed = event.fieldInteger("firing") > 0 && event.fieldInteger("resolved") > 0;
-    if (!name.empty() && isMixed)
-        name += " · " +
+    if (isMixed)
+        return alertTitle(name,
             formatText(I18n::tr("%1 firing, %2 resolved", "alerts"),
-                {std::to_string(event.fieldInteger("firing")), std::to_string(event.fieldInteger("resolved"))});
-    else if (!name.empty() && alerts > 1)
-        name += " · " + I18n::tr("%n alert|%n alerts", nullptr, int(alerts));
-    else if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
-        name += " · " + instance;
-    return name.substr(0, titleMax);
+                {std::to_string(event.fieldInteger("firing")), std::to_string(event.fieldInteger("resolved"))}));
+    if (alerts > 1)
+        return alertTitle(name, I18n::tr("%n alert|%n alerts", nullptr, int(alerts)));
+    return alertTitle(name, instance.find(", ") == std::string::npos ? instance : std::string());
 }
 
 } // namespace halab::app

@@ -12,7 +12,9 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace halab::app {
@@ -71,6 +73,8 @@ struct StoredRecords {
     bool isComplete = true;
     /// The log entry before `newest`. std::nullopt for silences, and if there is only one entry.
     std::optional<StoredRecord> previous = {};
+    /// For a node without any silence: the number of silences from before its restart that would still be active.
+    int lostCount = 0;
 
     bool operator==(const StoredRecords&) const = default;
 };
@@ -117,6 +121,7 @@ struct CardToken {
     /// For an alert: `status` in a few words without a countdown, for an audience. Otherwise empty.
     QString briefStatus = {};
     Time changedAt = zeroTime; ///< When the node last did something about it.
+    std::optional<model::AlertPhase> phase = {}; ///< std::nullopt if the token is not about one alert.
 
     bool operator==(const CardToken&) const = default;
 };
@@ -166,6 +171,9 @@ struct LinkNote {
     bool operator==(const LinkNote&) const = default;
 };
 
+/// How much the cards of a demo tell about alerts.
+enum class AlertDetail { Name, Instance, TwoAlerts };
+
 /// The internal state of all nodes that the topology view displays at one time.
 struct TopologyState {
     lab::TopologyDisplayOptions parts = {};
@@ -188,7 +196,12 @@ struct TopologyState {
     std::map<std::string, int> failedScrapes = {}; ///< By Prometheus: the targets whose latest scrape has failed.
     /// By Alertmanager, if its members have just changed: true if it has found a peer, false if it has lost one.
     std::map<std::string, bool> memberChanges = {};
+    std::set<std::string> highlightedNodes = {}; ///< See DecidingMoment::highlightedNodes.
+    lab::CardTopic cardTopic = lab::CardTopic::LatestChange;
+    AlertDetail alertDetail = AlertDetail::Name;
 
+    /// Returns for each phone the nodes whose notifications of this step it lists.
+    std::map<std::string, std::set<std::string>> senders() const;
     /// Returns for how many tokens the cards should have room: 1 or 2.
     int tokenSlotsWanted() const;
 
@@ -210,5 +223,6 @@ inline constexpr std::chrono::seconds gossipNoteDuration{6};
 /// Returns a title for the notification or alert group of `event`, such as "AppDown · app-2". Returns an empty string
 /// if the event has no alert name.
 std::string alertTitle(const Event& event);
+std::string alertTitle(std::string_view name, std::string_view instance);
 
 } // namespace halab::app

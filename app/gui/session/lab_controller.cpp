@@ -4,6 +4,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/engine_worker.h"
 #include "lab/design_state.h"
+#include "lab/evidence/given_answers.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/words/event_text.h"
@@ -12,6 +13,8 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <limits>
+#include <utility>
 
 namespace halab::app {
 
@@ -47,6 +50,20 @@ Duration remainingWait(const lab::GuideView& guide)
     return longest;
 }
 
+/// Splits `value` into the ticked choices, if the question needs several. If one of them is wrong, returns only that
+/// one: the right ones could finish the step before the student has read the feedback.
+QStringList selectAnswersToGrade(const lab::Session& session, const std::string& questionId, const QString& value)
+{
+    const auto* question = session.exercise().question(questionId);
+    if (!question || !question->requiresAllCorrect)
+        return {value};
+    auto choices = value.split(u'\n');
+    for (const auto& choice : std::as_const(choices))
+        if (!lab::isRightAnswer(*question, choice.toStdString(), session.runner().evidence()))
+            return {choice};
+    return choices;
+}
+
 } // namespace
 
 LabController::LabController(QObject* parent)
@@ -64,6 +81,10 @@ LabController::LabController(QObject* parent)
             return;
         if (snapshot->speed > 0 && m_pendingRunCommands == 0) // the engine speeds up by itself when it resumes a run
             m_presentation.setSpeed(snapshot->speed);
+        // The animations of fast-forwarded messages would delay the step.
+        const bool isPreparing = m_snapshot && (!m_snapshot->guide.ready || m_snapshot->guide.isCatchingUp());
+        if (isPreparing && snapshot->runtime == "loopback" && snapshot->speed > 0)
+            m_presentation.landBefore(std::numeric_limits<EventId>::max(), snapshot->now);
         handleEnginePause(*snapshot);
         if (snapshot->guide.currentStep != m_skippedStep || remainingWait(snapshot->guide) <= Duration::zero())
             stopSkipping();
@@ -352,6 +373,12 @@ void LabController::setPresenting(bool on)
     callLater(m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setPresenting(on); }); });
 }
 
+void LabController::returnDemoTo(int step)
+{
+    callLater(
+        m_worker, [this, step] { m_worker->ask([step](lab::LessonController& pilot) { pilot.returnDemoTo(step); }); });
+}
+
 void LabController::runToFirstScene()
 {
     if (m_isPaused)
@@ -479,9 +506,10 @@ void LabController::noteOpened(const QString& what)
 
 void LabController::answerQuestion(const QString& questionId, const QString& value)
 {
-    callLater(m_worker, [this, id = questionId.toStdString(), text = value.toStdString()] {
+    callLater(m_worker, [this, id = questionId.toStdString(), value] {
         if (auto* session = m_worker->session())
-            session->answer(id, text);
+            for (const auto& answer : selectAnswersToGrade(*session, id, value))
+                session->answer(id, answer.toStdString());
     });
 }
 

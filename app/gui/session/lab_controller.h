@@ -85,6 +85,7 @@ public:
     /// Lets the lab run to the next scene of the demo. See lab::LessonController::continueDemo().
     /// Does nothing if the lab has paused for a scene after `lastSceneNumber` meanwhile.
     void continueDemo(std::uint64_t lastSceneNumber);
+    void returnDemoTo(int step); ///< See LessonController::returnDemoTo().
     /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on);
     /// Sets whether the lab pauses before a time-sensitive step. The pause ends when the guide shows that step or the

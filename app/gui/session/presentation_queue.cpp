@@ -35,6 +35,13 @@ bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
         target->kind != lab::NodeKind::Receiver;
 }
 
+/// Returns true if `event` only tells a Prometheus how its post of alerts has ended. Its card must not wait for that:
+/// over real sockets, the snapshot before it may be older than the firing of the alert.
+bool isResultOfOwnPost(const Event& event)
+{
+    return event.kind == kind::alertPostOk || event.kind == kind::alertPostFailed;
+}
+
 bool isWorthReplaying(const MovingGlyph& glyph)
 {
     return glyph.layer != lab::LinkLayer::Scrape && glyph.glyph != Glyph::Membership;
@@ -320,7 +327,8 @@ lab::SnapshotPtr PresentationQueue::composeSnapshot()
     for (const auto& item : m_queue) {
         if (!item.batch || isChatter(item.event()))
             continue;
-        waiting.emplace(item.event().node, item.sequence);
+        if (!isResultOfOwnPost(item.event()))
+            waiting.emplace(item.event().node, item.sequence);
         first = first == 0 ? item.sequence : first;
     }
     if (first == 0) {

@@ -27,7 +27,8 @@ std::size_t heapBytes(const std::string& text) { return text.capacity() > 15 ? t
 std::size_t heapBytes(const lab::NodeView& node)
 {
     return heapBytes(node.name) + heapBytes(node.stateText) + heapBytes(node.address) + heapBytes(node.ownAddress) +
-        heapBytes(node.addressNote) + heapBytes(node.badge) + heapBytes(node.badgeKind);
+        heapBytes(node.addressNote) + heapBytes(node.badge) + heapBytes(node.badgeKind) +
+        (node.alerts ? node.alerts->capacity() * sizeof(model::HeldAlert) : 0);
 }
 
 std::size_t heapBytes(const lab::LinkView& link) { return heapBytes(link.from) + heapBytes(link.to); }

@@ -3,16 +3,15 @@
 #include "base/i18n.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
-#include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/course/course_filter.h"
 #include "gui/learn/course/course_list.h"
 #include "gui/learn/course/course_search.h"
-#include "gui/learn/course/getting_started_card.h"
 #include "gui/learn/course/next_exercise_card.h"
 #include "gui/learn/course/search_field.h"
 #include "gui/learn/course/text_scaling.h"
-#include "gui/learn/course/track_selector.h"
+#include "gui/learn/course/track_card.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -20,12 +19,15 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLocale>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
+#include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -50,13 +52,38 @@ void HomePage::selectTiming(const QString& timing)
     m_timing->setCurrentIndex(std::max(0, m_timing->findData(timing)));
 }
 
-QString HomePage::level() const { return m_levelTabs->current() == u"all" ? QString() : m_levelTabs->current(); }
+QString HomePage::level() const { return m_filter->level(); }
 
-QStringList HomePage::trackLabIds() const { return m_trackSelector->selectedLabIds(); }
+QStringList HomePage::trackLabIds() const { return m_filter->track().labIds(); }
+
+HomePage::Selection HomePage::selection() const
+{
+    if (const auto labId = m_list->focusedLabId(); !labId.isEmpty())
+        return {.labId = labId};
+    if (const auto track = m_filter->track(); !track.id.isEmpty())
+        return {.trackId = track.id};
+    return {.labId = m_labs.value(m_suggestion.labIndex).id};
+}
+
+void HomePage::fillPresentMenu(QMenu& menu)
+{
+    menu.clear();
+    if (const auto lab = m_labs.value(m_suggestion.labIndex); !lab.id.isEmpty())
+        menu.addAction(tr("Demo: %1").arg(sanitizeLabel(lab.title)), this,
+            [this, id = lab.id] { Q_EMIT presentLabRequested(id); });
+    menu.addSeparator();
+    for (const auto& track : std::as_const(m_course.tracks))
+        menu.addAction(tr("Talk: %1").arg(sanitizeLabel(track.title)), this,
+            [this, id = track.id] { Q_EMIT presentTrackRequested(id, {}); });
+    menu.addSeparator();
+    for (const auto& track : std::as_const(m_course.tracks))
+        menu.addAction(tr("Slides as PDF: %1…").arg(sanitizeLabel(track.title)), this,
+            [this, id = track.id] { Q_EMIT trackSlidesRequested(id); });
+}
 
 QString HomePage::trackEndingAfter(const QString& labId) const
 {
-    const auto track = m_trackSelector->selectedTrack();
+    const auto track = m_filter->track();
     const auto ids = track.labIds();
     const auto isOpen = [&](const LabInfo& lab) { // a challenge may be skipped
         return ids.contains(lab.id) && lab.id != labId && !LabProgress::load(lab.id).finished &&
@@ -77,16 +104,13 @@ void HomePage::setCourse(const CourseInfo& course)
               .arg(course.courseFileError);
     m_courseErrorLabel->setText((errorText + u'\n' + course.ownLabsWarning).trimmed());
     m_courseErrorLabel->parentWidget()->setVisible(!m_courseErrorLabel->text().isEmpty());
-    m_trackSelector->setCourse(course); // first, because Tab follows the order in which widgets are made
+    m_filter->setTracks(course.tracks);
+    // New tabs would otherwise come last in the tab order.
+    QWidget* previous = m_useCards.last()->findChild<QPushButton*>();
+    for (const auto& tab : m_filter->tabs())
+        setTabOrder(std::exchange(previous, m_filter->button(tab.id)), m_filter->button(tab.id));
     m_list->setChapters(course.chapters);
     fillTimings();
-    {
-        const QSignalBlocker blocker(m_levelTabs);
-        m_levelTabs->setCurrent(QSettings().value(QStringLiteral("course/level"), QStringLiteral("all")).toString());
-        // unknown level, or a track is selected
-        if (m_levelTabs->button(m_levelTabs->current()) == nullptr || !trackLabIds().isEmpty())
-            m_levelTabs->setCurrent(QStringLiteral("all"));
-    }
     refresh();
 }
 
@@ -115,7 +139,7 @@ void HomePage::refresh()
         m_progress << LabProgress::load(lab.id);
     updateNextCard();
     updateProgress();
-    m_trackSelector->refresh();
+    m_trackCard->setTrack(m_filter->track(), m_labs);
     applyFilters();
 }
 
@@ -124,7 +148,6 @@ void HomePage::updateNextCard()
     m_suggestion = recommendLab(m_labs, m_progress, level(), LabProgress::recentUnfinishedLabId(), trackLabIds());
     const bool hasSuggestion = m_suggestion.reason != LabRecommendation::Reason::NoExercise;
     m_nextCard->setVisible(hasSuggestion);
-    m_firstSteps->setVisible(m_suggestion.reason == LabRecommendation::Reason::FirstExercise);
     if (hasSuggestion)
         m_nextCard->setRecommendation(
             m_suggestion.reason, m_labs[m_suggestion.labIndex], m_progress[m_suggestion.labIndex], level());
@@ -173,8 +196,7 @@ void HomePage::applyFilters()
 void HomePage::clearFilters()
 {
     m_search->clear();
-    m_trackSelector->selectWholeCourse();
-    m_levelTabs->setCurrent(QStringLiteral("all"));
+    m_filter->selectWholeCourse();
     m_search->setFocus(Qt::OtherFocusReason);
 }
 
@@ -204,7 +226,12 @@ void HomePage::resizeEvent(QResizeEvent* event)
 
 void HomePage::updateLayout()
 {
-    constexpr int threeColumnsWidthMin = 1180, twoColumnsWidthMin = 780, sideBySideWidthMin = 980;
+    constexpr int threeColumnsWidthMin = 1180, twoColumnsWidthMin = 780, sideBySideWidthMin = 1240;
+    constexpr int usesInRowWidthMin = 620;
+    const bool areUsesInRow = width() >= scaledToFont(usesInRowWidthMin);
+    m_usesLayout->setDirection(areUsesInRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    for (auto* card : std::as_const(m_useCards))
+        card->setDescriptionVisible(areUsesInRow);
     m_cardsLayout->setDirection(
         width() >= scaledToFont(sideBySideWidthMin) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_list->setColumns(width() >= scaledToFont(threeColumnsWidthMin) ? 3
@@ -217,14 +244,12 @@ void HomePage::updateLayout()
     m_scroll->widget()->layout()->setContentsMargins(margins);
     const int availableWidth =
         width() - margins.left() - margins.right() - m_scroll->verticalScrollBar()->sizeHint().width();
-    for (auto* tabs : findChildren<TabStrip*>())
-        tabs->setRoom(availableWidth);
-    m_scoreBar->setVisible(width() >= scaledToFont(phoneWidthMax));
+    m_filter->setRoom(availableWidth);
+    m_scoreBar->setVisible(width() >= scaledToFont(phoneWidthMax) && !m_pointsLabel->isHidden());
     m_tagline->setVisible(width() >= scaledToFont(twoColumnsWidthMin));
     m_challengeCountLabel->setVisible(
         width() >= scaledToFont(twoColumnsWidthMin) && !m_challengeCountLabel->text().isEmpty());
-    const int filtersWidth =
-        m_levelTabs->sizeHint().width() + m_filterLayout->spacing() + m_search->minimumSizeHint().width();
+    const int filtersWidth = m_filter->sizeHint().width() + m_filterLayout->spacing() + m_search->sizeHint().width();
     const int progressWidth = m_headerLayout->itemAt(0)->sizeHint().width();
     m_headerLayout->setDirection(progressWidth + m_headerLayout->spacing() + filtersWidth <= availableWidth
             ? QBoxLayout::LeftToRight

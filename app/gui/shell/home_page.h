@@ -1,6 +1,6 @@
 #pragma once
 
-// The start page: the suggested next exercise, the course by chapter, and the student's progress.
+// The start page: the ways to learn, design, export and present, the course by chapter, and the student's progress.
 
 #include "gui/learn/course/lab_info.h"
 #include "gui/learn/course/recommendation.h"
@@ -11,19 +11,18 @@ class QBoxLayout;
 class QComboBox;
 class QFrame;
 class QLabel;
-class QPushButton;
+class QMenu;
 class QScrollArea;
 
 namespace halab::app {
 
+class ActionCard;
+class CourseFilter;
 class CourseList;
-class GettingStartedCard;
 class NextExerciseCard;
-class OwnClusterCard;
 class ScoreBar;
 class SearchField;
-class TabStrip;
-class TrackSelector;
+class TrackCard;
 class WrapLabel;
 
 class HomePage : public QWidget {
@@ -50,6 +49,15 @@ public:
     /// Returns the closing text of the selected track if `labId` is its last open lab, otherwise an empty string.
     QString trackEndingAfter(const QString& labId) const;
 
+    /// What a menu command acts on. At most one ID is set.
+    struct Selection {
+        QString labId = {}, trackId = {};
+    };
+    /// Returns the focused exercise, or else the selected track, or else the suggested exercise.
+    Selection selection() const;
+    /// Returns the menu of the Export card, for the caller to fill.
+    QMenu* exportMenu() const { return m_exportMenu; }
+
 Q_SIGNALS:
     void openRequested(const QString& labId, const QString& timing);
     void continueRequested(const QString& labId); ///< Asks to resume the lab at the step where it was left.
@@ -57,6 +65,10 @@ Q_SIGNALS:
     void buildClusterRequested();
     void openFilesRequested(); ///< Asks to open a cluster from its configuration files.
     void watchClusterRequested(); ///< Asks to watch a live cluster.
+    void presentLabRequested(const QString& labId);
+    /// `firstLabId` is empty to begin with the talk's title.
+    void presentTrackRequested(const QString& trackId, const QString& firstLabId);
+    void trackSlidesRequested(const QString& trackId);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -67,6 +79,8 @@ private:
     QFrame* makeStatusBar();
     QWidget* makeCourseHeader(QWidget* parent);
     QWidget* makeEmptyState(QWidget* parent);
+    void makeUseCards(QWidget* parent);
+    void fillPresentMenu(QMenu& menu);
     void fillTimings();
     void updateNextCard();
     void updateProgress();
@@ -85,23 +99,21 @@ private:
     QScrollArea* m_scroll = nullptr;
     WrapLabel* m_courseErrorLabel = nullptr;
     NextExerciseCard* m_nextCard = nullptr;
-    OwnClusterCard* m_ownCluster = nullptr;
-    /// Lays out the cards for the next exercise and for the user's own cluster, side by side or stacked.
-    QBoxLayout* m_cardsLayout = nullptr;
-    GettingStartedCard* m_firstSteps = nullptr;
+    QList<ActionCard*> m_useCards; ///< Design, Export and Present.
+    QBoxLayout* m_usesLayout = nullptr;
+    QBoxLayout* m_cardsLayout = nullptr; ///< Holds m_nextCard and m_usesLayout, side by side or stacked.
+    QMenu* m_exportMenu = nullptr;
     QWidget* m_courseHeader = nullptr;
     QBoxLayout* m_headerLayout = nullptr; ///< Holds the progress summary and the filters, side by side or stacked.
-    QBoxLayout* m_filterLayout = nullptr; ///< Holds the level tabs and the search field.
+    QBoxLayout* m_filterLayout = nullptr; ///< Holds the filter's tabs and the search field.
     QLabel* m_heading = nullptr;
     QLabel* m_doneCountLabel = nullptr;
     QLabel* m_challengeCountLabel = nullptr;
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_pointsLabel = nullptr;
-    TabStrip* m_levelTabs = nullptr;
+    CourseFilter* m_filter = nullptr;
     SearchField* m_search = nullptr;
-    /// Lets the student choose a course track (a schedule of labs). Either a track or a level can be selected, never
-    /// both.
-    TrackSelector* m_trackSelector = nullptr;
+    TrackCard* m_trackCard = nullptr;
     /// The note above the search results. It is shown if the search term occurs in the exercises' configuration files
     /// but not in their texts.
     WrapLabel* m_searchRemark = nullptr;

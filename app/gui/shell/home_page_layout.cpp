@@ -2,21 +2,22 @@
 
 #include "base/i18n.h"
 #include "gui/kit/platform/capabilities.h"
+#include "gui/kit/platform/keys.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
-#include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/course/course_filter.h"
 #include "gui/learn/course/course_list.h"
-#include "gui/learn/course/getting_started_card.h"
 #include "gui/learn/course/next_exercise_card.h"
-#include "gui/learn/course/own_cluster_card.h"
+#include "gui/learn/course/present_icon.h"
 #include "gui/learn/course/search_field.h"
 #include "gui/learn/course/text_scaling.h"
-#include "gui/learn/course/track_selector.h"
+#include "gui/learn/course/track_card.h"
 #include "gui/shell/home_page.h"
 
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSettings>
@@ -57,27 +58,18 @@ HomePage::HomePage(QWidget* parent)
         [this] { Q_EMIT openRequested(m_labs[m_suggestion.labIndex].id, timing()); });
     connect(m_nextCard, &NextExerciseCard::resumeRequested, this,
         [this] { Q_EMIT continueRequested(m_labs[m_suggestion.labIndex].id); });
-    m_ownCluster = new OwnClusterCard(content);
-    connect(m_ownCluster, &OwnClusterCard::buildRequested, this, &HomePage::buildClusterRequested);
-    connect(m_ownCluster, &OwnClusterCard::openRequested, this, &HomePage::openFilesRequested);
-    connect(m_ownCluster, &OwnClusterCard::watchRequested, this, &HomePage::watchClusterRequested);
+    makeUseCards(content);
     m_cardsLayout = new QHBoxLayout;
-    m_cardsLayout->setSpacing(18);
-    m_cardsLayout->addWidget(m_nextCard, 13);
-    m_cardsLayout->addWidget(m_ownCluster, 7);
+    m_cardsLayout->setSpacing(12);
+    m_cardsLayout->addWidget(m_nextCard, 2);
+    m_cardsLayout->addLayout(m_usesLayout, 3);
     body->addLayout(m_cardsLayout);
-    m_firstSteps = new GettingStartedCard(content);
-    body->addWidget(m_firstSteps);
     m_courseHeader = makeCourseHeader(content);
     body->addWidget(m_courseHeader);
-    m_trackSelector = new TrackSelector(content);
-    connect(m_trackSelector, &TrackSelector::changed, this, [this] {
-        if (!trackLabIds().isEmpty())
-            m_levelTabs->setCurrent(QStringLiteral("all"));
-        updateNextCard();
-        applyFilters();
-    });
-    body->addWidget(m_trackSelector);
+    m_trackCard = new TrackCard(content);
+    connect(m_trackCard, &TrackCard::presentRequested, this, &HomePage::presentTrackRequested);
+    connect(m_trackCard, &TrackCard::slidesRequested, this, &HomePage::trackSlidesRequested);
+    body->addWidget(m_trackCard);
     m_searchRemark = new WrapLabel(content);
     m_searchRemark->setProperty("role", "muted");
     body->addWidget(m_searchRemark);
@@ -87,6 +79,7 @@ HomePage::HomePage(QWidget* parent)
     // Resume the exercise where it was left, as the card's button does. Without a saved run, it starts from the
     // beginning.
     connect(m_list, &CourseList::labActivated, this, &HomePage::continueRequested);
+    connect(m_list, &CourseList::presentRequested, this, &HomePage::presentLabRequested);
     connect(m_list, &CourseList::rowFocused, this, [this](QWidget* row) { m_scroll->ensureWidgetVisible(row, 0, 24); });
     body->addWidget(m_list);
     body->addStretch(1);
@@ -95,6 +88,48 @@ HomePage::HomePage(QWidget* parent)
     column->addWidget(makeStatusBar());
     connect(&Theme::instance(), &Theme::changed, this, &HomePage::applyTheme);
     applyTheme();
+}
+
+void HomePage::makeUseCards(QWidget* parent)
+{
+    m_usesLayout = new QHBoxLayout;
+    m_usesLayout->setSpacing(12);
+    const auto addCard = [&](const QString& title, const QString& description) {
+        auto* card = m_useCards.emplace_back(new ActionCard(parent));
+        card->setTexts(title, description);
+        m_usesLayout->addWidget(card, 5);
+        return card;
+    };
+
+    auto* design = addCard(tr("Design a cluster"), tr("Draw it or open your files, and test it against failures."));
+    m_usesLayout->setStretchFactor(design, 6); // it has two buttons
+    auto* build = design->addButton("buildCluster", tr("Build cluster…"));
+    build->setToolTip(platformKeys(tr("Ctrl+N")));
+    connect(build, &QPushButton::clicked, this, &HomePage::buildClusterRequested);
+    auto* openMenu = new QMenu(this);
+    openMenu->addAction(tr("Open files…"), this, &HomePage::openFilesRequested);
+    openMenu->addAction(tr("Open a running cluster…"), this, &HomePage::watchClusterRequested)
+        ->setVisible(hasCapability(Capability::Sockets));
+    design->addMenuButton("openCluster", tr("Open…"), openMenu);
+
+    m_exportMenu = new QMenu(this);
+    auto* exportButton =
+        addCard(tr("Export for real servers"), tr("Get the files for Docker Compose, Debian or Kubernetes."))
+            ->addMenuButton("chooseExport", tr("Export…"), m_exportMenu);
+
+    auto* presentMenu = new QMenu(this);
+    connect(presentMenu, &QMenu::aboutToShow, this, [this, presentMenu] { fillPresentMenu(*presentMenu); });
+    auto* present = addCard(tr("Present a workshop"), tr("Show live demos on a projector, or save them as slides."))
+                        ->addMenuButton("chooseTalk", tr("Present…"), presentMenu);
+
+    const auto updateIcons = [build, exportButton, present] {
+        const auto& color = Theme::instance().colors().text;
+        build->setIcon(symbolIcon(Symbol::Plus, color));
+        exportButton->setIcon(symbolIcon(Symbol::Folder, color));
+        present->setIcon(presentIcon(color));
+    };
+    connect(&Theme::instance(), &Theme::changed, this, updateIcons);
+    updateIcons();
 }
 
 QFrame* HomePage::makeTopBar()
@@ -160,22 +195,13 @@ QWidget* HomePage::makeCourseHeader(QWidget* parent)
 
     m_filterLayout = new QHBoxLayout;
     m_filterLayout->setSpacing(12);
-    m_levelTabs = new TabStrip(box, TabStrip::Look::Segments);
-    m_levelTabs->setObjectName(QStringLiteral("levels"));
-    m_levelTabs->setTabs({{QStringLiteral("all"), tr("All levels")}, {QStringLiteral("beginner"), tr("Beginner")},
-        {QStringLiteral("intermediate"), tr("Operator")}, {QStringLiteral("advanced"), tr("Expert")}});
-    connect(m_levelTabs, &TabStrip::currentChanged, this, [this](const QString& level) {
-        QSettings().setValue(QStringLiteral("course/level"), level);
-        if (level != u"all")
-            m_trackSelector->selectWholeCourse();
-        updateNextCard();
-        applyFilters();
-    });
+    m_filter = new CourseFilter(box);
+    connect(m_filter, &TabStrip::currentChanged, this, &HomePage::refresh);
     m_search = new SearchField(tr("Search the exercises"), box);
     m_search->setObjectName(QStringLiteral("search"));
     connect(m_search, &QLineEdit::textChanged, this, &HomePage::applyFilters);
     connect(m_search, &SearchField::focusResultsRequested, this, [this] { m_list->focusFirst(); });
-    m_filterLayout->addWidget(m_levelTabs);
+    m_filterLayout->addWidget(m_filter);
     m_filterLayout->addWidget(m_search, 1);
     m_headerLayout->addLayout(m_filterLayout);
     return box;

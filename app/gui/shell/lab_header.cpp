@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
+#include "gui/learn/course/present_icon.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/operate/cluster/design_menu.h"
 #include "gui/session/lab_controller.h"
@@ -79,6 +80,7 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     , m_worldBadge(new QToolButton(this))
     , m_worlds(new Worlds(controller, m_worldBadge))
     , m_export(addButton("export", Symbol::Folder, tr("Export for real servers"), QStringLiteral("Ctrl+Shift+S")))
+    , m_present(makeIconButton(this, "present", tr("Present"), presentShortcutText()))
     , m_more(addButton("more", Symbol::More, tr("More: start over, table, light or dark"), {}))
 {
     m_positionLabel->setObjectName(QStringLiteral("place"));
@@ -95,6 +97,8 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     connect(m_reset, &QToolButton::clicked, this, &LabHeader::resetRequested);
     connect(m_pause, &QToolButton::clicked, this, &LabHeader::onPauseClicked);
     connect(m_export, &QToolButton::clicked, this, &LabHeader::exportRequested);
+    m_present->setText(tr("Present"));
+    connect(m_present, &QToolButton::clicked, this, &LabHeader::presentRequested);
     connect(m_more->menu(), &QMenu::aboutToShow, this, &LabHeader::fillMoreMenu);
     connect(new QShortcut(Qt::Key_F10, page), &QShortcut::activated, m_more, [this] {
         if (m_more->isVisible())
@@ -177,6 +181,7 @@ void LabHeader::buildLayout()
         row()->addWidget(widget);
     row()->addWidget(m_worldBadge, 0, Qt::AlignVCenter);
     row()->addSpacing(4);
+    row()->addWidget(m_present);
     row()->addWidget(m_more);
 }
 
@@ -192,6 +197,7 @@ void LabHeader::fillMoreMenu()
         ->setIcon(symbolIcon(Symbol::Table, color));
     menu->addAction(tr("Export for real servers"), this, &LabHeader::exportRequested)
         ->setIcon(symbolIcon(Symbol::Folder, color));
+    menu->addAction(tr("Present"), this, &LabHeader::presentRequested)->setIcon(presentIcon(color));
     menu->addAction(tr("Light or dark"), this, &LabHeader::themeToggleRequested)
         ->setIcon(symbolIcon(Symbol::Theme, color));
     if (m_isExercise && m_details->isHidden()) {
@@ -337,6 +343,10 @@ void LabHeader::updateVisibility()
     m_time->setVisible(m_isExercise && !clock()->isHidden());
     for (auto* button : {m_export, m_reset})
         button->setVisible(m_isExercise && m_details->isChecked() && width >= allControlsWidthMin);
+    // Details must not change this button, because that would move Pause.
+    m_present->setVisible(!m_isSmall && (m_isExercise || width >= allControlsWidthMin));
+    m_present->setToolButtonStyle(
+        m_isExercise && width >= allControlsWidthMin ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     m_worldBadge->setVisible(!m_isSmall && m_isExercise);
     if (m_commandBar)
         m_commandBar->setRoom(
@@ -405,6 +415,7 @@ void LabHeader::applyTheme()
         "font-weight:600; } QToolButton:focus, QToolButton:hover { border-color:%1; } "
         "QToolButton::menu-indicator { image:none; }")
                                     .arg(theme.readable(theme.colors().ok, green).name(), green.name()));
+    m_present->setIcon(presentIcon(theme.colors().text));
     updateTimeControls();
 }
 

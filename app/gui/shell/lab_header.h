@@ -62,6 +62,7 @@ Q_SIGNALS:
     void resetRequested();
     void tableToggleRequested();
     void exportRequested();
+    void presentRequested();
     void themeToggleRequested();
     void detailsRequested(bool on);
 
@@ -110,6 +111,7 @@ private:
     /// simulated and loopback.
     Worlds* m_worlds;
     QToolButton* m_export;
+    QToolButton* m_present;
     QToolButton* m_more; ///< Opens a menu with the controls that do not fit.
 };
 

@@ -35,6 +35,7 @@
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/moment_hold.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/step_director.h"
 #include "gui/workspace/runs/branch_controller.h"
@@ -69,6 +70,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_guide(new GuidePanel(m_left))
     , m_run(new RunPanes(controller, m_left, this))
     , m_director(new StepDirector(*m_run))
+    , m_momentHold(new MomentHold(controller, this))
     , m_branching(new BranchController(controller, *rewind(), bottomPane()))
     , m_variations(new Variations(controller, *m_guide, *panes()))
     , m_header(new LabHeader(controller, *rewind(), this))
@@ -115,6 +117,14 @@ void LabPage::buildLayout()
     canvas->insertWidget(2, caption);
     m_run->canvas()->addWidget(m_failure);
     connect(rewind(), &RewindController::moved, caption, [this, caption] { caption->setLive(rewind()->isLive()); });
+    connect(caption, &CaptionStrip::presentRequested, m_momentHold, &MomentHold::release);
+    connect(m_momentHold, &MomentHold::changed, caption,
+        [this, caption](const std::shared_ptr<const lab::DecidingMoment>& moment) {
+            const Time time = moment ? moment->snapshot->now : zeroTime;
+            rewind()->holdMoment(moment);
+            m_story->setHeldTime(time);
+            caption->setHeldTime(time);
+        });
     connect(caption, &CaptionStrip::pauseAnnounced, m_announcer, &Announcer::announce);
     connect(caption, &CaptionStrip::focusedButtonRemoved, m_run, &RunPanes::focusCanvas);
     auto* column = new QVBoxLayout(this);
@@ -264,6 +274,9 @@ void LabPage::connectStory()
     connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
     connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
+    connect(m_guide, &GuidePanel::finishedStepShown, m_momentHold, &MomentHold::setShownStep);
+    // A node's buttons and pages are those of the present.
+    connect(topology(), &TopologyView::nodePressed, m_momentHold, &MomentHold::release);
     connect(m_guide, &GuidePanel::stepShown, m_director, [this](int step) { // after the panes know the step's evidence
         if (m_snapshot)
             m_director->showStep(m_snapshot->guide, step);
@@ -309,6 +322,7 @@ void LabPage::resetRunState()
     m_snapshot.reset();
     m_message->hide();
     m_variations->close();
+    m_momentHold->setShownStep(-1);
     m_guide->clear();
     m_story->clear();
     m_run->clear();

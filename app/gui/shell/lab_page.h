@@ -23,6 +23,7 @@ class GuidePanel;
 class LabController;
 class LabStatus;
 class MessageBar;
+class MomentHold;
 class PaneNavigator;
 class StepDirector;
 class StepStoryPanel;
@@ -46,6 +47,7 @@ public:
     void startAt(int step);
     /// Marks this run as a presentation, so that it is not saved as progress.
     void markPresented() { m_isPresented = true; }
+    bool isPresented() const { return m_isPresented; }
     /// Restarts the lab, asking for confirmation first if points or changes would be lost.
     void confirmRestart();
     /// Reopens the lab at the current step with another runtime, such as "loopback" or "simulated".
@@ -135,6 +137,7 @@ private:
     GuidePanel* m_guide;
     RunPanes* m_run;
     StepDirector* m_director;
+    MomentHold* m_momentHold;
     BranchController* m_branching;
     Variations* m_variations;
     LabHeader* m_header;

@@ -11,6 +11,7 @@
 #include "gui/learn/course/lab_list.h"
 #include "gui/operate/sharing/link_strip.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/export_chooser.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
 #include "gui/shell/clusters/running_clusters.h"
@@ -62,6 +63,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_runningClusters = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
     connect(homePage(), &HomePage::watchClusterRequested, m_runningClusters, &RunningClusters::choose);
     m_export = new LabExport(*m_controller, *m_pages);
+    new ExportChooser(*m_controller, *m_pages, *m_labs, *m_export);
     m_files = new FileOpener(*m_pages, *m_labs, *m_runs, *m_explainer);
     m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);
     m_links = new LinkController(*m_controller, *m_pages, *m_labs, *m_runs, *m_drill, labsFolder);

@@ -10,6 +10,7 @@
 #include "common/lab_opening.h"
 #include "common/language.h"
 #include "common/link_file.h"
+#include "common/talk/talk.h"
 #include "common/terminal.h"
 #include "gui/kit/platform/packing.h"
 #include "gui/kit/platform/running.h"
@@ -21,6 +22,7 @@
 #include "gui/shell/opening/lab_opener.h"
 #include "gui/shell/opening/link_controller.h"
 #include "gui/shell/opening/packed_course.h"
+#include "gui/shell/presentation_launcher.h"
 #include "gui/shell/teaching.h"
 #include "gui/shell/window_geometry.h"
 #include "gui/views/accessibility/accessibility_menu.h"
@@ -57,6 +59,12 @@ int runWindow(const Arguments& arguments)
     flags.number("speed", speed, lab::speedMin, lab::speedMax, "Speed of lab time, 0.1 to 50.");
     flags.choice("theme", theme, {"system", "light", "dark", "projector"}, "Colours of the window.");
     flags.string("class", classAddress, "Join the class at this address or with this code.");
+    bool presents = false;
+    flags.boolean("present", presents,
+        "Present LAB on the whole screen. A track, such as half-day, or several labs make one talk.");
+    lab::SessionOptions options;
+    flags.choice("runtime", options.runtime, {"loopback", "simulated", "binaries"},
+        "Where labs run: on real sockets, in virtual time, or as the real programs.");
     LabAccessFlags opening;
     opening.registerFlags(flags);
     flags.arguments("LAB", labs,
@@ -74,7 +82,11 @@ int runWindow(const Arguments& arguments)
         return terminal::finish(0);
     }
     const auto pathExists = [](const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); };
-    if (labs.size() > 1 && !std::ranges::all_of(labs, pathExists)) {
+    if (presents && labs.empty()) {
+        terminal::error("halab", "--present needs a lab or a track, try --help");
+        return 2;
+    }
+    if (!presents && labs.size() > 1 && !std::ranges::all_of(labs, pathExists)) {
         terminal::error("halab", "only one lab can be opened at a time");
         return 2;
     }
@@ -100,6 +112,11 @@ int runWindow(const Arguments& arguments)
         classAddress = urlParameters.classAddress.toStdString();
     applyLanguage(
         resolveLanguage(urlParameters.language.isEmpty() ? QString::fromStdString(language) : urlParameters.language));
+    const auto talk = presents ? planNamedTalk(labs, timing) : Result<Talk>();
+    if (!talk) {
+        terminal::error("halab", talk.error().toString());
+        return 2;
+    }
     QIcon icon;
     for (const int size : {16, 32, 48, 128, 256})
         icon.addFile(QStringLiteral(":/icons/%1.png").arg(size));
@@ -113,7 +130,8 @@ int runWindow(const Arguments& arguments)
     quitOnSignals();
     auto ownedWindow = std::make_unique<MainWindow>(QString::fromStdString(labsFolder()));
     auto& window = *ownedWindow;
-    lab::SessionOptions options;
+    if (presents)
+        options.speed = speed;
     if (!urlParameters.speed.isEmpty())
         options.speed = urlParameters.speed.toDouble();
     opening.applyTo(options);
@@ -125,7 +143,9 @@ int runWindow(const Arguments& arguments)
                 new DesignDrafts(window.controller(), *window.labPage(), window.labOpener(), window.centralWidget()));
     restoreWindowGeometry(window);
     showMainWindow(window);
-    if (const auto link = labs.size() == 1 ? linkFromArgument(labs.front()) : std::nullopt) {
+    if (presents) {
+        window.teaching().presentations().present(*talk);
+    } else if (const auto link = labs.size() == 1 ? linkFromArgument(labs.front()) : std::nullopt) {
         window.links().open(QString::fromStdString(*link));
     } else if (!labs.empty()) {
         const auto lab = QString::fromStdString(labs.front());

@@ -1,19 +1,19 @@
 #include "gui/shell/teaching.h"
 
 #include "classroom/join_code.h"
+#include "common/talk/talk.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/course/lab_list.h"
-#include "gui/learn/guide/guide_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/course_day.h"
 #include "gui/shell/home_page.h"
 #include "gui/shell/lab_page.h"
-#include "gui/shell/menus/node_commands.h"
 #include "gui/shell/opening/lab_consent_dialog.h"
 #include "gui/shell/opening/lab_opener.h"
+#include "gui/shell/presentation_launcher.h"
 #include "gui/shell/window_pages.h"
 #include "gui/teach/classroom/class_backup.h"
 #include "gui/teach/classroom/class_host.h"
@@ -28,11 +28,6 @@
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
-#include "gui/teach/present/projector_view.h"
-#include "gui/teach/present/save_slides.h"
-#include "gui/views/events/event_model.h"
-#include "gui/views/events/events_panel.h"
-#include "gui/workspace/panes/rewind_controller.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lab/prepared_run.h"
@@ -79,8 +74,14 @@ Teaching::Teaching(LabController& controller, WindowPages& pages, LabOpener& lab
     , m_pages(pages)
     , m_labs(labs)
     , m_studentSession(new StudentSession(controller, labs.list(), this))
+    , m_presentations(new PresentationLauncher(controller, pages, labs, this))
     , m_day(new CourseDay(*this, pages))
 {
+    connect(m_presentations, &PresentationLauncher::started, this, &Teaching::onPresentationStarted);
+    connect(m_presentations, &PresentationLauncher::endedByUser, this, [this] {
+        if (m_returnsToClass && m_classHost->isOpen() && m_controller.isOpen()) // otherwise the lab shows its error
+            showClass();
+    });
     connect(m_studentSession, &StudentSession::openTaskRequested, this, &Teaching::openTask);
     connect(m_studentSession, &StudentSession::ended, this, [this](const QString& reason) {
         showMessageBox(m_pages.window(), tr("You are no longer in the class: %1").arg(reason));
@@ -135,50 +136,31 @@ void Teaching::updateTeacherStrip()
 
 Teaching::~Teaching() { endPresentation(); }
 
+PresentationWindows* Teaching::stage() const { return m_presentations->stage(); }
+
 void Teaching::present()
 {
-    if (m_stage)
-        return m_stage->raise();
-    if (m_page && m_pages.currentWidget() == m_page)
+    if (!stage() && m_page && m_pages.currentWidget() == m_page)
         return m_page->toggleWall();
-    if (!m_pages.isInLab() || !m_controller.isOpen())
-        return showMessageBox(m_pages.window(), tr("First open the exercise that you want to present."));
-    const auto& events = m_pages.lab()->events()->model()->events();
-    m_stage = new PresentationWindows(
-        m_controller, *m_pages.window(), m_pages.lab()->rewind()->stateHistory(), {events.begin(), events.end()});
-    m_pages.lab()->nodeCommands()->attach(m_stage->projector().topologyView());
-    m_stage->presenter().setVoteProvider([this](const QString& question) {
+    m_presentations->presentCurrentPage();
+}
+
+void Teaching::onPresentationStarted()
+{
+    m_returnsToClass = m_page && m_pages.currentWidget() == m_page;
+    stage()->presenter().setVoteProvider([this](const QString& question) {
         if (!m_classHost || !m_classHost->isOpen())
             return QMap<QString, int>();
         const auto lab = labInFolder(m_labs.list(), QString::fromStdString(m_controller.options().labFolder));
         return countVotes(m_classHost->roster(), lab.id, question);
     });
-    m_pages.lab()->markPresented();
-    connect(&m_controller, &LabController::snapshotChanged, m_stage, [this] { m_pages.lab()->markPresented(); });
-    connect(&m_stage->presenter(), &Presenter::sceneChanged, this, [this] {
-        if (const auto* frame = m_stage ? m_stage->presenter().shown() : nullptr; frame && frame->scene.step >= 0)
-            m_pages.lab()->guide()->reviewStep(frame->scene.step);
-    });
-    connect(m_stage, &PresentationWindows::stepRequested, m_pages.lab(), &LabPage::startAt);
-    connect(m_stage, &PresentationWindows::themeToggleRequested, this, toggleTheme);
-    connect(m_stage, &PresentationWindows::ended, this, [this] {
-        std::exchange(m_stage, nullptr)->deleteLater();
-        m_pages.window()->activateWindow();
-    });
-}
-
-void Teaching::saveSlides()
-{
-    if (!m_pages.isInLab() || !m_controller.isOpen() || m_pages.lab()->cluster()->isCluster())
-        return showMessageBox(m_pages.window(), tr("First open the exercise that you want to save as slides."));
-    saveSlidesOfLab(m_controller.options(), m_pages.window());
 }
 
 /// Ends the presentation. Its windows are deleted immediately, because they are connected to the lab and would
 /// otherwise stay open.
 void Teaching::endPresentation()
 {
-    delete std::exchange(m_stage, nullptr);
+    m_presentations->end();
     if (m_page)
         m_page->closeWall();
 }
@@ -301,14 +283,18 @@ void Teaching::makePage()
     m_classHost = new ClassHost(this);
     m_page = m_pages.addOverlay<ClassPage>(*m_classHost);
     connect(m_page, &ClassPage::changeExerciseRequested, this, &Teaching::chooseExercise);
+    connect(m_page, &ClassPage::presentRequested, this, [this] {
+        m_presentations->present(
+            planLabTalk(m_classHost->lesson().folder.toStdString(), m_classHost->roster().task().timing));
+    });
     connect(m_page, &ClassPage::resendRequested, this, &Teaching::resendExercise);
     connect(m_page, &ClassPage::nextPlanItemRequested, m_day, &CourseDay::startNextPlanItem);
     connect(m_page, &ClassPage::editPlanRequested, m_day, &CourseDay::editPlan);
     connect(m_page, &ClassPage::saveDocumentsRequested, m_day, &CourseDay::saveClassDocuments);
     connect(m_page, &ClassPage::closeRequested, this, [this] { closeClass([this] { m_pages.goBack(); }); });
     connect(m_classHost, &ClassHost::changed, this, [this] {
-        if (m_stage)
-            m_stage->notes().setStatus(m_page->status());
+        if (stage())
+            stage()->notes().setStatus(m_page->status());
         updateTeacherStrip();
     });
 }

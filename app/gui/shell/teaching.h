@@ -23,6 +23,7 @@ class CourseDay;
 class TeacherStrip;
 class LabController;
 class LabOpener;
+class PresentationLauncher;
 class PresentationWindows;
 class WindowPages;
 struct LabInfo;
@@ -34,14 +35,13 @@ public:
     Teaching(LabController& controller, WindowPages& pages, LabOpener& labs);
     ~Teaching() override;
 
-    /// Presents the open lab on a projector, scene by scene (see gui/teach/present). If the teacher's class page
+    /// Presents the open lab, or the selection of the start page. If the teacher's class page
     /// is shown, instead toggles the projector view that the students see while they work.
     void present();
     void endPresentation();
-    /// Asks for a file, and writes the demo of the open exercise into it as a PDF.
-    void saveSlides();
+    PresentationLauncher& presentations() const { return *m_presentations; }
     /// Returns the windows of the running presentation, or nullptr if no presentation is running.
-    PresentationWindows* stage() const { return m_stage; }
+    PresentationWindows* stage() const;
 
     /// Asks the teacher for a network address and starts hosting a class on it. The class works on the open exercise,
     /// or else on the next exercise. If a class is already open, only shows that class.
@@ -66,6 +66,7 @@ public:
 
 private:
     void makePage();
+    void onPresentationStarted();
     /// Asks for the address on which to host the class, then opens it. Resumes `interrupted` if given.
     void askForAddress(const std::optional<classroom::SavedClass>& interrupted);
     void showJoinDialog(const QString& address, const QString& name);
@@ -92,7 +93,8 @@ private:
     WindowPages& m_pages;
     LabOpener& m_labs;
     StudentSession* m_studentSession;
-    PresentationWindows* m_stage = nullptr;
+    PresentationLauncher* m_presentations;
+    bool m_returnsToClass = false; ///< The presentation was started on the class page.
     ClassHost* m_classHost = nullptr;
     ClassPage* m_page = nullptr;
     TeacherStrip* m_teacherStrip = nullptr;

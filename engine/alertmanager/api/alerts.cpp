@@ -96,7 +96,7 @@ Alert makeAlert(api::PostableAlert& posted, Time now, Duration resolveTimeout)
 {
     Alert alert;
     alert.labels = std::move(posted.labels);
-    alert.annotations = std::move(posted.annotations);
+    alert.annotations = posted.annotations;
     alert.annotationsGiven = posted.annotationsGiven;
     alert.startsAt = posted.startsAt;
     alert.endsAt = posted.endsAt;

@@ -1,10 +1,12 @@
 #include "alertmanager/api/web.h"
 
-#include "alertmanager/api/client_time.h"
 #include "alertmanager/api/assets.h"
+#include "alertmanager/api/client_time.h"
 #include "alertmanager/api/request_metrics.h"
 #include "base/ascii.h"
+#include "base/html.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "exposition/program_metrics.h"
 #include "host/clock_ahead.h"
@@ -69,7 +71,11 @@ void Web::add(const char* method, const std::string& path, api::PathHandler hand
 void Web::addPages()
 {
     for (const auto& [path, asset] : api::assets())
-        add("GET", path, [&asset = asset](const http::Request&, const std::string&) { return asset(); });
+        add("GET", path, [this, &asset = asset](const http::Request&, const std::string&) {
+            auto response = asset();
+            replaceAll(response.body, "{{node}}", escapeHtml(m_parts.host.name()));
+            return response;
+        });
     add("GET", "/lib/*path",
         [this](const http::Request&, const std::string& path) { return api::libraryAsset(path, m_parts.traits); });
     add("GET", "/metrics", [this](const http::Request& request, const std::string&) { return metricsPage(request); });

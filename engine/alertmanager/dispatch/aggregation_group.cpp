@@ -15,6 +15,7 @@ namespace aggregation {
 
 /// A flush may always take this long, however short the group interval is.
 constexpr Duration timeLimitMin = std::chrono::seconds{10};
+constexpr std::chrono::years reportedWaitMax{10}; ///< Prevents an overflow.
 
 } // namespace aggregation
 
@@ -97,8 +98,11 @@ Annotations AggregationGroup::routeLabels(bool logsFailures) const
 
 void AggregationGroup::arm(Duration delay)
 {
-    if (m_parts.flushesFrom)
-        delay = std::max(delay, *m_parts.flushesFrom - m_host.clock().now());
+    const auto startDelay = m_parts.flushesFrom ? *m_parts.flushesFrom - m_host.clock().now() : Duration{};
+    m_isDelayedByStart = startDelay > delay;
+    delay = std::max(delay, startDelay);
+    m_times.armed = m_host.clock().elapsed();
+    m_times.due = m_times.armed + std::min<Duration>(delay, aggregation::reportedWaitMax);
     m_timer = m_host.clock().after(delay, [this] { tick(m_host.clock().now()); });
 }
 
@@ -121,6 +125,7 @@ void AggregationGroup::tick(Time now)
 void AggregationGroup::flush(Time now, Duration timeLimit)
 {
     const auto begun = m_host.clock().now();
+    m_times.flushed = m_host.clock().elapsed();
     Alerts alerts;
     alerts.reserve(m_alerts.size());
     for (const auto& [labels, alert] : m_alerts)
@@ -153,6 +158,7 @@ void AggregationGroup::flush(Time now, Duration timeLimit)
         .routeLabels = routeLabels(true)};
     m_run = m_parts.pipeline.run(std::move(context), alerts, [this, alerts, begun](Pipeline::Finished result) {
         m_lastDecisions = result.decisions;
+        m_times.decided = m_times.flushed;
         // The run is still on the stack (and perhaps not even in m_run yet).
         m_afterRun =
             m_host.clock().after(Duration{}, [this, alerts, begun, result = std::move(result)] {

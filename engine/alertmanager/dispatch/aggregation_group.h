@@ -62,6 +62,17 @@ public:
     using OrderedAlerts = std::map<AlertKey, AlertPtr>;
     const OrderedAlerts& alerts() const { return m_alerts; }
     const std::vector<Decision>& lastDecisions() const { return m_lastDecisions; }
+    /// Times on the steady clock, from which held_alerts.h derives an alert's status.
+    struct Times {
+        Duration armed{}, due{}; ///< The timer of the next flush.
+        Duration flushed{}; ///< The start of the latest flush.
+        Duration decided{}; ///< The start of the flush that gave lastDecisions().
+    };
+    const Times& times() const { return m_times; }
+    /// Returns the flush under way, or nullptr.
+    const PipelineRun* run() const { return m_run.get(); }
+    bool contains(std::uint64_t fingerprint) const { return m_places.contains(fingerprint); }
+    bool isDelayedByStart() const { return m_isDelayedByStart; }
     /// The labels of its route, rendered over all of its alerts, muted ones too.
     Annotations routeLabels(bool logsFailures) const;
 
@@ -80,11 +91,12 @@ private:
     OrderedAlerts m_alerts;
     std::unordered_map<std::uint64_t, AlertPtr*> m_places; ///< in m_alerts, by fingerprint
     Timer m_timer;
+    Times m_times;
     Timer m_afterRun; ///< lets a finished run unwind before it is destroyed
     std::unique_ptr<PipelineRun> m_run;
     std::vector<Decision> m_lastDecisions;
     EventId m_cause = 0; ///< what the next flush answers
-    bool m_hasFlushed = false, m_hasEnded = false;
+    bool m_hasFlushed = false, m_hasEnded = false, m_isDelayedByStart = false;
     std::optional<Time> m_dueTick; ///< the timer fired during a flush
 };
 

@@ -101,14 +101,20 @@ Inhibitor::Inhibitor(
 
 Inhibition Inhibitor::inhibition(const model::Labels& labels, std::uint64_t fingerprint)
 {
+    auto found = peek(labels);
+    if (found)
+        m_marker.setInhibited(fingerprint, {model::fingerprintText(found.source->fingerprint())});
+    else
+        m_marker.setInhibited(fingerprint, {});
+    return found;
+}
+
+Inhibition Inhibitor::peek(const model::Labels& labels) const
+{
     const auto now = m_host.clock().now();
-    for (const auto& rule : m_rules) {
-        if (auto source = rule.inhibitedBy(labels, now)) {
-            m_marker.setInhibited(fingerprint, {model::fingerprintText(source->fingerprint())});
+    for (const auto& rule : m_rules)
+        if (auto source = rule.inhibitedBy(labels, now))
             return {.source = std::move(source), .rule = &rule};
-        }
-    }
-    m_marker.setInhibited(fingerprint, {});
     for (const auto& rule : m_rules)
         if (auto source = rule.overlookedFor(labels, now))
             return {.source = nullptr, .rule = &rule, .overlooked = std::move(source)};

@@ -69,6 +69,8 @@ public:
     Inhibition inhibition(const model::Labels& labels, std::uint64_t fingerprint);
     /// The same, as a fingerprint.
     std::optional<std::uint64_t> mutes(const model::Labels& labels);
+    /// Returns what mutes these labels now, without setting a mark.
+    Inhibition peek(const model::Labels& labels) const;
 
 private:
     void scheduleGc();

@@ -100,8 +100,10 @@ void NotificationLog::log(const std::string& groupKey, const LogReceiver& receiv
 {
     const auto now = m_host.clock().now();
     const auto key = stateKey(groupKey, receiver);
-    if (const auto found = m_records.find(key); found != m_records.end() && found->second.entry.timestamp > now)
+    if (const auto found = m_records.find(key); found != m_records.end() && found->second.entry.timestamp > now) {
+        found->second.own = {std::move(firing), std::move(resolved), m_host.clock().elapsed()};
         return;
+    }
 
     const bool useExpiry = expiry > Duration::zero() && expiry < m_retention;
     pb::MeshEntry mesh;
@@ -126,6 +128,7 @@ void NotificationLog::log(const std::string& groupKey, const LogReceiver& receiv
     const auto found = m_records.find(key);
     if (found == m_records.end()) // a retention so short that it has expired already
         return m_upkeep.broadcast(std::move(bytes));
+    found->second.own = {std::move(firing), std::move(resolved), m_host.clock().elapsed()};
     m_upkeep.storeSoon([this] { return marshal(); });
     const auto because = m_host.trace().because(trace(kind::nflogLogged, found->second.entry, {}));
     m_upkeep.broadcast(std::move(bytes));
@@ -167,6 +170,15 @@ std::optional<LogEntry> NotificationLog::query(const std::string& groupKey, cons
         return found->second.entry;
     m_upkeep.countQueryError();
     return std::nullopt;
+}
+
+std::pair<const LogEntry*, const OwnLogEntry*> NotificationLog::peek(
+    const std::string& groupKey, const LogReceiver& receiver) const
+{
+    const auto found = m_records.find(stateKey(groupKey, receiver));
+    if (found == m_records.end())
+        return {};
+    return {&found->second.entry, &found->second.own};
 }
 
 std::vector<LogEntry> NotificationLog::all() const

@@ -39,6 +39,12 @@ struct LogEntry {
     Time arrivedAt = zeroTime;
 };
 
+/// The alerts that this process last logged for an integration. A peer's entry does not replace it.
+struct OwnLogEntry {
+    std::vector<std::uint64_t> firing, resolved;
+    Duration loggedAt{}; ///< On the steady clock.
+};
+
 struct LogOptions {
     SnapshotFile snapshot{};
     Duration retention = defaultRetention;
@@ -62,6 +68,8 @@ public:
     /// Counts as a query; one that finds nothing also as an error, as in the original.
     std::optional<LogEntry> query(const std::string& groupKey, const LogReceiver& receiver);
     std::vector<LogEntry> all() const;
+    /// Returns both entries without counting a query, or two nullptr. They are valid until the log changes.
+    std::pair<const LogEntry*, const OwnLogEntry*> peek(const std::string& groupKey, const LogReceiver& receiver) const;
 
     // State "nfl".
     std::string marshal() const;
@@ -73,6 +81,7 @@ private:
     struct Record {
         pb::MeshEntry mesh; ///< as merged, unknown fields included
         LogEntry entry;
+        OwnLogEntry own = {};
     };
     using Meshes = std::map<std::string, pb::MeshEntry>;
 

@@ -54,7 +54,7 @@ Annotations commonLabels(const Alerts& alerts)
 
 Annotations commonAnnotations(const Alerts& alerts)
 {
-    return message_data::common(alerts, [](const Alert& a) { return a.annotations; });
+    return message_data::common(alerts, [](const Alert& a) { return a.annotations.toMap(); });
 }
 
 std::string quoteMeta(std::string_view text)

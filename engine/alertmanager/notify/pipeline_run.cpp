@@ -38,10 +38,17 @@ void PipelineRun::start()
     m_chain.start(m_common, m_alerts, [this](StageOutcome outcome) { fanOut(std::move(outcome)); });
 }
 
+const Alert* PipelineRun::findUnmuted(std::uint64_t fingerprint) const
+{
+    const auto found = std::ranges::find(m_alerts, fingerprint, &Alert::fingerprint);
+    return m_hasFannedOut && found != m_alerts.end() ? found->get() : nullptr;
+}
+
 /// The stages for the whole group are through.
 void PipelineRun::fanOut(StageOutcome outcome)
 {
     m_hasFannedOut = true;
+    m_alerts = outcome.alerts;
     m_isBusy = true;
     if (!outcome.status)
         m_commonError = outcome.status.error();
@@ -124,6 +131,8 @@ void PipelineRun::record(Decision& decision, const Notification& notification, s
         fields.emplace_back("until", formatRfc3339Nano({*decision.until, 0}));
     if (decision.attempts > 0)
         fields.emplace_back("attempts", std::int64_t{decision.attempts});
+    if (notification.isEntryAhead && notification.isSent)
+        fields.emplace_back("entry_ahead", true);
     if (!notification.remark.empty())
         fields.emplace_back("remark", notification.remark);
     if (!decision.error.empty())

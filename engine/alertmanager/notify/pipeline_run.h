@@ -22,6 +22,12 @@ public:
     /// Reload or shutdown: each integration that has none yet gets its decision; `done` comes.
     void cancel() { interrupt(StageRun::Interruption::Stopped); }
 
+    /// Returns the run's copy of an alert that has passed the mute stages, or nullptr.
+    const Alert* findUnmuted(std::uint64_t fingerprint) const;
+    /// Returns the state of the receiver's integration with this index.
+    const Notification& notification(std::size_t index) const { return m_branches.at(index)->notification; }
+    const std::optional<Decision>& decision(std::size_t index) const { return m_branches.at(index)->decision; }
+
 private:
     friend class Pipeline;
 
@@ -52,7 +58,7 @@ private:
 
     Pipeline& m_pipeline;
     FlushContext m_context;
-    Alerts m_alerts;
+    Alerts m_alerts; ///< From the fan-out on, the frozen copies that are not muted.
     Pipeline::Done m_done;
     Notification m_common; ///< of the stages before the fan-out
     StageChain m_chain;

@@ -120,6 +120,9 @@ void AlertStore::put(Alert alert)
                 "Alertmanager already had this alert. It keeps the earlier start and the end that is valid.");
     }
     alert.storedAs = fingerprint;
+    const auto now = m_host.clock().now();
+    const bool isRepeated = slot && slot->isResolvedAt(now) == alert.isResolvedAt(now);
+    alert.changedAt = isRepeated ? slot->changedAt : m_host.clock().elapsed();
     slot = std::make_shared<const Alert>(std::move(alert));
     const auto stored = slot;
     // A subscriber may leave or come while it is told: each is looked up by its handle, and kept while it runs.

@@ -35,6 +35,17 @@ std::vector<std::string> ApplicableSilences::mutes(const model::Labels& labels)
     return active;
 }
 
+const Silence* ApplicableSilences::peek(const model::Labels& labels) const
+{
+    const Silence* found = nullptr;
+    m_table.visitCandidates(labels, [&, now = m_upkeep.now()](const SilenceRecord& record) {
+        if (!found && !record.flaw && record.silence.stateAt(now) == SilenceState::Active &&
+            record.silence.appliesTo(labels))
+            found = &record.silence;
+    });
+    return found;
+}
+
 void ApplicableSilences::update(Applicable& applicable, const model::Labels& labels, Time now)
 {
     const auto before = std::exchange(applicable, Applicable{.version = m_table.version(), .ids = {}});

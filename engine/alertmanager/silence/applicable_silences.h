@@ -26,6 +26,8 @@ public:
     /// Ids of the active silences that match, sorted. One whose matchers cannot be tried mutes nothing; Alertmanagers
     /// before 0.30 silence nothing at all while they have such a one.
     std::vector<std::string> mutes(const model::Labels& labels);
+    /// Returns one of those silences, or nullptr. Changes neither the cache nor a metric.
+    const Silence* peek(const model::Labels& labels) const;
 
     /// How many silences were compared with an alert, and how many needed not be.
     std::uint64_t scanned() const { return m_scanned; }

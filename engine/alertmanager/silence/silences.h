@@ -64,6 +64,8 @@ public:
 
     /// Ids of the active silences that match, sorted; see ApplicableSilences.
     std::vector<std::string> mutes(const model::Labels& labels) { return m_applicable.mutes(labels); }
+    /// Returns one of those silences, or nullptr, without counting a query.
+    const Silence* peek(const model::Labels& labels) const { return m_applicable.peek(labels); }
 
     /// Returns the number of silences in the snapshot `bytes` that are active at `now`. Errors: as of load().
     static Result<int> countActiveIn(std::string_view bytes, Time now);

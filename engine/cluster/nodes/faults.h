@@ -60,6 +60,8 @@ struct FaultDefinition {
     Icon icon;
     /// The button text, such as "Stop". It is marked for translation, as are `tooltip` and `pastTenseText`.
     std::string_view label;
+    /// Announces the fault in a demo, after "We will". %1 is its target. If it is empty, the demo quotes `label`.
+    std::string_view plannedText = {};
     /// What the fault corresponds to on a real system, such as "SIGTERM". May be empty.
     std::string_view realWorldEquivalent;
     std::string_view tooltip;

@@ -1,14 +1,14 @@
 #include "cluster/nodes/fleet.h"
 
 #include "base/text.h"
-#include "host/vocabulary.h"
-#include "exercise/substitute.h"
 #include "cluster/nodes/binaries.h"
-#include "cluster/nodes/shared_data_disk.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/program_node.h"
 #include "cluster/nodes/replay.h"
+#include "cluster/nodes/shared_data_disk.h"
+#include "exercise/substitute.h"
+#include "host/vocabulary.h"
 #include "receiver/receiver.h"
 #include "redact/messages.h"
 
@@ -34,22 +34,46 @@ public:
     Status reload() override { return {}; }
 };
 
+/// Writes the files that the disk lacks, because a wipe erased those that an edit added, or because mounting failed.
+/// Returns an error if the disk cannot store them. A file with an impossible path stays missing, as its reader reports.
+Status writeMissingFiles(Disk& disk, const NodeSpec& spec)
+{
+    const std::string probe = "/.probe";
+    for (const auto& [path, text] : spec.files) {
+        const auto written = disk.exists(path) ? Status{} : disk.replace(path, text);
+        if (!written && !(disk.replace(probe, text) && disk.remove(probe)))
+            return fail(ErrorKind::Io,
+                "the temporary folder is full or not writable (" + written.error().message +
+                    "); free some space, or set TMPDIR to another folder");
+    }
+    return {};
+}
+
 } // namespace fleet_detail
 
 std::string_view actorName(Actor actor)
 {
     switch (actor) {
-    case Actor::Student: return "student";
-    case Actor::Solve: return "solve";
-    case Actor::Lab: return "lab";
-    case Actor::Setup: return "setup";
-    case Actor::Kubernetes: return "kubernetes";
+    case Actor::Student:
+        return "student";
+    case Actor::Solve:
+        return "solve";
+    case Actor::Lab:
+        return "lab";
+    case Actor::Setup:
+        return "setup";
+    case Actor::Kubernetes:
+        return "kubernetes";
     }
     return {};
 }
 
 Fleet::Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> onNodeDestroyed)
-    : m_world(world), m_exercise(exercise), m_studentHost(student), m_onNodeDestroyed(std::move(onNodeDestroyed)), m_isCluster(exercise.isCluster())
+    : m_world(world)
+    , m_exercise(exercise)
+    , m_studentHost(student)
+    , m_onNodeDestroyed(std::move(onNodeDestroyed))
+    , m_isCluster(exercise.isCluster())
 {
     for (auto& spec : exercise.nodes)
         m_slots.push_back(makeSlot(spec));
@@ -68,7 +92,8 @@ Fleet::NodeSlot Fleet::makeSlot(NodeSpec& spec)
         .speaksPlainly = m_isCluster && std::ranges::none_of(spec.arguments, hasCertificate)});
     slot.stateSince = m_world.now();
     for (const auto& [other, what] : spec.blocked)
-        m_world.links().set(spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.blocksUdp = true});
+        m_world.links().set(
+            spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.blocksUdp = true});
     if (!spec.sharesDisk)
         return slot;
     if (m_sharedDiskHostName.empty()) {
@@ -79,7 +104,8 @@ Fleet::NodeSlot Fleet::makeSlot(NodeSpec& spec)
     mounted.reserve(spec.files.size());
     for (const auto& [path, text] : spec.files)
         mounted.push_back(path);
-    auto disk = std::make_unique<SharedDataDisk>(slot.host->disk(), m_world.host(m_sharedDiskHostName)->disk(), mounted);
+    auto disk =
+        std::make_unique<SharedDataDisk>(slot.host->disk(), m_world.host(m_sharedDiskHostName)->disk(), mounted);
     slot.sharedDiskHost = std::make_unique<HostWithDisk>(*slot.host, std::move(disk));
     slot.host = slot.sharedDiskHost.get();
     return slot;
@@ -87,8 +113,9 @@ Fleet::NodeSlot Fleet::makeSlot(NodeSpec& spec)
 
 const Fleet::NodeSlot* Fleet::findRunningDiskSharer(const NodeSlot& slot) const
 {
-    const auto found = std::ranges::find_if(m_slots,
-        [&](const NodeSlot& one) { return slot.spec->sharesDisk && one.spec->sharesDisk && one.node && &one != &slot; });
+    const auto found = std::ranges::find_if(m_slots, [&](const NodeSlot& one) {
+        return slot.spec->sharesDisk && one.spec->sharesDisk && one.node && &one != &slot;
+    });
     return found == m_slots.end() ? nullptr : &*found;
 }
 
@@ -96,7 +123,8 @@ Fleet::~Fleet() = default;
 
 const Fleet::NodeSlot* Fleet::find(const std::string& node) const
 {
-    const auto found = std::find_if(m_slots.begin(), m_slots.end(), [&](const NodeSlot& s) { return s.spec->name == node; });
+    const auto found =
+        std::find_if(m_slots.begin(), m_slots.end(), [&](const NodeSlot& s) { return s.spec->name == node; });
     return found == m_slots.end() ? nullptr : &*found;
 }
 
@@ -188,11 +216,13 @@ Status Fleet::beginStart(NodeSlot& slot, Duration startupTime, Actor by)
     if (startupTime == Duration::zero() && !slot.isReplayingWal)
         return launch(slot, by);
     slot.isReplayingWal = startupTime == Duration::zero();
-    slot.node = slot.isReplayingWal ? makeWalReplayNode(*slot.host, *slot.spec) : std::make_unique<fleet_detail::NotYet>();
+    slot.node =
+        slot.isReplayingWal ? makeWalReplayNode(*slot.host, *slot.spec) : std::make_unique<fleet_detail::NotYet>();
     (void)slot.node->start(); // where it cannot listen, the program will say so
-    slot.launchTimer = slot.host->clock().after(slot.isReplayingWal ? slot.spec->replay : startupTime, [this, node = slot.spec->name, by] {
-        (void)launch(**this->slot(node), by); // a failure is an event and the node's state
-    });
+    slot.launchTimer = slot.host->clock().after(
+        slot.isReplayingWal ? slot.spec->replay : startupTime, [this, node = slot.spec->name, by] {
+            (void)launch(**this->slot(node), by); // a failure is an event and the node's state
+        });
     return {};
 }
 
@@ -203,10 +233,8 @@ Status Fleet::launch(NodeSlot& slot, Actor by)
     slot.hasData = true;
     slot.isReplayingWal = false;
     slot.startArguments = slot.spec->arguments;
-    for (const auto& [path, text] : slot.spec->files) // A wipe erases the files that an edit has added.
-        if (m_isCluster && !slot.host->disk().exists(path))
-            (void)slot.host->disk().replace(path, text);
-    auto made = createNode(slot);
+    auto made =
+        fleet_detail::writeMissingFiles(slot.host->disk(), *slot.spec).and_then([&] { return createNode(slot); });
     auto status = made ? Status{} : Status{tl::unexpected(made.error())};
     if (made) {
         slot.node = std::move(*made);
@@ -221,7 +249,8 @@ Status Fleet::launch(NodeSlot& slot, Actor by)
     setState(slot, NodeState::Failed, by);
     slot.error = redact::redactMessage(status.error().toString(), redact::findSecretsInFiles(slot.spec->files));
     record(slot, kind::nodeFailed, by, {{"error", slot.error}});
-    return tl::unexpected(Error{.kind = status.error().kind, .message = node + " did not start: " + slot.error, .file = {}});
+    return tl::unexpected(
+        Error{.kind = status.error().kind, .message = node + " did not start: " + slot.error, .file = {}});
 }
 
 Result<std::unique_ptr<Node>> Fleet::createNode(const NodeSlot& slot)
@@ -237,13 +266,14 @@ void Fleet::onNodeQuit(const std::string& node, const Status& exitStatus, Actor 
     auto& slot = **this->slot(node);
     if (exitStatus || m_world.programs() == nullptr)
         return (void)stop(node, by);
-    slot.destroyTimer = m_studentHost.clock().after(Duration::zero(), [this, node, by, error = exitStatus.error().toString()] {
-        auto& slot = **this->slot(node);
-        destroyNode(slot, false);
-        setState(slot, NodeState::Failed, by);
-        slot.error = error;
-        record(slot, kind::nodeFailed, by, {{"error", error}});
-    });
+    slot.destroyTimer =
+        m_studentHost.clock().after(Duration::zero(), [this, node, by, error = exitStatus.error().toString()] {
+            auto& slot = **this->slot(node);
+            destroyNode(slot, false);
+            setState(slot, NodeState::Failed, by);
+            slot.error = error;
+            record(slot, kind::nodeFailed, by, {{"error", error}});
+        });
 }
 
 Status Fleet::stop(const std::string& node, Actor by)
@@ -268,7 +298,8 @@ Status Fleet::stop(const std::string& node, Actor by)
             setState(slot, NodeState::Stopped, by);
             record(slot, kind::nodeStopped, by);
             wipeIfNoVolume(slot);
-            (void)runAfterStopActions(slot, std::exchange(slot.afterStop, {}), by); // a failed start is an event and the node's state
+            (void)runAfterStopActions(
+                slot, std::exchange(slot.afterStop, {}), by); // a failed start is an event and the node's state
         });
     });
     return {};
@@ -291,7 +322,8 @@ Status Fleet::restartSlowly(const std::string& node, Duration startupTime, Actor
     return restartWith(node, {.starts = true, .startupTime = startupTime}, by);
 }
 
-Status Fleet::setReceiverResponse(const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by)
+Status Fleet::setReceiverResponse(
+    const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by)
 {
     auto found = slot(node);
     HALAB_TRY(found);

@@ -93,7 +93,9 @@ void Poller::tick(const std::function<bool(const std::string&)>& isUp)
             at = m_resources.erase(at);
             continue;
         }
-        const auto gap = poller_detail::times(gapOf(resource, isWanted), pace);
+        auto gap = poller_detail::times(gapOf(resource, isWanted), pace);
+        if (isWanted) // a check's condition, such as a query over a range, may hold for only a few seconds of lab time
+            gap = std::min<Duration>(gap, poller_detail::gapIdle);
         const bool due = resource.askedAt == zeroTime || now - resource.askedAt >= gap || (standsStill && resource.changed);
         if (!resource.call && due && isUp(key.first))
             ask(key.first, key.second, resource);

@@ -10,10 +10,10 @@ constexpr std::string_view likeFlagPrefix = "--like=";
 
 /// Returns the value of the node's --like flag, which selects the release to emulate. If the flag is repeated, the last
 /// value wins, as it does in the servers.
-std::string_view likeFlagValue(const NodeSpec& node)
+std::string_view likeFlagValue(const std::vector<std::string>& arguments)
 {
     std::string_view like;
-    for (const std::string& argument : node.arguments)
+    for (const std::string& argument : arguments)
         if (argument.starts_with(likeFlagPrefix))
             like = std::string_view(argument).substr(likeFlagPrefix.size());
     return like;
@@ -23,12 +23,20 @@ std::string_view likeFlagValue(const NodeSpec& node)
 
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node)
 {
-    return prometheus::releaseFor(likeFlagValue(node));
+    return prometheus::releaseFor(likeFlagValue(node.arguments));
 }
 
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node)
 {
-    return alertmanager::releaseFor(likeFlagValue(node));
+    return alertmanager::releaseFor(likeFlagValue(node.arguments));
+}
+
+std::string releaseNameOf(NodeKind kind, const std::vector<std::string>& arguments)
+{
+    const auto like = likeFlagValue(arguments);
+    if (kind == NodeKind::Alertmanager)
+        return std::string(alertmanager::releaseFor(like).name);
+    return kind == NodeKind::Prometheus ? std::string(prometheus::releaseFor(like).name) : std::string();
 }
 
 std::string workshopReleaseFlag(NodeKind kind)

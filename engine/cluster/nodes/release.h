@@ -8,11 +8,15 @@
 #include "prometheus/traits.h"
 
 #include <string>
+#include <vector>
 
 namespace halab::lab {
 
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node);
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
+/// Returns the name of the release that `arguments` select, such as "0.33". Returns an empty string if `kind` is
+/// neither a Prometheus nor an Alertmanager.
+std::string releaseNameOf(NodeKind kind, const std::vector<std::string>& arguments);
 
 /// Returns the --like flag for a Prometheus or Alertmanager in a user's own cluster, such as "--like=3.5". The flag
 /// selects the newest release whose emulation was compared with the real program.

@@ -50,6 +50,17 @@ void bindFlags(Flags& flags, StoreOptions& options)
     flags.prometheusDuration("retention", options.retention, "How long samples are kept.");
 }
 
+std::string findMergedLabel(const std::vector<std::string>& arguments)
+{
+    StoreOptions options;
+    Flags flags("", "");
+    bindFlags(flags, options);
+    if (!flags.parse(arguments))
+        return {};
+    const auto replicas = toReplicaOptions(options);
+    return replicas.mode == prometheus::ReplicaOptions::Mode::Merge ? replicas.replicaLabel : std::string();
+}
+
 /// Creates a node that stores remote-write samples. It is implemented as a Prometheus without scrape jobs.
 std::unique_ptr<Node> makeStore(Host& host, const StoreOptions& options)
 {

@@ -11,6 +11,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace halab::lab {
 
@@ -35,6 +36,9 @@ struct StoreOptions {
 };
 
 void bindFlags(Flags& flags, StoreOptions& options);
+
+/// Returns the replica label of a store with these flags if it merges replicas, and otherwise an empty string.
+std::string findMergedLabel(const std::vector<std::string>& arguments);
 
 std::unique_ptr<Node> makeStore(Host& host, const StoreOptions& options);
 

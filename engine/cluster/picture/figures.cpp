@@ -114,6 +114,8 @@ std::string nodeTagsText(const NodeView& node)
 {
     std::string out;
     const auto add = [&](const std::string& mark) { out += (out.empty() ? "" : " · ") + mark; };
+    if (!node.settingsText.empty())
+        add(escapeLineForDisplay(node.settingsText));
     if (!node.routeText.empty())
         add(node.routeText);
     if (!node.standsInFor.empty())

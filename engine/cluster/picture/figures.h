@@ -6,6 +6,7 @@
 #include "cluster/picture/layout.h"
 
 #include <functional>
+#include <map>
 #include <optional>
 
 namespace halab::lab::picture {
@@ -67,6 +68,9 @@ struct DiagramFocus {
     /// The names of the node cards that display how often their node is scraped.
     std::set<std::string> cardsWithScrapeCount = {};
     double idleOpacity = 0.34; ///< the opacity of a link without traffic
+    /// For each receiver that is drawn as a phone, the nodes that have notified it in this step. Its other links are
+    /// grey. A demo also lists the senders of alerts.
+    std::map<std::string, std::set<std::string>> senders = {};
 };
 
 Figure textFigure(const Box& box, std::string text, double fontSize, DiagramColor color, bool isBold = false);

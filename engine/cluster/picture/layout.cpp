@@ -228,11 +228,18 @@ private:
 
     std::size_t nextUsedColumn(std::size_t column) const { return *std::ranges::upper_bound(m_usedColumns, column); }
 
+    /// Gossip gets most of the room if nothing stands to the left of the Alertmanagers.
+    double gapWeightBefore(std::size_t column) const
+    {
+        constexpr double gossipWeight = 6;
+        return column == triangleApexColumn && column == m_usedColumns[1] ? gossipWeight : columnGapWeights[column];
+    }
+
     void placeColumns()
     {
         double totalWeight = 0;
         for (std::size_t i = 1; i < m_usedColumns.size(); ++i)
-            totalWeight += columnGapWeights[m_usedColumns[i]];
+            totalWeight += gapWeightBefore(m_usedColumns[i]);
         const double free = m_layout.size.width - m_layout.minimumSize.width,
                      forGaps = totalWeight > 0 ? free * linkWidthShare : 0;
         double x = sideMargin + m_layout.frameOverhang + (free - forGaps) / 2;
@@ -242,7 +249,7 @@ private:
             column.right = x + m_columnWidths[used];
             column.gapAfter += used == m_usedColumns.back()
                 ? sideMargin
-                : forGaps * columnGapWeights[nextUsedColumn(used)] / totalWeight;
+                : forGaps * gapWeightBefore(nextUsedColumn(used)) / totalWeight;
             x = column.right + column.gapAfter;
         }
     }

@@ -164,7 +164,10 @@ Polyline linkPath(const DiagramScene& scene, const LinkView& link, const Diagram
 
 bool isLinkActive(const DiagramPlan& plan, const LinkView& link)
 {
-    const bool fires = link.layer == LinkLayer::Alert && plan.cardOf(link.from)->alertsFiring > 0;
+    if (link.layer == LinkLayer::Alert && plan.cardOf(link.from)->badgeKind == "ok")
+        return false; // a heartbeat is no reason for a red link
+    const auto& holder = plan.cardOf(link.from)->kind == NodeKind::Balancer ? link.to : link.from;
+    const bool fires = link.layer == LinkLayer::Alert && plan.cardOf(holder)->alertsFiring > 0;
     return fires || link.layer == LinkLayer::Gossip || (link.layer != LinkLayer::Scrape && link.messagesPerSecond > 0);
 }
 
@@ -184,8 +187,13 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
         return;
     if (isGossip && link.to < link.from) // aligns the dashes of both directions
         std::ranges::reverse(path);
-    const bool works = isAlive(source) && isAlive(target) && !link.cut, isActive = isLinkActive(plan, link);
+    const bool works = isAlive(source) && isAlive(target) && !link.cut;
+    const bool knowsSenders =
+        (link.layer == LinkLayer::Notification || link.layer == LinkLayer::Alert) && focus.senders.contains(link.to);
+    const bool isActive = knowsSenders ? focus.senders.at(link.to).contains(link.from) : isLinkActive(plan, link);
     auto line = lineFigure(link.layer, std::move(path), isActive);
+    if (knowsSenders && !isActive)
+        line.color = DiagramColor::Muted;
     if (!works)
         styleAsBroken(line, link.cut);
     else if (link.degraded && isLarge)

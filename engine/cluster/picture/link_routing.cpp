@@ -140,8 +140,9 @@ Polyline routeTriangleSide(const CardGeometry& from, const CardGeometry& to)
 {
     const bool isRight = to.column > from.column;
     const double direction = to.anchor.center().y > from.anchor.center().y ? 1 : -1;
-    auto path = exitStub(from, isRight, direction * 2 * layerOffset);
-    const auto end = exitStub(to, !isRight, -direction * 2 * layerOffset);
+    const bool isLevel = std::abs(to.anchor.center().y - from.anchor.center().y) < layerOffset; // a pair
+    auto path = exitStub(from, isRight, (isLevel ? 2 : direction) * 2 * layerOffset);
+    const auto end = exitStub(to, !isRight, (isLevel ? 2 : -direction) * 2 * layerOffset);
     path.insert(path.end(), end.rbegin(), end.rend());
     return path;
 }

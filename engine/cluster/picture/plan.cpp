@@ -325,7 +325,7 @@ bool DiagramPlan::hasSameLayoutAs(const DiagramPlan& other) const
 {
     const auto card = [](const NodeView& entry) {
         return std::tie(entry.name, entry.kind, entry.machine, entry.standsInFor, entry.hasVolume,
-            entry.mayShareMachine, entry.clockSkew);
+            entry.mayShareMachine, entry.clockSkew, entry.settingsText);
     };
     const auto job = [](const auto& entry) {
         return std::make_tuple(entry.first, entry.second.title, entry.second.zone, entry.second.dots.size());
@@ -350,7 +350,10 @@ DiagramPlan planDiagram(const Snapshot& snapshot)
     for (const auto& node : plan.nodes)
         if (node.kind == NodeKind::Alertmanager)
             peers.push_back(node.name);
-    if (peers.size() == 3 && plan.frames.empty() && plan.bundles.empty()) // frames and bundles need whole columns
+    // A pair with nothing but its receiver stands side by side, which gives gossip the centre.
+    const bool isLonePair = peers.size() == 2 && plan.nodes.size() == 3 &&
+        std::ranges::count(plan.nodes, NodeKind::Receiver, &NodeView::kind) == 1;
+    if ((peers.size() == 3 || isLonePair) && plan.frames.empty() && plan.bundles.empty()) // these need whole columns
         plan.triangleApex = peers[1];
     return plan;
 }

@@ -77,7 +77,7 @@ struct DiagramPlan {
     std::vector<LinkView> missingLinks;
     /// Maps a card's name to the card's index in `nodes`. The name of each node shown on a card maps to the same index.
     std::map<std::string, std::size_t> cardIndexByName;
-    /// The Alertmanager that is drawn to the right of its two peers. Empty if the Alertmanagers form no triangle.
+    /// The Alertmanager that is drawn to the right of its one or two peers. Empty if they share a column.
     std::string triangleApex;
 
     std::size_t columnOf(const NodeView& card) const;

@@ -26,6 +26,7 @@ constexpr std::array sameGroupCauses{
     RepeatCause{"ran-out", diagnoses::checkAlertExpired},
     RepeatCause{"resolved-missed", diagnoses::checkResolvedMissed},
     RepeatCause{"overtaken", diagnoses::checkOvertaken},
+    RepeatCause{"clocks-differ", diagnoses::checkClocksDiffer},
     RepeatCause{"news", diagnoses::checkContentChanged},
     RepeatCause{"reminder", diagnoses::checkReminder},
     RepeatCause{"two-alerts", diagnoses::checkLabelsDiffer},

@@ -42,6 +42,8 @@ Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const std::
 Diagnosis checkUnconfirmed(const RepeatedNotification& repeat);
 /// Checks whether the notification was repeated because an Alertmanager lost its notification log entry in a restart.
 Diagnosis checkNflogLost(const RepeatedNotification& repeat);
+/// Checks whether an entry dated in the future kept the previous notification out of the notification log.
+Diagnosis checkClocksDiffer(const RepeatedNotification& repeat);
 Diagnosis checkNotConnected(const RepeatedNotification& repeat);
 Diagnosis checkUdpBlocked(const RepeatedNotification& repeat);
 Diagnosis checkGossipLost(const RepeatedNotification& repeat);

@@ -143,6 +143,22 @@ Diagnosis checkUnconfirmed(const RepeatedNotification& repeat)
         .advice = expectDuplicatesAdvice()};
 }
 
+Diagnosis checkClocksDiffer(const RepeatedNotification& repeat)
+{
+    const auto& previous = repeat.previous;
+    if (!previous.sent || !previous.sent->isEntryAhead || previous.alerts != repeat.current.alerts ||
+        previous.isAllResolved != repeat.current.isAllResolved)
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary = formatText(
+            I18n::tr("%1 came because an Alertmanager has or had a wrong clock."), {notificationSubject(repeat)}),
+        .details =
+            formatText(I18n::tr("The notification log of %1 has an entry that is dated in the future. That entry stays "
+                                "the newest, so %1 cannot log what it sends. It notifies again at every flush."),
+                {previous.member}),
+        .advice = I18n::tr("Synchronize the clocks of all servers, for example with NTP.")};
+}
+
 Diagnosis checkNflogLost(const RepeatedNotification& repeat)
 {
     auto out = checkEntryLost(repeat);

@@ -165,6 +165,8 @@ struct HistoryEvent {
     HistoryEventSource source = {};
     /// True if the log does not list the `alerts` of this flush with their states, so that they are a conclusion.
     bool areAlertsInferred = false;
+    /// True if the sender's notification log had an entry dated in the future. Only a trace shows this.
+    bool isEntryAhead = false;
 
     /// Returns true if this notification has reached the receiver, but the receiver has not responded yet. Only a lab's
     /// event trace shows this state; log files do not.

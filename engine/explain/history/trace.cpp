@@ -436,6 +436,7 @@ private:
     {
         historyEvent.kind = HistoryEventKind::Sent;
         historyEvent.text = event.reason;
+        historyEvent.isEntryAhead = event.fieldBool("entry_ahead");
         fillAttemptDetails(event, historyEvent);
         fillAttemptTimes(historyEvent);
         m_entryMatchers[historyEvent.target].addSent(event);

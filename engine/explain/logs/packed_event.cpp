@@ -19,9 +19,9 @@ public:
     {
         // The structured binding stops compiling if a member is added to HistoryEvent.
         auto& [at, member, kind, target, candidateGroups, alerts, isAllResolved, peer, text, number, position, duration,
-            arrivedAt, startedAt, entry, source, areAlertsInferred] = event;
+            arrivedAt, startedAt, entry, source, areAlertsInferred, isEntryAhead] = event;
         transferAll(member, target, candidateGroups, alerts, isAllResolved, peer, text, number, position, duration,
-            arrivedAt, startedAt, entry, source, areAlertsInferred);
+            arrivedAt, startedAt, entry, source, areAlertsInferred, isEntryAhead);
     }
 
 private:

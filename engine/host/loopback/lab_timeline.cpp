@@ -28,7 +28,7 @@ Duration scaleDuration(Duration time, double factor)
 LabTimeline::LabTimeline(double factor, MachineClocks clocks)
     : WallTimeline(std::move(clocks))
     , m_start(this->clocks().wall())
-    , m_factor(std::clamp(factor, 0.0, factorMax))
+    , m_factor(factor)
     , m_lastReading{.machine = this->clocks().steady(), .lab = {}}
     , m_paceOrigin(m_lastReading)
     , m_measurementStart(m_lastReading)
@@ -108,7 +108,7 @@ void LabTimeline::setFactor(double factor)
 {
     (void)elapsed();
     m_lastReading = m_paceOrigin = m_measurementStart = now();
-    m_achievedFactor = m_factor = std::clamp(factor, 0.0, factorMax);
+    m_achievedFactor = m_factor = factor;
     arm();
 }
 

@@ -13,14 +13,13 @@ namespace halab::loopback {
 /// the delay.
 class LabTimeline final : public WallTimeline {
 public:
-    static constexpr double factorMax = 50;
-
     LabTimeline(double factor, MachineClocks clocks);
     ~LabTimeline() override;
 
     Duration elapsed() const override;
     Time wall() const override { return m_start + elapsed(); }
 
+    void backdate(Duration duration) { m_start -= duration; }
     void setFactor(double factor);
     double factor() const { return m_factor; }
     /// Returns the speed factor that was actually achieved recently.

@@ -2,6 +2,7 @@
 
 #include "host/world.h"
 
+#include "host/fast_forward.h"
 #include "host/loopback/connection.h"
 #include "host/loopback/host.h"
 #include "host/loopback/lab_timeline.h"
@@ -15,6 +16,7 @@
 #include <sys/resource.h>
 
 #include <algorithm>
+#include <cassert>
 #include <cstdlib>
 #include <filesystem>
 #include <random>
@@ -40,6 +42,9 @@ namespace {
 
 /// How often runUntil() looks at its condition at the latest: it may depend on another thread.
 constexpr Duration lookEvery = std::chrono::milliseconds{20};
+constexpr double requestedSpeedMax = 50;
+/// Waiting for an external program looks like idle time, so its timeouts must not shrink too much.
+constexpr double fastForwardSpeedWithEgress = 10;
 
 /// A host's name as that of one folder, whatever it says.
 std::string folderName(std::string name)
@@ -48,10 +53,12 @@ std::string folderName(std::string name)
     return name.empty() || name == "." || name == ".." ? "_" + name : name;
 }
 
-class LoopbackWorld final : public World {
+class LoopbackWorld final : public World, public FastForwardControl {
 public:
     explicit LoopbackWorld(const LoopbackOptions& options, const ProgramOptions* programs = nullptr)
-        : m_timeline(options.speed, options.clocks),
+        : m_speed(std::clamp(options.speed, 0.0, requestedSpeedMax)),
+          m_fastForwardSpeed(options.reach == Reach::Lab ? fastForwardSpeed : fastForwardSpeedWithEgress),
+          m_timeline(m_speed, options.clocks),
           m_trace([this] { return m_timeline.wall(); }),
           m_random(systemSeed()),
           m_fabric(std::make_shared<Fabric>(m_timeline, m_trace, programs ? m_healthyLinks : m_links, m_random)),
@@ -116,13 +123,30 @@ public:
     Time now() const override { return m_timeline.wall(); }
     void setSpeed(double factor) override
     {
-        if (!m_programs) // which have no other time than the machine
-            m_timeline.setFactor(factor);
+        if (m_programs) // which have no other time than the machine
+            return;
+        m_speed = std::clamp(factor, 0.0, requestedSpeedMax);
+        m_timeline.setFactor(m_isFastForwarding && m_speed > 0 ? std::max(m_speed, m_fastForwardSpeed) : m_speed);
     }
-    double speed() const override { return m_timeline.factor(); }
+    double speed() const override { return m_speed; }
     Pace pace() const override
     {
-        return {.reached = m_timeline.achievedFactor(), .late = m_timeline.late(), .behind = m_timeline.lagBehindRealTime()};
+        return {.reached = m_isFastForwarding ? m_speed : m_timeline.achievedFactor(),
+            .late = m_timeline.late(),
+            .behind = m_timeline.lagBehindRealTime()};
+    }
+
+    void setFastForward(bool on) override
+    {
+        m_isFastForwarding = on && !m_programs;
+        setSpeed(m_speed);
+    }
+    bool isFastForwarding() const override { return m_isFastForwarding; }
+    void backdateClock(Duration duration) override
+    {
+        assert(m_hosts.empty());
+        if (!m_programs)
+            m_timeline.backdate(duration);
     }
 
     void pause(const std::string& name) override
@@ -242,6 +266,9 @@ private:
         return found == m_hosts.end() ? nullptr : found->get();
     }
 
+    double m_speed; ///< As requested. The timeline runs faster during a fast-forward.
+    double m_fastForwardSpeed;
+    bool m_isFastForwarding = false;
     LabTimeline m_timeline;
     Trace m_trace;
     LinkTable m_links;

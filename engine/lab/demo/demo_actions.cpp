@@ -14,7 +14,8 @@ namespace {
 constexpr std::size_t spokenActionsMax = 4, recordedActionsMax = 100;
 constexpr char nodesMark = '\x1f';
 
-/// Returns a list such as "a, b and c".
+} // namespace
+
 std::string joinInWords(const std::vector<std::string>& items)
 {
     std::string out = items.front();
@@ -22,8 +23,6 @@ std::string joinInWords(const std::vector<std::string>& items)
         out += ", " + items[i];
     return items.size() == 1 ? out : formatText(I18n::tr("%1 and %2"), {out, items.back()});
 }
-
-} // namespace
 
 Event asCompletedCommand(Event event)
 {

@@ -2,13 +2,11 @@
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
-#include "exercise/question.h"
 #include "host/vocabulary.h"
-#include "lab/demo/event_captions.h"
 #include "lab/demo/note_keys.h"
 #include "lab/loading/theory.h"
 #include "lab/runner/expected_commands.h"
-#include "lab/words/event_text.h"
+#include "lab/words/event_captions.h"
 
 #include <algorithm>
 
@@ -60,48 +58,15 @@ Duration DemoDirector::quietTime() const
 Scene& DemoDirector::cue(Scene::Kind kind, const Event& event, std::string id)
 {
     const int last = int(m_exercise.steps.size()) - 1;
-    const int step = m_intervention == Intervention::OwnFault ? m_interventionStep : m_runner.currentStep();
     m_lastCueAt = m_evidence.now();
     m_cues.push_back({.scene = {.kind = kind,
-                          .step = step < 0 ? last : step,
+                          .step = m_step < 0 ? last : m_step,
                           .event = event,
                           .lead = m_actions.takeSentence(),
                           .noteKeys = std::exchange(m_omittedNoteKeys, {})},
+        .at = m_lastCueAt,
         .id = std::move(id)});
     return m_cues.back().scene;
-}
-
-void DemoDirector::cueOpening()
-{
-    m_hasOpened = true;
-    const int step = m_runner.currentStep();
-    if (m_runner.isFinished())
-        return cueSummary();
-    if (m_start.isStepBegun && step >= 0)
-        return cueInterruption(I18n::tr("This step has already been begun."), step);
-    auto& scene = cue(Scene::Kind::Opening);
-    const auto& title = m_exercise.shown(m_exercise.title);
-    scene.noteKeys = {openingNoteKey};
-    scene.caption = step > 0 ? formatText(I18n::tr("The demo goes on with step %1 of %2."),
-                                   {std::to_string(step + 1), std::to_string(m_exercise.steps.size())})
-                             : fillText(m_exercise.demoIntro, {}, m_evidence);
-    (scene.caption.empty() ? scene.caption : scene.lead) = title;
-    if (m_exercise.isCluster())
-        scene.remark = I18n::tr("Click a node or a link to cause a fault. Space runs to the next event.");
-}
-
-void DemoDirector::cueSummary()
-{
-    auto& scene = cue(Scene::Kind::Summary);
-    scene.lead = m_exercise.shown(m_exercise.title);
-    scene.caption = m_exercise.demoSummary.empty() ? I18n::tr("This is the end of the demo.")
-                                                   : fillText(m_exercise.demoSummary, {}, m_evidence);
-    for (const auto& step : m_exercise.steps)
-        if (!step.takeaway.empty())
-            scene.lessons.push_back(fillText(step.takeaway, {}, m_evidence));
-    scene.subject = scene.lessons.empty() ? SceneSubject::Picture : SceneSubject::Lessons;
-    scene.noteKeys = {summaryNoteKey};
-    scene.remark = fillMarkdown(m_exercise.finishText, m_evidence);
 }
 
 /// Announces that the demo returns to the start of `step`, or skips it if that has not helped before.
@@ -141,8 +106,12 @@ bool DemoDirector::onOwnAction(const Event& event)
     }
     if (m_intervention == Intervention::OwnFault)
         m_topics.clear();
+    else if (!std::exchange(m_hasAnnouncedFirstAction, false))
+        m_cursor.skipAnnouncement();
     m_announcedMove.reset();
     auto& scene = cue(Scene::Kind::Event, event);
+    if (isImprovising())
+        scene.details = I18n::tr("The Home key returns to the script.");
     scene.caption = std::exchange(scene.lead, {});
     return true;
 }
@@ -156,84 +125,6 @@ bool DemoDirector::onImprovisedEvent(const Event& event)
     return true;
 }
 
-bool DemoDirector::onScriptedEvent(const Event& event)
-{
-    if (event.kind == kind::stepPassed) {
-        cue(Scene::Kind::Takeaway, event).step = findStep(event.fieldText("step"));
-        m_intervention = Intervention::None;
-        return true; // also without a scene, because the next step has to be solved
-    }
-    if (event.kind == kind::labFinished) {
-        cueSummary();
-        return true;
-    }
-    if (event.kind == kind::checkChanged)
-        return event.fieldText("verdict") == verdictName(ExerciseVerdict::Pass) && onCheckPassed(event);
-    return m_runner.step() && cueAuthoredCaption(event);
-}
-
-/// Reveals the answers to the check's questions, or the result of the round that the check completes.
-bool DemoDirector::onCheckPassed(const Event& event)
-{
-    const auto* step = m_runner.step();
-    const auto* check = m_exercise.check(event.fieldText("check"));
-    if (!step || !check || step->id != event.fieldText("step") || step->kind.isPrediction)
-        return false;
-    const auto before = m_cues.size();
-    for (const auto* question : check->predicate->questions())
-        if (m_topics.contains("question " + question->id) && isNew("answer " + question->id))
-            cue(Scene::Kind::Answer, event, question->id);
-    const auto isOpen = [&](const Check& other) {
-        const auto* judge = m_runner.judge(other.id);
-        return other.round == check->round && judge && judge->verdict() != ExerciseVerdict::Pass;
-    };
-    if (!check->round.empty() && std::ranges::none_of(step->checks, isOpen) && isNew("round " + check->round))
-        cue(Scene::Kind::Narration, event, check->round);
-    return m_cues.size() > before;
-}
-
-/// Cues the pause or the narration that begins with `event`. A pause tells the student what to do, so an audience gets
-/// the event's own caption instead, unless the lab has one for demos.
-bool DemoDirector::cueAuthoredCaption(const Event& event)
-{
-    const auto& step = *m_runner.step();
-    const std::map<std::string, std::string> facts{
-        {"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}};
-    const auto add = [&](const auto& source, const std::string& noteKey, const std::string& fallback) {
-        auto caption = source.demoCaption ? fillText(*source.demoCaption, facts, m_evidence) : fallback;
-        if (!isNew(step.id + '\n' + source.say))
-            return false;
-        m_omittedNoteKeys.push_back(noteKey);
-        if (caption.empty())
-            return false;
-        auto& scene = cue(Scene::Kind::Narration, event);
-        scene.caption = std::move(caption);
-        if (auto text = fillText(source.say, facts, m_evidence); text != scene.caption)
-            scene.remark = std::move(text);
-        return true;
-    };
-    for (const auto& pause : step.pauses) {
-        if (!fits(event, pause.on, m_evidence) ||
-            (pause.when && pause.when->evaluate({}, m_evidence).truth != Truth::True))
-            continue;
-        const auto caption = findEventCaption(event);
-        if (add(pause, pauseNoteKey(step, pause), caption ? caption->text : describeEvent(event) + '.'))
-            return true;
-    }
-    const auto* line = m_runner.narrationAt(event.id);
-    return line && add(*line, narrationNoteKey(m_exercise, *line), m_runner.narration());
-}
-
-bool DemoDirector::onQuestion(const std::string& question)
-{
-    const auto* step = m_runner.step();
-    if (!m_hasOpened || m_intervention == Intervention::OwnFault || m_announcedMove || !step ||
-        !step->demo.asksQuestions || !isNew("question " + question))
-        return false;
-    cue(Scene::Kind::Question, {}, question);
-    return true;
-}
-
 bool DemoDirector::poll(bool isSolving, const std::string& solveError)
 {
     if (!m_runner.isReady() || m_announcedMove)
@@ -241,6 +132,11 @@ bool DemoDirector::poll(bool isSolving, const std::string& solveError)
     if (!m_hasOpened) {
         cueOpening();
         return true;
+    }
+    if (const auto cueCount = m_cues.size(); m_intervention != Intervention::OwnFault) {
+        cueDueScenes();
+        if (m_cues.size() > cueCount)
+            return true;
     }
     const auto silence = m_evidence.now() - m_lastCueAt;
     if (m_intervention != Intervention::None && silence > quietTime()) {

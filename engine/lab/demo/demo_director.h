@@ -8,6 +8,7 @@
 
 #include "lab/demo/demo_actions.h"
 #include "lab/demo/scene_writer.h"
+#include "lab/demo/storyboard_cursor.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 
@@ -27,11 +28,13 @@ public:
 
     /// Handles the next event of the trace. `isLabActing` is true while a solution or a step's button is running.
     bool onEvent(const Event& event, bool isLabActing);
-    /// Called before the solution answers `question`.
-    bool onQuestion(const std::string& question);
+    /// Called before the solution, or a step's button, performs `action`.
+    bool onAction(const Action& action);
     /// Called after each evaluation of the checks, unless the lab is repeating finished steps.
     bool poll(bool isSolving, const std::string& solveError);
 
+    /// Returns true while the scenes follow a fault of the presenter's own, during which no check matters.
+    bool isImprovising() const { return m_intervention == Intervention::OwnFault && !m_exercise.isCluster(); }
     /// Returns the next move, which the caller must carry out.
     DemoMove takeMove();
     /// Returns the latest scenes, oldest first.
@@ -44,8 +47,12 @@ private:
     bool onOwnAction(const Event& event);
     bool onImprovisedEvent(const Event& event);
     bool onScriptedEvent(const Event& event);
-    bool onCheckPassed(const Event& event);
-    bool cueAuthoredCaption(const Event& event);
+    void onStepStarted(int index);
+    void onStepPassed(const Event& event);
+    void onCheckPassed(const Event& event);
+    void cueAuthoredCaption(const Event& event);
+    void cueDueScenes();
+    void cueChanges();
     void cueOpening();
     void cueSummary();
     void cueInterruption(std::string caption, int step);
@@ -65,6 +72,10 @@ private:
     SceneList m_scenes = std::make_shared<const std::vector<Scene>>();
     std::vector<std::string> m_omittedNoteKeys; ///< Of captions without a scene. The next scene takes them over.
     std::set<std::string> m_topics; ///< What has had its scene, so that it gets no second one.
+    int m_step = -1; ///< The step that started last. The runner has moved on when it reports a step's end.
+    StoryboardCursor m_cursor;
+    std::vector<NodeSpec> m_nodesBefore; ///< The files and flags from which the next scene's changes are counted.
+    bool m_hasAnnouncedFirstAction = false; ///< True from that scene until the solution reaches the action.
     bool m_hasOpened = false;
     Intervention m_intervention = Intervention::None;
     int m_interventionStep = -1;

@@ -49,6 +49,13 @@ std::string roundNoteKey(const std::string& stepId, const std::string& roundName
     return makeNoteKey({"round", stepId, roundName});
 }
 
+std::string sceneNoteKey(const std::string& stepId, const std::string& sceneId)
+{
+    return makeNoteKey({"scene", stepId, sceneId});
+}
+
+std::string changeNoteKey(const std::string& stepId) { return makeNoteKey({"change", stepId}); }
+
 std::string chartNoteKey(const std::string& stepId, std::size_t index)
 {
     return makeNoteKey({"chart", stepId, std::to_string(index + 1)});
@@ -70,7 +77,15 @@ std::vector<NoteSubject> listNoteSubjects(const Exercise& exercise)
         {interruptionNoteKey, I18n::tr("Trouble")}};
     for (const auto& line : exercise.narration)
         out.push_back({narrationNoteKey(exercise, line), line.say});
+    // Older notes are matched by their titles, so these titles must differ from those of the other parts.
+    const auto addScenes = [&](const std::string& stepId, const Storyboard& scenes) {
+        for (const auto& scene : scenes)
+            out.push_back({sceneNoteKey(stepId, scene.id), formatText(I18n::tr("Scene “%1”"), {scene.id})});
+    };
+    addScenes({}, exercise.demo.opening);
     for (const auto& step : exercise.steps) {
+        addScenes(step.id, step.storyboard.value_or(Storyboard()));
+        out.push_back({changeNoteKey(step.id), formatText(I18n::tr("Changes in “%1”"), {step.id})});
         out.push_back({stepNoteKey(step.id), step.title});
         for (const auto& check : step.checks)
             out.push_back({checkNoteKey(check.id), check.title});
@@ -79,8 +94,8 @@ std::vector<NoteSubject> listNoteSubjects(const Exercise& exercise)
         for (const auto& pause : step.pauses)
             out.push_back({pauseNoteKey(step, pause), pause.say});
         const auto& charts = step.demo.charts.empty() ? step.charts : step.demo.charts;
-        for (std::size_t i = 0; i < charts.size(); ++i)
-            out.push_back({chartNoteKey(step.id, i), charts[i].title});
+        for (std::size_t i = 0; i < StepChart::countMax; ++i) // the note of a removed chart stays with its step
+            out.push_back({chartNoteKey(step.id, i), i < charts.size() ? charts[i].title : chartNoteKey(step.id, i)});
     }
     return out;
 }

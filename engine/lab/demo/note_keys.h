@@ -16,6 +16,9 @@ inline constexpr char openingNoteKey[] = "opening", summaryNoteKey[] = "summary"
 std::string stepNoteKey(const std::string& stepId);
 std::string checkNoteKey(const std::string& checkId);
 std::string roundNoteKey(const std::string& stepId, const std::string& roundName);
+/// Returns the key of a storyboard's scene. `stepId` is empty for the opening.
+std::string sceneNoteKey(const std::string& stepId, const std::string& sceneId);
+std::string changeNoteKey(const std::string& stepId);
 std::string chartNoteKey(const std::string& stepId, std::size_t index);
 /// Returns a key made of the event that triggers `pause`, which must be an element of `step.pauses`.
 std::string pauseNoteKey(const Step& step, const Pause& pause);

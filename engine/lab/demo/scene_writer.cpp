@@ -1,8 +1,10 @@
 #include "lab/demo/scene_writer.h"
 
 #include "base/i18n.h"
+#include "exercise/snapshot.h"
 #include "lab/checks/judge.h"
 #include "lab/demo/note_keys.h"
+#include "lab/demo/scene_content.h"
 
 #include <algorithm>
 #include <utility>
@@ -19,7 +21,10 @@ bool completeQuestion(Scene& scene, const std::string& id, const StepView& step)
         if (asked == check.questions.end())
             continue;
         const bool isAnswer = scene.kind == Scene::Kind::Answer;
-        scene.caption = asked->prompt;
+        if (scene.caption.empty())
+            scene.caption = asked->prompt;
+        else if (isAnswer && scene.lead.empty())
+            scene.lead = asked->prompt;
         scene.question = {.id = id, .isNumber = asked->choices.empty(), .isTime = asked->isTime};
         for (const auto& choice : asked->choices)
             scene.question.choices.push_back({.id = choice,
@@ -53,8 +58,14 @@ bool completeRound(Scene& scene, const std::string& name, const StepView& step)
 }
 
 /// Returns what a step's questions and its takeaway show, unless the step has charts or says otherwise.
-SceneSubject defaultSubject(const TopologyDisplayOptions& picture)
+SceneSubject defaultSubject(const StepView& step)
 {
+    constexpr std::size_t listedTrialsMax = 8;
+    const auto& picture = step.topologyOptions;
+    if (step.checks.size() == 1 && !step.trials.empty() && step.trials.size() <= listedTrialsMax)
+        return SceneSubject::Trials;
+    if (picture.evidence == StepEvidence::Resends)
+        return SceneSubject::Story;
     if (picture.evidence == StepEvidence::Pods)
         return SceneSubject::Pods;
     return picture.evidence == StepEvidence::Samples && !picture.phone ? SceneSubject::Samples : SceneSubject::Picture;
@@ -70,15 +81,21 @@ std::vector<Scene> SceneWriter::write(std::vector<SceneCue> cues, const GuideVie
     std::vector<Scene> out;
     for (auto& cue : cues) {
         const auto kind = cue.scene.kind;
-        if (kind == Narration || kind == Question || kind == Answer || kind == Takeaway) {
-            const auto& view = guide.steps.at(std::size_t(cue.scene.step));
-            const auto countBefore = out.size();
-            addStepScene(std::move(cue), view, out);
-            if (kind == Takeaway && out.size() > countBefore)
-                out.back().details = takeOutcomes(guide);
-        } else {
+        const auto countBefore = out.size();
+        const Time cuedAt = cue.at;
+        if (kind == Announcement && cue.scene.lead.empty())
+            cue.scene.lead = I18n::tr("Next", "above the announcement of an action");
+        if (const auto step = std::size_t(cue.scene.step); cue.trigger)
+            addStoryboardScene(std::move(cue), guide.steps.at(step), out);
+        else if (kind == Opening || kind == Summary || kind == Event || kind == Interruption)
             out.push_back(std::move(cue.scene));
-        }
+        else
+            addDefaultScene(std::move(cue), guide, out);
+        if (out.size() <= countBefore)
+            continue;
+        m_shownUntil = out.back().moment ? out.back().moment->snapshot->now : cuedAt;
+        if (kind == Takeaway)
+            out.back().details = takeOutcomes(guide);
     }
     return out;
 }
@@ -98,20 +115,68 @@ std::string SceneWriter::takeOutcomes(const GuideView& guide)
     return out;
 }
 
-void SceneWriter::addStepScene(SceneCue cue, const StepView& view, std::vector<Scene>& out)
+void SceneWriter::addStoryboardScene(SceneCue cue, const StepView& view, std::vector<Scene>& out)
 {
     auto& scene = cue.scene;
+    const bool isQuestion = scene.kind == Scene::Kind::Question;
+    if ((isQuestion || scene.kind == Scene::Kind::Answer) && completeQuestion(scene, cue.id, view))
+        std::iter_swap(scene.noteKeys.end() - 2, scene.noteKeys.end() - 1); // the scene's own key stays last
+    if (isQuestion && view.kind.isPrediction)
+        m_openPredictions.insert(cue.id);
+    if (cue.trigger == SceneTrigger::Kind::Moment)
+        scene.moment = view.moment;
+    out.push_back(std::move(scene));
+}
+
+void SceneWriter::addDefaultScene(SceneCue cue, const GuideView& guide, std::vector<Scene>& out)
+{
+    auto& scene = cue.scene;
+    const auto& view = guide.steps.at(std::size_t(scene.step));
+    const bool hasOwnSubject = scene.kind == Scene::Kind::Narration || scene.kind == Scene::Kind::Announcement;
     const bool isComplete = scene.kind == Scene::Kind::Takeaway ? completeTakeaway(scene, view, out)
-        : scene.kind == Scene::Kind::Narration                  ? cue.id.empty() || completeRound(scene, cue.id, view)
+        : hasOwnSubject                                         ? cue.id.empty() || completeRound(scene, cue.id, view)
                                                                 : completeQuestion(scene, cue.id, view);
     if (!isComplete)
         return;
     if (scene.kind == Scene::Kind::Question && view.kind.isPrediction)
         m_openPredictions.insert(cue.id);
-    if (scene.kind != Scene::Kind::Narration)
+    if (scene.kind == Scene::Kind::Question && view.kind.onlyAsksQuestions)
+        addPremise(scene, view, out);
+    if (!hasOwnSubject) {
         chooseSubject(scene, view, out);
+        chooseMoment(scene, guide);
+    }
     addLeadAndNotes(scene, view);
     out.push_back(std::move(scene));
+}
+
+/// Puts the step's text above its question, unless the step has a lead. A long text gets a scene before the first one.
+void SceneWriter::addPremise(Scene& question, const StepView& view, std::vector<Scene>& out)
+{
+    const auto& step = m_evidence.exercise().steps.at(std::size_t(question.step));
+    auto premise = fillForAudience(step.text, m_evidence);
+    if (!step.demo.lead.empty() || premise.empty() || premise == question.caption)
+        return;
+    if (premise.size() <= captionBytesMax) {
+        question.lead = std::move(premise);
+    } else if (!m_begunSteps.contains(question.step)) {
+        out.push_back({.step = question.step,
+            .caption = I18n::tr("A question for you"),
+            .subject = SceneSubject::Title,
+            .headline = std::move(premise)});
+        addLeadAndNotes(out.back(), view);
+    }
+}
+
+/// Lets a picture show the deciding moment that its scene is about, unless the audience has already seen a later one.
+void SceneWriter::chooseMoment(Scene& scene, const GuideView& guide) const
+{
+    const auto& view = guide.steps.at(std::size_t(scene.step));
+    const bool asksAboutPreviousStep = view.kind.onlyAsksQuestions && !view.kind.isPrediction && scene.step > 0;
+    const auto& moment =
+        !view.moment && asksAboutPreviousStep ? guide.steps[std::size_t(scene.step - 1)].moment : view.moment;
+    if (moment && moment->snapshot->now >= m_shownUntil && scene.subject == SceneSubject::Picture)
+        scene.moment = moment;
 }
 
 /// Completes the scene at the end of a step, which replaces an answer at the end of `out`. Returns false if there is
@@ -144,7 +209,7 @@ void SceneWriter::chooseSubject(Scene& scene, const StepView& view, std::vector<
     const auto& step = m_evidence.exercise().steps.at(std::size_t(scene.step));
     const auto& charts = step.demo.charts.empty() ? step.charts : step.demo.charts;
     if (step.demo.subject || charts.empty()) {
-        scene.subject = step.demo.subject.value_or(defaultSubject(view.topologyOptions));
+        scene.subject = step.demo.subject.value_or(defaultSubject(view));
         return;
     }
     const auto showChart = [this](Scene& target, const StepChart& chart) {
@@ -154,6 +219,8 @@ void SceneWriter::chooseSubject(Scene& scene, const StepView& view, std::vector<
     showChart(scene, charts.back());
     if (!m_chartedSteps.insert(scene.step).second)
         return;
+    for (auto i = charts.size() - 1; i < StepChart::countMax; ++i) // these have no scene of their own
+        scene.noteKeys.insert(scene.noteKeys.begin(), chartNoteKey(step.id, i));
     for (std::size_t i = 0; i + 1 < charts.size(); ++i) {
         Scene own{.kind = Scene::Kind::Chart, .step = scene.step, .lead = std::exchange(scene.lead, {})};
         showChart(own, charts[i]);
@@ -169,10 +236,14 @@ void SceneWriter::addLeadAndNotes(Scene& scene, const StepView& view)
 {
     const bool isFirst = m_begunSteps.insert(scene.step).second;
     const auto& lead = m_evidence.exercise().steps.at(std::size_t(scene.step)).demo.lead;
-    if (!lead.empty() && (isFirst || (scene.kind == Scene::Kind::Question && scene.lead.empty())))
+    // A lead may say what has been done, so it waits until after the announcement and the changed lines.
+    const bool isBeforeAction = scene.kind == Scene::Kind::Announcement || scene.subject == SceneSubject::File;
+    if (!lead.empty() && !isBeforeAction &&
+        (m_ledSteps.insert(scene.step).second || (scene.kind == Scene::Kind::Question && scene.lead.empty())))
         scene.lead = fill(lead);
     if (isFirst && std::ranges::count(scene.noteKeys, stepNoteKey(view.id)) == 0)
-        scene.noteKeys.insert(scene.noteKeys.begin(), stepNoteKey(view.id));
+        scene.noteKeys.insert(scene.kind == Scene::Kind::Announcement ? scene.noteKeys.end() : scene.noteKeys.begin(),
+            stepNoteKey(view.id));
 }
 
 } // namespace halab::lab

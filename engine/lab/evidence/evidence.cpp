@@ -23,7 +23,7 @@ std::optional<std::string> placeholder(std::string name, const Evidence& evidenc
         value = variable;
     else if (exercise.node(name))
         value = name;
-    else if (isRole(name))
+    else if (isRole(name) || name == "attempt_suffix")
         value = evidence.role(name);
     if (!value || !web)
         return value;

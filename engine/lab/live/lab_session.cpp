@@ -7,9 +7,12 @@
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
 #include "exercise/vocabulary.h"
+#include "host/fast_forward.h"
 #include "host/vocabulary.h"
 #include "lab/live/silence_preview.h"
 #include "lab/loading/loader.h"
+#include "lab/loading/theory.h"
+#include "lab/pilot/warm_up.h"
 #include "lab/predicates/api_responses.h"
 #include "lab/silence_file.h"
 #include "lab/words/event_text.h"
@@ -26,11 +29,17 @@ namespace session_detail {
 constexpr auto lookEvery = std::chrono::milliseconds{100};
 /// On loopback, the checks are evaluated less often once nothing has happened for `restAfter` and no clock runs.
 constexpr auto lookEveryAtRest = std::chrono::milliseconds{500};
+/// The limit of both intervals in lab time, so that a high speed does not skip a condition that holds only briefly.
+constexpr Duration lookEveryMax = std::chrono::seconds{1};
 constexpr auto restAfter = std::chrono::seconds{3};
 constexpr auto lookAfterEvent = std::chrono::milliseconds{10};
 constexpr Duration startDistance = std::chrono::milliseconds{2};
 constexpr Duration programStartDistance = std::chrono::milliseconds{300}; ///< a process takes its time to begin
 constexpr int startStepsMax = 200'000; ///< of a simulated world, while its nodes start: nobody can interrupt that
+/// Added to the expected warm-up. If the lab's clock ended up ahead, a query for "now" would miss the first samples.
+constexpr Duration backdateMargin = std::chrono::milliseconds{500};
+/// The views and the recorder space their work by this speed during a fast-forward. The checks keep their intervals.
+constexpr double reportedFastForwardSpeed = 10;
 constexpr char studentName[] = "student";
 
 /// Events after which neither checks nor answers can have changed.
@@ -74,6 +83,13 @@ Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
         ErrorKind::InvalidInput, "unknown runtime “" + options.runtime + "”; use loopback, simulated or binaries");
 }
 
+void markWrongPorts(Snapshot& out, const GuideView& guide)
+{
+    for (auto& link : out.links)
+        if (link.wrongPort != 0 && !guide.awaitsDiagnosis())
+            link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
+}
+
 } // namespace session_detail
 
 Result<std::unique_ptr<Session>> Session::open(SessionOptions options)
@@ -94,19 +110,22 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
             I18n::tr("This exercise sets the clock of a server. The real programs use the clock of this machine."));
     options.timing = exercise.timing;
     exercise.controls = options.controls;
-    translate(machine->host().disk(), I18n::language(), exercise);
     if (options.seed == 0)
         options.seed = options.resume.seed;
     if (options.seed == 0 && options.hidesByChance && exercise.hidesBySeed())
         options.seed = 1 + machine->host().random().below(session_detail::seedsByChance);
     if (options.seed == 0)
         options.seed = exercise.seed;
+    const auto warmUp = estimateSkippableWarmUp(options, exercise);
+    translate(machine->host().disk(), I18n::language(), exercise);
     if (ClusterEditor::usesStandIns(exercise, options))
         exercise.nodes = withStandIns(std::move(exercise.nodes), exercise.site);
     auto world = session_detail::makeWorld(options);
     HALAB_TRY(world);
+    if (warmUp)
+        backdateClock(**world, *warmUp + session_detail::backdateMargin);
     auto session = std::make_unique<LabSession>(std::move(options), std::move(exercise), std::move(*world));
-    HALAB_TRY(session->begin());
+    HALAB_TRY(session->begin(warmUp.has_value()));
     return session;
 }
 
@@ -161,11 +180,12 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
         [this](std::string_view kind, Fields fields) { return m_student->trace().record(kind, std::move(fields)); });
     const auto resolve = [this](const std::string& text) { return resolveName(text, *this); };
     m_autopilot = std::make_unique<Autopilot>(*this, *m_runner, m_student->clock(), resolve, m_options.resume);
-    m_autopilot->setBeforeAnswer([this](const std::string& question) {
-        if (m_demo && m_demo->onQuestion(question))
+    m_autopilot->setBeforeAction([this](const Action& action) {
+        if (m_demo && m_demo->onAction(action))
             pauseForScene();
     });
     m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock(), m_fleet.get());
+    m_moments = std::make_unique<DecidingMoments>(static_cast<Evidence&>(*this));
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
     m_stops->setLabPauses(m_options.labPauses);
 }
@@ -188,7 +208,7 @@ LabSession::~LabSession()
     m_client.reset();
 }
 
-Status LabSession::begin()
+Status LabSession::begin(bool skipsWarmUp)
 {
     HALAB_TRY(m_autopilot->setup().applyInitialConfiguration());
     int stepsLeft = session_detail::startStepsMax;
@@ -206,7 +226,26 @@ Status LabSession::begin()
     }
     m_controller->startIfNeeded();
     armTick();
+    if (skipsWarmUp || m_autopilot->resumer().isBusy()) {
+        m_warmUpDeadline = m_startedAt + readyTimeLimit(m_exercise);
+        setFastForward(*m_world, true);
+    }
     return {};
+}
+
+void LabSession::endFastForwardIfDone()
+{
+    if (!m_warmUpDeadline || (m_runner->isReady() ? m_autopilot->resumer().isBusy() : now() < *m_warmUpDeadline))
+        return;
+    m_warmUpDeadline.reset();
+    setFastForward(*m_world, false);
+}
+
+double LabSession::speed() const
+{
+    const double requested = m_world->speed();
+    const bool isFast = isVirtual() ? m_autopilot && m_autopilot->resumer().isBusy() : isFastForwarding(*m_world);
+    return isFast && requested > 0 ? std::max(requested, session_detail::reportedFastForwardSpeed) : requested;
 }
 
 void LabSession::noteEvent(const Event& event)
@@ -224,6 +263,7 @@ void LabSession::noteEvent(const Event& event)
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
     m_stops->onEvent(event);
+    m_moments->onEvent(event, m_runner->currentStep());
     if (canStop() && m_stops->shouldPauseAt(event))
         m_world->setSpeed(0);
     if (m_demo && m_demo->onEvent(event, m_autopilot->isActing()))
@@ -268,7 +308,7 @@ void LabSession::armTick()
     const auto pace = m_world->kind() == "loopback" ? std::max(1.0, m_world->speed()) : 1.0;
     const Duration every = isAtRest() ? session_detail::lookEveryAtRest : session_detail::lookEvery;
     const auto wait = Duration{static_cast<Duration::rep>(static_cast<double>(every.count()) * pace)};
-    m_tick = m_student->clock().after(wait, [this] {
+    m_tick = m_student->clock().after(std::min(wait, session_detail::lookEveryMax), [this] {
         tick();
         armTick();
     });
@@ -285,6 +325,7 @@ void LabSession::tick()
         m_view->keepPolling();
     judge();
     m_autopilot->tick();
+    endFastForwardIfDone();
     pollDemo();
     // Hidden faults are drawn as soon as finding them is no longer the puzzle.
     const auto& steps = m_exercise.steps;
@@ -304,6 +345,12 @@ void LabSession::judge()
         m_recorder->recordEvaluation([this] { m_runner->update(); });
     else
         m_runner->update();
+    m_moments->capture([this] {
+        auto picture = m_view->snapshot();
+        picture.runtime = m_options.runtime;
+        session_detail::markWrongPorts(picture, m_runner->view());
+        return picture;
+    });
     if (m_runner->currentStep() != step && canStop() && m_stops->shouldPauseBeforeStep())
         m_world->setSpeed(0);
 }
@@ -311,7 +358,9 @@ void LabSession::judge()
 void LabSession::run(double speed, RunUntil until)
 {
     m_stops->setRunUntil(speed > 0 ? until : RunUntil::Nothing);
-    m_world->setSpeed(m_autopilot->resumer().speedFor(speed));
+    const bool skipsQuietTime =
+        speed > 0 && until == RunUntil::Scene && m_demo && m_demo->isImprovising() && m_world->kind() == "loopback";
+    m_world->setSpeed(skipsQuietTime ? speedMax : speed);
 }
 
 void LabSession::setDemo(const std::optional<DemoStart>& start)
@@ -352,7 +401,8 @@ Snapshot LabSession::snapshot()
         lookWhileItStands();
     auto out = m_view->snapshot();
     out.runtime = m_options.runtime;
-    out.actualSpeed = m_pace.effectiveSpeed();
+    out.speed = speed();
+    out.actualSpeed = out.speed > m_world->speed() ? out.speed : m_pace.effectiveSpeed();
     out.manualAlerts = m_fired->view();
     out.error = m_error;
     m_isShown = true;
@@ -362,13 +412,12 @@ Snapshot LabSession::snapshot()
         previewNewSilence(out);
     m_isShown = false;
     m_autopilot->fillGuideView(out.guide);
+    m_moments->fillGuideView(out.guide);
     for (auto& step : out.guide.steps) {
         step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
         step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
     }
-    for (auto& link : out.links)
-        if (link.wrongPort != 0 && !out.guide.awaitsDiagnosis())
-            link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
+    session_detail::markWrongPorts(out, out.guide);
     out.scenes = m_demo ? m_demo->scenes(out.guide) : nullptr;
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;

@@ -6,6 +6,7 @@
 #include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
+#include "lab/live/deciding_moments.h"
 #include "lint/lab_linter.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/controller.h"
@@ -28,8 +29,9 @@ public:
     LabSession(SessionOptions options, Exercise exercise, std::unique_ptr<World> world);
     ~LabSession() override;
 
-    /// Starts the nodes; the first that fails is the error.
-    Status begin();
+    /// Starts the nodes; the first that fails is the error. Fast-forwards to the student's step if `skipsWarmUp`, or if
+    /// there are finished steps to repeat.
+    Status begin(bool skipsWarmUp = false);
 
     World& world() override { return *m_world; }
     bool isSecret(const Event& event) const override;
@@ -74,7 +76,8 @@ private:
     const ApiResponse* sample(const std::string& node, const std::string& path) override { return said(node, path); }
     Duration delay() const override { return m_poller->delay(); }
     Duration late(Time since) const override { return m_pace.lagSince(since); }
-    double speed() const override { return m_world->speed(); }
+    /// Returns the speed for snapshots and recordings, which is higher than the requested one during a fast-forward.
+    double speed() const override;
     bool tells(std::string_view kind) const override { return m_world->programs() == nullptr || isToldByPrograms(kind); }
     bool isGuest(const std::string& address) const override;
     const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
@@ -101,6 +104,7 @@ private:
     const ApiResponse* said(const std::string& node, const std::string& path) const;
     void watchStarting();
     void watchPace();
+    void endFastForwardIfDone();
     void armTick();
 
     SessionOptions m_options;
@@ -112,6 +116,8 @@ private:
     lint::NodeLintCache m_linted;
     int m_subscription = 0;
     Time m_startedAt = zeroTime;
+    /// When the initial fast-forward ends if the lab is still not ready. std::nullopt outside that fast-forward.
+    std::optional<Time> m_warmUpDeadline;
     std::string m_error;
 
     std::unique_ptr<Poller> m_poller;
@@ -127,6 +133,7 @@ private:
     std::unique_ptr<DemoDirector> m_demo; ///< nullptr unless the lab is being presented.
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
     std::unique_ptr<StopPoints> m_stops;
+    std::unique_ptr<DecidingMoments> m_moments;
     std::unique_ptr<http::Client> m_client;
     std::map<std::uint64_t, Call> m_calls;
     std::uint64_t m_nextCall = 1;

@@ -24,7 +24,7 @@ void LabSession::recordPicture()
     constexpr auto activeInterval = std::chrono::milliseconds{80}, idleInterval = std::chrono::milliseconds{180},
                    simulatedInterval = std::chrono::milliseconds{150};
     const bool isReal = m_world->kind() != "simulated";
-    const auto pace = isReal ? std::max(1.0, m_world->speed()) : 1.0;
+    const auto pace = isReal ? std::max(1.0, speed()) : 1.0;
     // The cost of a snapshot grows with the number of links.
     constexpr Duration intervalPerLink = std::chrono::milliseconds{2}, intervalMax = std::chrono::milliseconds{500};
     const auto interval = std::clamp<Duration>(intervalPerLink * static_cast<Duration::rep>(m_view->linkCount()),

@@ -1,6 +1,7 @@
 #include "lab/live/session_view.h"
 
 #include "alertmanager/defaults.h"
+#include "alertmanager/server.h"
 #include "alertmanager/silence/silences.h"
 #include "base/clock_text.h"
 #include "base/durations.h"
@@ -9,37 +10,24 @@
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/names.h"
-#include "explain/history/group_history.h"
+#include "cluster/nodes/release.h"
+#include "cluster/nodes/store.h"
 #include "host/vocabulary.h"
+#include "lab/live/alert_badges.h"
 #include "lab/loading/theory.h"
 #include "lab/words/join_attempts.h"
+#include "prometheus/server.h"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <map>
+#include <ranges>
 #include <set>
 
 namespace halab::lab {
 
 namespace {
-
-std::string formatShortSeconds(double s) { return I18n::formatNumber(s, s < 10 && s != std::floor(s) ? 1 : 0); }
-
-/// Returns the event that started the Alertmanager's newest unfinished wait for its peers, or nullptr if it is not
-/// waiting. There is a separate wait for each pair of alert group and integration.
-const Event* findActivePeerWait(const explain::MemberDeliveryState& member, Time now)
-{
-    const Event* out = nullptr;
-    for (const auto& [key, group] : member.groups) {
-        for (const auto& [integration, delivery] : group.deliveries) {
-            const auto& wait = delivery.wait;
-            const bool isOpen = wait && !delivery.decision && seconds(now - wait->at) < wait->fieldNumber("wait");
-            if (isOpen && (!out || wait->id > out->id))
-                out = &*wait;
-        }
-    }
-    return out;
-}
 
 /// Returns a text that says who stopped, killed or paused a node, such as "stopped by you, 01:48". Commands from a
 /// step's automatic solution are shown as "by the lab", because the node's card has no space for a longer text.
@@ -115,27 +103,6 @@ std::string linkFaultText(const LinkView& link, const EventLog& events, Time sta
     return formatText(text, {formatClock(change->at - start)});
 }
 
-/// Identifies an alert across groups. One alert can be in several groups, through different routes or replica labels.
-struct AlertIdentity {
-    /// The alert's `alertname` and `instance` labels. An empty value matches any value.
-    std::string alertname, instance;
-
-    bool matches(const AlertIdentity& other) const
-    {
-        const auto areCompatible = [](const std::string& a, const std::string& b) {
-            return a.empty() || b.empty() || a == b;
-        };
-        return areCompatible(alertname, other.alertname) && areCompatible(instance, other.instance);
-    }
-};
-
-/// Extracts the alert identity from the group key of a decision or notification event.
-AlertIdentity alertIdentityOf(const Event& event)
-{
-    auto labels = explain::parseGroupKey(event.fieldText("group")).values;
-    return {.alertname = labels["alertname"], .instance = labels["instance"]};
-}
-
 /// Returns the last event of `kind` on `node` after `since`, or nullptr.
 const Event* findLastEventAfter(const EventLog& events, std::string_view kind, const std::string& node, EventId since)
 {
@@ -158,17 +125,43 @@ void countNotifications(const EventLog& events, NodeView& out)
     }
 }
 
-/// Returns the last event in which the Alertmanager `node` decided whether to notify about `alert`, or nullptr.
-/// Considers only events after `since`. Skips flushes that had nothing new to send.
-const Event* findLastDecisionAfter(
-    const EventLog& events, const std::string& node, EventId since, const AlertIdentity& alert)
+/// Returns true if the series of the servers that write to `store` differ only in the label by which it merges them.
+bool mergesItsServers(const Fleet::NodeSlot& store, const std::vector<LinkView>& links)
 {
-    const auto& decisions = events.of(kind::decision);
-    for (auto event = decisions.rbegin(); event != decisions.rend() && event->id > since; ++event)
-        if (event->node == node && event->reason != reason::alreadyNotified && event->reason != reason::nothingToSend &&
-            alert.matches(alertIdentityOf(*event)))
-            return &*event;
-    return nullptr;
+    const auto replicaLabel = findMergedLabel(store.startArguments);
+    std::set<std::map<std::string, std::string>> written, read;
+    for (const auto& link : links) {
+        if (link.layer != LinkLayer::Write || link.to != store.spec->name)
+            continue;
+        auto labels = link.externalLabels;
+        written.insert(labels);
+        labels.erase(replicaLabel);
+        read.insert(std::move(labels));
+    }
+    return written.size() > 1 && read.size() == 1;
+}
+
+/// Returns NodeView::settingsText.
+std::string describeShownSettings(
+    const Fleet::NodeSlot& slot, const Exercise& exercise, const std::vector<LinkView>& links)
+{
+    std::string out;
+    const auto add = [&](const std::string& text) { out += (out.empty() ? "" : " · ") + text; };
+    if (!slot.startArguments.empty() && exercise.showsInAnyStep(&TopologyDisplayOptions::releases))
+        if (const auto release = releaseNameOf(slot.spec->kind, slot.startArguments); !release.empty())
+            add("v" + release);
+    if (!exercise.showsInAnyStep(&TopologyDisplayOptions::externalLabels))
+        return out;
+    const auto write = std::ranges::find_if(
+        links, [&](const LinkView& link) { return link.layer == LinkLayer::Write && link.from == slot.spec->name; });
+    if (write == links.end())
+        return out;
+    for (const auto& [name, value] : write->externalLabels)
+        add(name + "=\"" + value + '"');
+    if (write->externalLabels.empty())
+        add(I18n::tr("no external labels"));
+    constexpr std::size_t bytesMax = 40; // the card grows with its text
+    return out.size() <= bytesMax ? out : I18n::tr("has external labels");
 }
 
 /// Returns the number of active silences in an Alertmanager's snapshot file, or NodeView::unknown if it is damaged.
@@ -181,6 +174,15 @@ int countSilencesOnDisk(const Fleet::NodeSlot& slot, Time now)
             folder = argument.substr(flag.size());
     const auto bytes = slot.host->disk().read(folder + "/silences");
     return bytes ? alertmanager::Silences::countActiveIn(*bytes, now).value_or(NodeView::unknown) : 0;
+}
+
+/// Returns true if the last step that asks for a hidden cause has passed.
+bool hasPassedDiagnosis(const Exercise& exercise, const EventLog& events)
+{
+    const auto last = std::ranges::find_if(
+        exercise.steps | std::views::reverse, [](const Step& step) { return step.kind.hidesCause; });
+    return last != exercise.steps.rend() &&
+        events.last(kind::stepPassed, [&](const Event& event) { return event.fieldText("step") == last->id; });
 }
 
 bool servesTls(const NodeSpec& node)
@@ -207,14 +209,7 @@ SessionView::SessionView(World& world, Time startedAt, const Evidence& evidence,
 
 void SessionView::onEvent(const Event& event)
 {
-    constexpr std::size_t groupsMax = 5000;
     m_traffic.add(event);
-    m_newestAlert.onEvent(event);
-    if (event.kind == kind::groupCreated && ++m_groupCount > groupsMax) {
-        m_deliveries.clear();
-        m_groupCount = 0;
-    }
-    m_deliveries.onEvent(event);
     m_judge.onEvent(event);
     if (event.kind == kind::nodeStarted)
         std::erase_if(m_failedJoins, [&](const auto& entry) { return entry.first.first == event.node; });
@@ -285,7 +280,10 @@ Snapshot SessionView::snapshot()
     markUnpeeredLinks(out);
     markFailedJoins(out);
     addGuests(out);
+    const bool isOpenChallenge = m_exercise.isChallenge() && m_events.of(kind::labFinished).empty();
     for (auto& link : out.links) {
+        if (isOpenChallenge) // the mistakes in its files are for the student to find
+            link.wrongPort = 0;
         fillLinkFaults(link);
         link.messagesPerSecond = m_traffic.perSecond(link, out.now);
     }
@@ -302,8 +300,13 @@ void SessionView::fillLinkFaults(LinkView& link) const
         link.fault = formatText(I18n::tr("%1 is cut off"), {cutOffName});
         return;
     }
-    const auto forward = m_wires.visibleFaults(link.from, link.to);
-    const auto reverse = carriesResponses(link) ? m_wires.visibleFaults(link.to, link.from) : LinkFaults(forward);
+    // The deciding moment of a diagnosis is captured before the session reveals the hidden faults.
+    const auto shownFaults = [this](const std::string& from, const std::string& to) {
+        return hasPassedDiagnosis(m_exercise, m_events) ? m_world.links().asSet(from, to)
+                                                        : m_wires.visibleFaults(from, to);
+    };
+    const auto forward = shownFaults(link.from, link.to);
+    const auto reverse = carriesResponses(link) ? shownFaults(link.to, link.from) : LinkFaults(forward);
     if (forward.isHealthy() && reverse.isHealthy())
         return;
     const auto* target = m_exercise.node(link.to);
@@ -401,17 +404,23 @@ NodeView SessionView::nodeView(const Fleet::NodeSlot& slot)
     // A clock that the exercise itself has set is for the student to find.
     const auto* skew = m_events.last(kind::nodeSkewed, [&](const Event& e) { return e.node == out.name; });
     if (skew &&
-        (skew->fieldText("by") == actorName(Actor::Student) || skew->fieldText("by") == actorName(Actor::Solve)))
+        (skew->fieldText("by") == actorName(Actor::Student) || skew->fieldText("by") == actorName(Actor::Solve) ||
+            hasPassedDiagnosis(m_exercise, m_events)))
         out.clockSkew = std::chrono::round<Duration>(std::chrono::duration<double>(skew->fieldNumber("by_seconds")));
     fillAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
     countNotifications(m_events, out);
     if (out.kind == NodeKind::Alertmanager && m_exercise.showsInAnyStep(&TopologyDisplayOptions::disk))
         out.silencesOnDisk = countSilencesOnDisk(slot, m_world.now());
+    out.settingsText = describeShownSettings(slot, m_exercise, m_links);
+    if (out.kind == NodeKind::Prometheus || out.kind == NodeKind::Alertmanager)
+        fillAlerts(slot, out);
     if (slot.state != NodeState::Running) {
         out.stateText = lifecycleText(slot);
         return out;
     }
+    if (out.kind == NodeKind::Store)
+        out.mergesReplicas = mergesItsServers(slot, m_links);
     switch (slot.spec->kind) {
     case NodeKind::Alertmanager:
         fillAlertmanagerView(slot, out);
@@ -453,8 +462,6 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
     }
     if (!out.clusterReady)
         out.state = NodeState::Settling;
-    if (const auto* alerts = latestResponse(name, "/api/v2/alerts"))
-        out.alertsFiring = static_cast<int>(alerts->json.size());
     if (const auto* silences = latestResponse(name, "/api/v2/silences")) {
         out.silencesActive = countState(silences->json, "active");
         out.silencesExpired = countState(silences->json, "expired");
@@ -463,7 +470,8 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
         ? I18n::tr("ready, %1 of %n peer|ready, %1 of %n peers", nullptr, out.membersExpected)
         : I18n::tr("settling, %1 of %n peer|settling, %1 of %n peers", nullptr, out.membersExpected);
     out.stateText = formatText(text, {std::to_string(out.members)});
-    fillPeerWaitBadge(slot, out);
+    fillAlertmanagerBadge(
+        out, m_world.now(), findLastEventAfter(m_events, kind::notificationSent, name, slot.startedEvent));
 }
 
 /// Sets `areNotPeers` on a gossip link if neither Alertmanager lists the other as a peer. The snapshot has a gossip
@@ -531,115 +539,58 @@ void SessionView::addGuests(Snapshot& out) const
     }
 }
 
-void SessionView::fillPeerWaitBadge(const Fleet::NodeSlot& slot, NodeView& out) const
+void SessionView::fillAlerts(const Fleet::NodeSlot& slot, NodeView& out)
 {
-    const auto* member = m_deliveries.member(slot.spec->name);
-    const auto* wait = member ? findActivePeerWait(*member, m_world.now()) : nullptr;
-    if (!wait)
-        return fillOutcomeBadge(slot, out);
-    const auto total = wait->fieldNumber("wait");
-    const auto remaining = total - seconds(m_world.now() - wait->at);
-    out.badge = formatText(I18n::tr("waits %1 s, %2 left"), {formatShortSeconds(total), formatShortSeconds(remaining)});
-    out.badgeKind = "pending";
-    out.waitFraction = std::clamp(1 - remaining / total, 0.0, 1.0);
-}
-
-/// Sets the badge that shows how this Alertmanager handled the newest alert. After the alert resolves, the badge keeps
-/// showing the decision for the firing alert until the Alertmanager makes a new decision.
-void SessionView::fillOutcomeBadge(const Fleet::NodeSlot& slot, NodeView& out) const
-{
-    const auto& name = slot.spec->name;
-    const AlertIdentity newest{.alertname = m_newestAlert.alertname(), .instance = m_newestAlert.instance()};
-    auto since = std::max(slot.startedEvent, m_newestAlert.resolvedEvent());
-    const auto* decision =
-        m_newestAlert.resolvedEvent() != 0 ? findLastDecisionAfter(m_events, name, since, newest) : nullptr;
-    if (!decision) {
-        since = std::max(slot.startedEvent, m_newestAlert.firingEvent());
-        decision = findLastDecisionAfter(m_events, name, since, newest);
+    if (!slot.node || slot.state == NodeState::Stopped) {
+        out.alerts.emplace();
+        return;
     }
-    const auto* sent = findLastEventAfter(m_events, kind::notificationSent, name, since);
-    const bool hasSentSince = sent && (!decision || decision->id < sent->id);
-    // A node that has notified may deduplicate at later flushes. It must not be shown as staying quiet for that.
-    const bool hasSent = hasSentSince || (sent && newest.matches(alertIdentityOf(*sent)));
-    if (decision && decision->reason == reason::deduplicated && !hasSent) {
-        out.badge = I18n::tr("stays quiet");
-        out.badgeKind = "gossip";
-    } else if (decision && decision->reason == reason::silenced && !hasSentSince && out.silencesActive > 0) {
-        out.badge = I18n::tr("silenced");
-        out.badgeKind = "gossip";
-    } else if (sent) {
-        out.badge = sent->fieldText("status") == "resolved"
-            ? formatText(I18n::tr("sent %1, last “resolved”"), {std::to_string(out.notificationsSent)})
-            : I18n::tr("sent %n notification|sent %n notifications", nullptr, out.notificationsSent);
-        out.badgeKind = "notification";
-    } else if (out.alertsFiring > 0) {
-        const bool isOlder = m_newestAlert.resolvedEvent() == 0 && m_newestAlert.firingEvent() != 0 &&
-            !m_newestAlert.wasReceivedBy(name);
-        out.badge = isOlder ? I18n::tr("%n older alert|%n older alerts", nullptr, out.alertsFiring)
-                            : I18n::tr("%n alert|%n alerts", nullptr, out.alertsFiring);
-        out.badgeKind = "alert";
-    } else if (out.silencesActive > 0) {
-        out.badge = I18n::tr("%n silence|%n silences", nullptr, out.silencesActive);
-        out.badgeKind = "gossip";
+    if (isZero(m_steadyEpoch))
+        m_steadyEpoch = m_world.now() - slot.host->clock().elapsed();
+    const bool isPrometheus = out.kind == NodeKind::Prometheus, isRunning = slot.state == NodeState::Running;
+    const auto* response =
+        isRunning ? latestResponse(out.name, isPrometheus ? "/api/v1/alerts" : "/api/v2/alerts") : nullptr;
+    const json::Value noResponse;
+    const auto& polled = response ? response->json : noResponse;
+    auto own = isPrometheus ? prometheus::heldAlertsOf(*slot.node, slot.skew)
+                            : alertmanager::heldAlertsOf(*slot.node, m_steadyEpoch, slot.skew);
+    for (auto& alert : out.alerts.emplace(own ? std::move(*own) : parseApiAlerts(polled))) {
+        if (!isZero(alert.expiry.end) && !alert.isResolved)
+            m_nextTimedChange = std::min(m_nextTimedChange, alert.expiry.end);
+        // Each resend restarts this timer, which would fill recordings and the timeline's memory.
+        if (!m_exercise.showsInAnyStep(&TopologyDisplayOptions::expiry))
+            alert.expiry = {};
     }
+    if (isRunning)
+        countHeldAlerts(out, polled);
 }
 
 void SessionView::fillPrometheusView(const Fleet::NodeSlot& slot, NodeView& out)
 {
     const auto& name = slot.spec->name;
-    if (const auto* targets = latestResponse(name, "/api/v1/targets")) {
+    const auto* targets = latestResponse(name, "/api/v1/targets");
+    const auto counts = prometheus::countTargetsOf(*slot.node);
+    if (counts) {
+        out.targetsUp = counts->up;
+        out.targetsTotal = counts->total;
+    } else if (targets) {
         const auto& active = targets->json["data"]["activeTargets"];
         out.targetsTotal = static_cast<int>(active.size());
-        auto& up = m_targetsUp[name];
-        if (up.version != targets->version) {
-            up = {.version = targets->version, .count = 0};
-            for (std::size_t i = 0; i < active.size(); ++i)
-                up.count += active.at(i)["health"].text() == "up";
-        }
-        out.targetsUp = up.count;
+        for (std::size_t i = 0; i < active.size(); ++i)
+            out.targetsUp += active.at(i)["health"].text() == "up";
     }
-    // Prometheus applies its discovery after 5 s, and the first scrape may be on screen before the next poll.
-    constexpr std::chrono::seconds discoveryTimeMax{7};
-    const bool isDiscovering = m_world.now() - slot.stateSince < discoveryTimeMax;
+    const bool isDiscovering = counts ? counts->isDiscovering : targets == nullptr;
     out.stateText = out.targetsTotal == 0
         ? (isDiscovering ? I18n::tr("finding its targets") : I18n::tr("no targets known"))
         : formatText(I18n::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal),
               {std::to_string(out.targetsUp)});
+    if (counts && counts->total > 0 && counts->scraped == 0)
+        out.stateText = I18n::tr("no scrape yet");
     latestResponse(name, "/api/v1/rules"); // polled only so that snapshots store the response
-    const auto* alerts = latestResponse(name, "/api/v1/alerts");
-    if (!alerts)
-        return;
-    const auto& list = alerts->json["data"]["alerts"];
-    for (std::size_t i = 0; i < list.size(); ++i) {
-        const auto state = list.at(i)["state"].text();
-        out.alertsPending += state == "pending";
-        out.alertsFiring += state == "firing";
-    }
-    // The lab may pause at the event itself, before the next poll, so correct the counts from the trace.
-    const auto happenedSincePoll = [&](const char* kind) {
-        const auto* event = m_events.last(kind, [&](const Event& e) { return e.node == name; });
-        return event && event->at > alerts->requestedAt;
-    };
-    if (out.alertsPending > 0 && happenedSincePoll(kind::alertFiring)) {
-        --out.alertsPending;
-        ++out.alertsFiring;
-    } else if (list.size() == 0 && happenedSincePoll(kind::alertPending)) {
-        ++out.alertsPending;
-    }
-    if (out.alertsFiring > 0) {
-        out.badge = I18n::tr("%n alert firing|%n alerts firing", nullptr, out.alertsFiring);
-        out.badgeKind = "alert";
-    } else if (out.alertsPending > 0) {
-        const auto* pending = m_events.last(kind::alertPending, [&](const Event& e) { return e.node == name; });
-        out.badgeKind = "pending";
-        if (!pending) {
-            out.badge = I18n::tr("%n alert pending|%n alerts pending", nullptr, out.alertsPending);
-            return;
-        }
-        const auto age = std::chrono::floor<std::chrono::seconds>(m_world.now() - pending->at);
-        out.badge = formatText(
-            I18n::tr("%n pending for %1 s", "alerts", out.alertsPending), {formatShortSeconds(seconds(age))});
-        m_nextTimedChange = std::min<Time>(m_nextTimedChange, pending->at + age + std::chrono::seconds{1});
+    m_nextTimedChange = std::min(m_nextTimedChange, fillPrometheusBadge(out, m_world.now()));
+    if (m_exercise.isCluster() && out.alertsFiring == 1 && prometheus::firesOnlyHeartbeats(*slot.node)) {
+        out.badge = I18n::tr("only the heartbeat");
+        out.badgeKind = "ok";
     }
 }
 

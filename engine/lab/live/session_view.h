@@ -1,6 +1,6 @@
 #pragma once
 
-// Builds the displayed state of a session's nodes and links from the trace and from the nodes' API responses. In a
+// Builds the displayed state of a session's nodes and links from the nodes, their API responses and the trace. In a
 // simulated world, taking a snapshot sends no requests; otherwise a run would depend on when it was observed.
 
 #include "cluster/nodes/fleet.h"
@@ -8,10 +8,8 @@
 #include "cluster/nodes/poller.h"
 #include "cluster/nodes/wiring.h"
 #include "exercise/snapshot.h"
-#include "explain/delivery_tracker.h"
 #include "explain/notification_classifier.h"
 #include "lab/evidence/evidence.h"
-#include "lab/live/newest_alert.h"
 
 #include <map>
 #include <string>
@@ -26,7 +24,7 @@ public:
     SessionView(World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet,
         const LinkFaultController& wires, Poller& poller);
 
-    /// Updates the displayed traffic, alert deliveries and links from `event`. Must be called for each trace event, in
+    /// Updates the displayed traffic, notifications and links from `event`. Must be called for each trace event, in
     /// order.
     void onEvent(const Event& event);
     /// Recomputes all links. Call it after nodes were added or removed.
@@ -67,10 +65,8 @@ private:
     /// Returns the status text of a node that is not running, e.g. "not started".
     std::string lifecycleText(const Fleet::NodeSlot& slot) const;
     void fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const;
-    /// Sets the status badge of an Alertmanager. While the Alertmanager waits for its peers, the badge shows the
-    /// remaining time. Otherwise it shows how the newest alert was handled.
-    void fillPeerWaitBadge(const Fleet::NodeSlot& slot, NodeView& out) const;
-    void fillOutcomeBadge(const Fleet::NodeSlot& slot, NodeView& out) const;
+    /// Asks a Prometheus or an Alertmanager for the status of its alerts. For a real program, uses its API.
+    void fillAlerts(const Fleet::NodeSlot& slot, NodeView& out);
 
     World& m_world;
     const Evidence& m_evidence;
@@ -80,26 +76,16 @@ private:
     const LinkFaultController& m_wires;
     Poller& m_poller;
     Time m_startedAt;
+    Time m_steadyEpoch = zeroTime; ///< The lab time at which the hosts' steady clocks were zero.
     std::uint64_t m_snapshotSerial = 0;
     Time m_nextTimedChange = Time::max();
     /// The links between the nodes, derived from the configuration that each node loaded last.
     std::vector<LinkView> m_links;
-    /// The cached number of healthy targets of one Prometheus.
-    struct TargetsUp {
-        /// The version of the targets API response from which `count` was computed. Used to detect a stale count.
-        std::uint64_t version = 0;
-        int count = 0;
-    };
-    /// The cached number of healthy targets of each Prometheus, keyed by node name.
-    std::map<std::string, TargetsUp> m_targetsUp;
     /// The number of failed attempts to join, by Alertmanager and the IP address that it asked. A count restarts with
     /// the Alertmanager, and when a peer joins it.
     std::map<std::pair<std::string, std::string>, int> m_failedJoins;
     Traffic m_traffic;
-    NewestAlert m_newestAlert;
     explain::NotificationClassifier m_judge;
-    explain::DeliveryTracker m_deliveries;
-    std::size_t m_groupCount = 0; ///< Alert groups created since m_deliveries was last cleared.
 };
 
 } // namespace halab::lab

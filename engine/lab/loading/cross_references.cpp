@@ -6,6 +6,7 @@
 #include "exercise/scripted_trial.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
+#include "lab/loading/trial_clones.h"
 #include "lint/lab_linter.h"
 #include "lint/rule.h"
 
@@ -97,9 +98,12 @@ void faultTarget(const LabCommand& command, const yaml::Node& where, const Exerc
 void action(const Action& action, const yaml::Node& where, const Exercise& exercise, Reading& reading);
 
 /// Validates the nodes and machines that the scripted trials of `drill` refer to.
-void validateScriptedTrials(const DrillWish& drill, const yaml::Node& where, const Exercise& exercise, Reading& reading)
+void validateScriptedTrials(const DrillWish& drill, const yaml::Node& where, const Exercise& original, Reading& reading)
 {
     for (const auto& trial : drill.scriptedTrials) {
+        const Exercise exercise = withTrialClones(original, *trial);
+        if (exercise.nodes.size() != original.nodes.size() + trial->clones.size())
+            reading.complain(where, "“clones” must map new names to nodes of the lab");
         const Step& step = trial->step;
         if (step.anchor && !step.anchor->node.empty())
             reference(step.anchor->node, where, exercise, reading);
@@ -270,6 +274,10 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             reference(step.anchor->node, where, exercise, reading);
         if (step.roundAnchor && !step.roundAnchor->node.empty())
             reference(step.roundAnchor->node, where, exercise, reading);
+        if (step.moment.on && !step.moment.on->node.empty())
+            reference(step.moment.on->node, *where.find("moment"), exercise, reading);
+        for (const auto& node : step.moment.highlight)
+            reference(node, *where.find("moment"), exercise, reading);
         for (std::size_t k = 0; k < step.pauses.size(); ++k) {
             const auto& place = where.find("pauses")->items[k];
             if (!step.pauses[k].on.node.empty())

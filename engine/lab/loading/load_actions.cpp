@@ -263,12 +263,15 @@ void readAction(const yaml::Node& node, std::vector<Action>& out, Reading& readi
         return actionCount > 1 ? nullptr : value;
     };
     for (const auto& fault : faults()) {
-        if (const auto* value = actionValue(fault.keyword))
+        if (const auto* value = actionValue(fault.keyword)) {
             readFaultAction(*value, fault, out.emplace_back(), reading);
+            out.back().keyword = fault.keyword;
+        }
     }
     for (const auto& entry : actionTable) {
         if (const auto* value = actionValue(entry.key)) {
             out.emplace_back().kind = entry.kind;
+            out.back().keyword = entry.key;
             entry.read(*value, out.back(), reading);
         }
     }

@@ -10,31 +10,41 @@ void readLabDemo(MapReader& lab, Exercise& out, Reading& reading)
     if (!node)
         return;
     MapReader fields(*node, "“demo”", reading);
-    fields.text("intro", out.demoIntro);
-    fields.text("summary", out.demoSummary);
+    fields.text("intro", out.demo.intro);
+    fields.text("summary", out.demo.summary);
+    fields.text("notes", out.demo.summaryNotes);
+    if (const auto* list = fields.optional("scenes"))
+        out.demo.opening = readStoryboard(*list, reading);
+    if (!out.demo.opening.empty() && !out.demo.intro.empty())
+        reading.complain(*node, "“demo” can have “intro” or “scenes”, not both");
+    if (const auto* list = fields.optional("remember")) {
+        constexpr std::size_t lessonsMax = 8;
+        if (list->kind != yaml::Node::Kind::Sequence || list->items.size() > lessonsMax)
+            reading.complain(*list, "“remember” must be a list of at most " + std::to_string(lessonsMax) + " texts");
+        for (const auto& item : list->items)
+            readText(item, "an entry of “remember”", reading, out.demo.lessons.emplace_back());
+    }
     fields.finish();
 }
 
-StepDemo readStepDemo(MapReader& step, Reading& reading)
+void readStepDemo(MapReader& step, Step& out, Reading& reading)
 {
-    StepDemo out;
     const auto* node = step.optional("demo");
     if (!node)
-        return out;
+        return;
     MapReader fields(*node, "the “demo” of a step", reading);
-    fields.text("lead", out.lead);
-    fields.boolean("ask", out.asksQuestions);
-    std::string subject;
-    if (fields.choice("show", subject, {"picture", "samples", "pods"}))
-        out.subject = subject == "samples" ? SceneSubject::Samples
-            : subject == "pods"            ? SceneSubject::Pods
-                                           : SceneSubject::Picture;
+    fields.text("lead", out.demo.lead);
+    fields.boolean("ask", out.demo.asksQuestions);
+    out.demo.subject = readSceneSubject(fields);
     if (const auto* list = fields.optional("charts"))
-        readCharts(*list, out.charts, reading);
-    if (out.subject && !out.charts.empty())
+        readCharts(*list, out.demo.charts, reading);
+    if (out.demo.subject && !out.demo.charts.empty())
         reading.complain(*node, "the “demo” of a step can have “show” or “charts”, not both");
+    if (const auto* list = fields.optional("scenes"))
+        out.storyboard = readStoryboard(*list, reading);
+    if (out.storyboard && fields.size() > 1)
+        reading.complain(*node, "“scenes” replaces the other keys of a step's “demo”; remove them");
     fields.finish();
-    return out;
 }
 
 std::optional<std::string> readDemoCaption(MapReader& line, Reading& reading)

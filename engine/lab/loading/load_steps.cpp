@@ -222,7 +222,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     out.picture = picture(fields, reading);
     readEvidence(node, fields, out, reading);
     out.stage = readStage(fields);
-    out.demo = readStepDemo(fields, reading);
+    readStepDemo(fields, out, reading);
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
     const auto* several = fields.optional("rounds");
@@ -248,6 +248,15 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
         for (const auto& item : hints->items)
             hint(item, out, reading);
     }
+    if (const auto* node = fields.optional("moment")) {
+        MapReader moment(*node, "a moment", reading);
+        if (const auto* on = moment.optional("on"))
+            eventPattern(*on, out.moment.on.emplace(), reading);
+        if (moment.duration("after", out.moment.after))
+            moment.required("on");
+        moment.strings("highlight", out.moment.highlight);
+        moment.finish();
+    }
     if (const auto* list = fields.optional("pauses"))
         pauses(*list, out.pauses, reading);
     if (const auto* list = fields.optional("charts"))
@@ -260,21 +269,26 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
 
 } // namespace steps_detail
 
+StepChart readChart(const yaml::Node& node, Reading& reading)
+{
+    MapReader fields(node, "a chart", reading);
+    StepChart chart;
+    for (const auto* key : {"title", "at", "expr"})
+        fields.required(key);
+    fields.text("title", chart.title);
+    fields.string("at", chart.node);
+    fields.string("expr", chart.expression);
+    fields.finish();
+    return chart;
+}
+
 void readCharts(const yaml::Node& list, std::vector<StepChart>& out, Reading& reading)
 {
     if (list.kind != yaml::Node::Kind::Sequence || list.items.size() > StepChart::countMax)
         return reading.complain(list,
             "“charts” must be a list of at most " + std::to_string(StepChart::countMax) + " charts: {title, at, expr}");
-    for (const auto& item : list.items) {
-        MapReader fields(item, "a chart", reading);
-        auto& chart = out.emplace_back();
-        for (const auto* key : {"title", "at", "expr"})
-            fields.required(key);
-        fields.text("title", chart.title);
-        fields.string("at", chart.node);
-        fields.string("expr", chart.expression);
-        fields.finish();
-    }
+    for (const auto& item : list.items)
+        out.push_back(readChart(item, reading));
 }
 
 void checks(const yaml::Node& list, const std::string& what, std::vector<Check>& out, Reading& reading)
@@ -330,13 +344,17 @@ std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& readin
         .heartbeat = take("heartbeat"),
         .groupKeys = take("keys"),
         .disk = take("disk"),
-        .joins = take("joins")};
+        .joins = take("joins"),
+        .reminders = take("reminders"),
+        .expiry = take("expiry"),
+        .releases = take("releases"),
+        .externalLabels = take("labels")};
     out.notificationLog = out.notificationLog || out.groupKeys;
     out.silences = out.silences || out.disk;
     out.phone = out.phone || out.heartbeat;
     for (const auto& name : names)
         reading.complain(*fields.optional("picture"),
-            "“picture” cannot show “" + name + "”; it can show: samples, log, silences, phone, heartbeat, keys, disk, joins");
+            "“picture” cannot show “" + name + "”; it can show: samples, log, silences, phone, heartbeat, keys, disk, joins, reminders, expiry, releases, labels");
     return out;
 }
 

@@ -182,22 +182,6 @@ void applyTiming(const yaml::Node& timing, std::vector<NodeSpec>& nodes, Reading
     }
 }
 
-/// The name is a folder's, a place in URLs, and stands beside those of the machine and of the student.
-void checkName(const std::string& name, const yaml::Node& where, Reading& reading)
-{
-    static constexpr std::size_t lengthMax = 63;
-    const auto isPlain = [](unsigned char c) { return c < 0x80 && (std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.'); };
-    const bool isName = !name.empty() && name.size() <= lengthMax && std::all_of(name.begin(), name.end(), isPlain)
-        && std::isalnum(static_cast<unsigned char>(name.front())) != 0 && !IpAddress::parse(name);
-    if (!isName)
-        reading.complain(where,
-            "“" + name +
-                "” is not a valid node name: it must have at most 63 letters, digits, dots, dashes and underscores, "
-                "start with a letter or digit, and not be an address");
-    else if ((isRole(name) && !canNameNode(name)) || name == "student" || name == "localhost")
-        reading.complain(where, "“" + name + "” is not a valid node name: the word has a special meaning in labs");
-}
-
 void checkPlaceName(const std::string& name, const yaml::Node& where, Reading& reading)
 {
     const auto isControl = [](unsigned char c) { return c < 0x20; };
@@ -322,7 +306,7 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
     fields.optional("blocked"); // read where all names are at hand
     fields.notYet({"config"});
     fields.finish();
-    checkName(name, value, reading);
+    validateNodeName(name, value, reading);
     spec.environment = all.environment;
     mount(all, value, files, spec, reading);
 }
@@ -359,6 +343,22 @@ void timings(const yaml::Node& node, Exercise& out, Reading& reading)
         if (name.scalar == out.timing || (out.timing.empty() && name.scalar == out.timings.front()))
             out.values = std::move(values);
     }
+}
+
+/// The name is a folder's, a place in URLs, and stands beside those of the machine and of the student.
+void validateNodeName(const std::string& name, const yaml::Node& where, Reading& reading)
+{
+    static constexpr std::size_t lengthMax = 63;
+    const auto isPlain = [](unsigned char c) { return c < 0x80 && (std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.'); };
+    const bool isName = !name.empty() && name.size() <= lengthMax && std::all_of(name.begin(), name.end(), isPlain)
+        && std::isalnum(static_cast<unsigned char>(name.front())) != 0 && !IpAddress::parse(name);
+    if (!isName)
+        reading.complain(where,
+            "“" + name +
+                "” is not a valid node name: it must have at most 63 letters, digits, dots, dashes and underscores, "
+                "start with a letter or digit, and not be an address");
+    else if ((isRole(name) && !canNameNode(name)) || name == "student" || name == "localhost")
+        reading.complain(where, "“" + name + "” is not a valid node name: the word has a special meaning in labs");
 }
 
 void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& reading)

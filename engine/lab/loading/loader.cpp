@@ -5,6 +5,7 @@
 #include "exercise/lab_files.h"
 #include "lab/action_wording.h"
 #include "lab/loading/loading.h"
+#include "lab/loading/summary_cache.h"
 #include "cluster/nodes/kinds.h"
 
 #include <algorithm>
@@ -146,7 +147,7 @@ void ending(MapReader& fields, Exercise& out, Reading& reading)
 void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& out, Reading& reading)
 {
     variables(fields, out, reading);
-    for (const auto* name : {"elapsed", "from", "count", "stopped", "survivor", "sender", "not-sender", "first", "second", "apart", "holder", "elected", "result"})
+    for (const auto* name : {"elapsed", "from", "count", "stopped", "survivor", "sender", "not-sender", "first", "second", "apart", "holder", "elected", "result", "attempt_suffix"})
         reading.textNames.emplace(name);
     for (const auto& variable : out.variables)
         reading.textNames.insert(variable.name);
@@ -170,6 +171,8 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
     out.picture = loading::picture(fields, reading).value_or(TopologyDisplayOptions{});
     loading::readLabDemo(fields, out, reading);
     ending(fields, out, reading);
+    if (reading.complaints.empty())
+        loading::validateStoryboards(root, out, reading);
     const auto isSilence = [](const Action& one) { return one.kind == Action::Kind::SilenceCreate; };
     if (!isExercise && !std::all_of(out.setup.begin(), out.setup.end(), isSilence))
         reading.complain(*root.find("setup"),
@@ -341,6 +344,11 @@ std::vector<std::string> loadExpected(const Disk& disk, const std::string& folde
 
 ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
 {
+    static LabSummaryCache cache;
+    const std::string language = I18n::language();
+    if (auto cached = cache.find(disk, folder, language))
+        return std::move(*cached);
+    auto sources = LabSummaryCache::readTranslation(disk, folder, language);
     ExerciseSummary summary;
     summary.folder = folder;
     auto exercise = loadExercise(disk, folder);
@@ -348,7 +356,7 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
         summary.error = exercise.error().toString();
         return summary;
     }
-    translate(disk, I18n::language(), *exercise);
+    translate(disk, language, *exercise);
     summary.id = exercise->id;
     summary.title = exercise->shown(exercise->title);
     summary.isByModel = exercise->translation && exercise->translation->isMachineTranslated;
@@ -364,6 +372,9 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
         ++summary.nodes[loader_detail::kindToCount(node, *exercise)];
     summary.says = loader_detail::textsOf(*exercise);
     summary.configuration = loader_detail::configurationOf(*exercise);
+    sources.insert(exercise->material.begin(), exercise->material.end());
+    sources["lab.yaml"] = exercise->text;
+    cache.store(summary, language, std::move(sources));
     return summary;
 }
 

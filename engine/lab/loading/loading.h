@@ -11,6 +11,7 @@ namespace halab::lab::loading {
 
 // timings and topology (load_topology.cpp)
 void timings(const yaml::Node& node, Exercise& out, Reading& reading);
+void validateNodeName(const std::string& name, const yaml::Node& where, Reading& reading);
 void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& reading);
 
 // predicates/table.cpp. `fields` is the map that holds the predicate's key among others.
@@ -42,11 +43,19 @@ void challenge(MapReader& fields, Step& out, Reading& reading);
 /// The key “picture” of a step or of the exercise; none if it is not there.
 std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& reading);
 void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& reading);
+StepChart readChart(const yaml::Node& node, Reading& reading);
 void readCharts(const yaml::Node& list, std::vector<StepChart>& out, Reading& reading);
 /// These read the key `demo` of the lab, of a step, and of a line of narration or a pause.
 void readLabDemo(MapReader& lab, Exercise& out, Reading& reading);
-StepDemo readStepDemo(MapReader& step, Reading& reading);
+void readStepDemo(MapReader& step, Step& out, Reading& reading);
 std::optional<std::string> readDemoCaption(MapReader& line, Reading& reading);
+
+// load_storyboard.cpp
+Storyboard readStoryboard(const yaml::Node& list, Reading& reading);
+/// Returns the value of the key `show`, or std::nullopt if it is absent.
+std::optional<SceneSubject> readSceneSubject(MapReader& fields);
+/// Validates the names in all storyboards. Requires that the rest of the lab was read without an error.
+void validateStoryboards(const yaml::Node& root, const Exercise& exercise, Reading& reading);
 
 // cross_references.cpp: what only shows when all has been read. After other complaints it looks at names and points
 // alone.

@@ -22,7 +22,7 @@ Autopilot::Autopilot(
     , m_solver(session, runner, clock, resolve, Actor::Solve)
     , m_drillSolver(session, runner, clock, resolve, Actor::Lab)
     , m_setup(m_exercise, m_setupSolver)
-    , m_resumer(resume, m_exercise, runner, m_solver, session.world())
+    , m_resumer(resume, m_exercise, runner, m_solver)
 {
 }
 
@@ -83,9 +83,10 @@ void Autopilot::fillGuideView(GuideView& guide) const
         guide.warnings.push_back(formatText(I18n::tr("The lab cannot start: %1"), {m_setupSolver.error()}));
 }
 
-void Autopilot::setBeforeAnswer(std::function<void(const std::string& question)> callback)
+void Autopilot::setBeforeAction(const std::function<void(const Action&)>& callback)
 {
-    m_solver.setBeforeAnswer(std::move(callback));
+    m_solver.setBeforeAction(callback);
+    m_playSolver.setBeforeAction(callback);
 }
 
 void Autopilot::noteSavedSilences(const std::string& node)

@@ -37,8 +37,8 @@ public:
 
     ExerciseSetup& setup() { return m_setup; }
     Resumer& resumer() { return m_resumer; }
-    /// Sets a callback that receives the id of each question before a solution answers it.
-    void setBeforeAnswer(std::function<void(const std::string& question)> callback);
+    /// Sets a callback that is called shortly before each action of a solution or of a step's button.
+    void setBeforeAction(const std::function<void(const Action&)>& callback);
     /// Called when the student saves this node's silences to a file. Stores a copy, which a solution may need to import
     /// later.
     void noteSavedSilences(const std::string& node);

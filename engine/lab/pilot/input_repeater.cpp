@@ -1,5 +1,6 @@
 #include "lab/pilot/input_repeater.h"
 
+#include "host/fast_forward.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
@@ -16,13 +17,11 @@ void InputRepeater::poll()
 {
     if (m_next > 0 || m_inputs.empty() || !m_run.runner().isReady() || m_run.isResuming())
         return;
-    m_speedToRestore = m_run.world().speed();
     repeatDueInputs();
 }
 
 void InputRepeater::repeatDueInputs()
 {
-    constexpr double waitingSpeed = 20;
     constexpr Duration distanceMax = std::chrono::minutes{3};
     const auto at = m_inputs[m_next].position.at;
     for (; m_next < m_inputs.size() && m_inputs[m_next].position.at == at; ++m_next) {
@@ -32,9 +31,9 @@ void InputRepeater::repeatDueInputs()
         else if (const auto* request = std::get_if<journal::HttpRequestInput>(&input))
             m_run.request(request->node, request->request, request->timeout, [](const auto& /*response*/) {});
     }
+    setFastForward(m_run.world(), m_next < m_inputs.size());
     if (m_next == m_inputs.size())
-        return m_run.world().setSpeed(m_speedToRestore);
-    m_run.world().setSpeed(waitingSpeed);
+        return;
     m_timer = m_run.world().host("student")->clock().after(
         std::min(m_inputs[m_next].position.at - at, distanceMax), [this] { repeatDueInputs(); });
 }

@@ -6,8 +6,8 @@
 
 namespace halab::lab {
 
-/// Repeats a student's commands and requests in a restarted run, with their original distances in lab time. Time runs
-/// faster while it waits. Used by the LessonController.
+/// Repeats a student's commands and requests in a restarted run, with their original distances in lab time. It
+/// fast-forwards while it waits. Used by the LessonController.
 class InputRepeater {
 public:
     /// `run` must outlive the repeater.
@@ -22,7 +22,6 @@ private:
     journal::JournaledSession& m_run;
     std::vector<journal::JournalEntry> m_inputs;
     std::size_t m_next = 0;
-    double m_speedToRestore = 1;
     Timer m_timer;
 };
 

@@ -237,10 +237,15 @@ void LessonController::continueDemo()
             continueDemo();
         break;
     case DemoMove::Kind::ReturnToStep:
-        m_demoStart = DemoStart{.repeatedStep = move.step};
-        m_pendingRestart = PendingRestart{.earlierStep = move.step};
+        returnDemoTo(move.step);
         break;
     }
+}
+
+void LessonController::returnDemoTo(int step)
+{
+    m_demoStart = DemoStart{.repeatedStep = step};
+    m_pendingRestart = PendingRestart{.earlierStep = step};
 }
 
 bool LessonController::needsNewRun()

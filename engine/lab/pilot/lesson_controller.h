@@ -94,6 +94,8 @@ public:
     /// Does what leads to the demo's next scene. The caller lets lab time run first, with RunUntil::Scene. The lab may
     /// pause without a new scene, and the caller then continues again.
     void continueDemo();
+    /// Starts the demo again at the zero-based `step`, in a new run.
+    void returnDemoTo(int step);
 
     /// Returns true if a restart is pending that will replace the current run. First polls the automatic step solution,
     /// which may request such a restart. This lets the caller release the old run before calling processRequests().

@@ -47,11 +47,10 @@ std::vector<Action> withOwnEdits(std::vector<Action> solution, const std::vector
 
 } // namespace
 
-Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver, World& world)
+Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver)
     : m_exercise(exercise)
     , m_runner(runner)
     , m_solver(solver)
-    , m_world(world)
     , m_hintCost(run.hintCost)
 {
     // The last step is never replayed: a student who has finished starts over.
@@ -61,10 +60,6 @@ Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, 
     if (m_steps.size() == run.steps.size())
         m_hints = run.shownHints;
     m_isFinished = m_steps.empty() && m_hints.empty();
-    if (m_steps.empty())
-        return;
-    m_speedToRestore = m_world.speed();
-    m_world.setSpeed(std::max(replaySpeed, m_speedToRestore));
 }
 
 void Resumer::tick()
@@ -72,7 +67,7 @@ void Resumer::tick()
     if (m_isFinished || !m_runner.isReady() || m_solver.isBusy())
         return;
     if (!isBusy())
-        return showHints();
+        return finish();
     const auto& saved = m_steps[m_nextStep];
     if (!m_isStepStarted)
         return replayStep(saved);
@@ -106,27 +101,12 @@ void Resumer::replayStep(const SavedStep& saved)
     m_solver.begin(actions);
 }
 
-double Resumer::speedFor(double requested)
-{
-    if (!isBusy() || requested <= 0)
-        return requested;
-    m_speedToRestore = requested;
-    return std::max(replaySpeed, requested);
-}
-
-void Resumer::showHints()
+void Resumer::finish()
 {
     m_isFinished = true;
     for (const int hint : m_hints)
         (void)m_runner.showHint(static_cast<std::size_t>(hint));
     m_runner.payForHints(m_hintCost); // includes the hints just shown
-}
-
-void Resumer::finish()
-{
-    showHints();
-    if (m_world.speed() == std::max(replaySpeed, m_speedToRestore)) // unless the user has changed the speed
-        m_world.setSpeed(m_speedToRestore);
 }
 
 } // namespace halab::lab

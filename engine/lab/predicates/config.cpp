@@ -1,17 +1,21 @@
 // The predicate `config: {at, file, path, has}` or `{at, flag, has}`: checks a node's files or flags as last written.
-// With `in_use`, the node must also have loaded them. `has` matches a substring, `equals` a complete value, and
-// `at_least` a minimum duration. If the file is not valid YAML, a `path` check without `in_use` gives an unknown
-// result. Wrapping such a check in `not` therefore does not make it pass.
+// With `in_use`, the node must also have loaded them. `has` matches a substring, `equals` a complete value, `reaches`
+// any address of a node's port, and `at_least` a minimum duration. If the file is not valid YAML, a `path` check
+// without `in_use` gives an unknown result. Wrapping such a check in `not` therefore does not make it pass.
 
 #include "base/durations.h"
+#include "base/url.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/documents.h"
 #include "exercise/substitute.h"
+#include "host/vocabulary.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>
+#include <functional>
+#include <optional>
 #include <set>
 
 namespace halab::lab {
@@ -30,12 +34,12 @@ bool yamlContainsText(const yaml::Node& node, const std::string& text)
         });
 }
 
-/// Returns true if any scalar value in the tree equals `text`.
-bool yamlHasScalar(const yaml::Node& node, const std::string& text)
+/// Returns true if any scalar value in the tree satisfies `accepts`.
+bool yamlHasScalar(const yaml::Node& node, const std::function<bool(const std::string&)>& accepts)
 {
-    return (node.kind == yaml::Node::Kind::Scalar && node.scalar == text) ||
-        std::ranges::any_of(node.items, [&](const auto& item) { return yamlHasScalar(item, text); }) ||
-        std::ranges::any_of(node.members, [&](const auto& member) { return yamlHasScalar(member.value, text); });
+    return (node.kind == yaml::Node::Kind::Scalar && accepts(node.scalar)) ||
+        std::ranges::any_of(node.items, [&](const auto& item) { return yamlHasScalar(item, accepts); }) ||
+        std::ranges::any_of(node.members, [&](const auto& member) { return yamlHasScalar(member.value, accepts); });
 }
 
 /// Serializes a YAML tree for comparison, independently of the order of its keys.
@@ -61,6 +65,26 @@ bool isDurationAtLeast(const std::string& value, Duration minimum)
     return goTime && *goTime >= minimum;
 }
 
+/// Parses a URL or "host:port".
+Result<Url> parseConfiguredAddress(const std::string& text)
+{
+    return parseUrl(text.find("://") == std::string::npos ? "http://" + text : text);
+}
+
+/// Returns true if `address` leads to the node and port of `destination`. The IP address of an Alertmanager is known
+/// from its last join, so this also works for a node that is down, and in a recording.
+bool addressReaches(const std::string& address, const Url& destination, const Evidence& evidence)
+{
+    const auto url = parseConfiguredAddress(address);
+    if (!url || url->scheme != destination.scheme || url->portOrDefault() != destination.port)
+        return false;
+    if (url->host == destination.host)
+        return true;
+    const auto* join = evidence.events().last(
+        kind::memberJoined, [&](const Event& event) { return event.fieldText("member") == destination.host; });
+    return join && join->fieldText("address").starts_with(url->host + ":");
+}
+
 class ConfigPredicate final : public PerNodePredicate {
 public:
     ConfigPredicate(const yaml::Node& node, Reading& reading)
@@ -73,6 +97,12 @@ public:
         fields.string("flag", m_flag);
         fields.string("has", m_substring);
         fields.string("equals", m_exactValue);
+        if (std::string address; fields.string("reaches", address)) {
+            if (const auto url = parseConfiguredAddress(address); url && url->port != 0)
+                m_destination = *url;
+            else
+                reading.complain(node, "“reaches” needs a node and a port, such as “alertmanager-1:9093”");
+        }
         fields.duration("at_least", m_minDuration);
         fields.boolean("in_use", m_mustBeLoaded);
         fields.boolean("differs", m_mustBeUnique);
@@ -89,7 +119,7 @@ private:
         const auto text = resolveName(m_substring, evidence); // may be a {{value}} of the timing
         if (!spec || !text || (!m_mustBeLoaded && !m_path.empty() && hasInvalidYaml(*spec)))
             return PredicateResult::unknown();
-        const bool has = m_flag.empty() ? fileMatches(*spec, *text) : flagMatches(*spec, *text);
+        const bool has = m_flag.empty() ? fileMatches(*spec, *text, evidence) : flagMatches(*spec, *text, evidence);
         const bool holds =
             has && (!m_mustBeLoaded || isInUse(node, evidence)) && (!m_mustBeUnique || hasUniqueValue(*spec, evidence));
         return holds ? PredicateResult::yes(evidence.now()) : PredicateResult::no();
@@ -137,28 +167,36 @@ private:
         return m_flag.empty() ? hasReadFile(node, m_file, evidence) : hasReadFlags(node, evidence);
     }
 
-    bool fileMatches(const NodeSpec& spec, const std::string& text) const
+    bool valueMatches(const std::string& value, const Evidence& evidence) const
     {
+        return (m_exactValue.empty() || value == m_exactValue) &&
+            (!m_destination || addressReaches(value, *m_destination, evidence));
+    }
+
+    bool fileMatches(const NodeSpec& spec, const std::string& text, const Evidence& evidence) const
+    {
+        const auto matches = [&](const std::string& scalar) { return valueMatches(scalar, evidence); };
         const auto file = spec.files.find(m_file);
         const auto* document = parseYamlCached(file == spec.files.end() ? std::string() : file->second);
         const auto* value = document ? valueAt(*document, m_path) : nullptr;
         return value && yamlContainsText(*value, text) &&
-            (m_exactValue.empty() || yamlHasScalar(*value, m_exactValue)) &&
+            ((m_exactValue.empty() && !m_destination) || yamlHasScalar(*value, matches)) &&
             isDurationAtLeast(value->scalar, m_minDuration);
     }
 
-    bool flagMatches(const NodeSpec& spec, const std::string& text) const
+    bool flagMatches(const NodeSpec& spec, const std::string& text, const Evidence& evidence) const
     {
         const auto name = "--" + m_flag;
         return std::ranges::any_of(spec.arguments, [&](const std::string& argument) {
             const auto value = argument.substr(std::min(argument.size(), name.size() + 1));
             return (argument == name || argument.starts_with(name + "=")) &&
-                argument.find(text, name.size()) != std::string::npos &&
-                (m_exactValue.empty() || value == m_exactValue) && isDurationAtLeast(value, m_minDuration);
+                argument.find(text, name.size()) != std::string::npos && valueMatches(value, evidence) &&
+                isDurationAtLeast(value, m_minDuration);
         });
     }
 
     std::string m_file, m_path, m_flag, m_substring, m_exactValue;
+    std::optional<Url> m_destination;
     Duration m_minDuration{};
     bool m_mustBeLoaded = false, m_mustBeUnique = false;
 };

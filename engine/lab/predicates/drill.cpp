@@ -32,6 +32,14 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     fields.required("title");
     fields.text("title", step.title);
     fields.duration("replay", out->walReplay);
+    fields.stringMap("clones", out->clones);
+    if (const auto* clones = node.find("clones")) {
+        constexpr std::size_t clonesMax = 10;
+        if (out->clones.size() > clonesMax)
+            reading.complain(*clones, "a trial can have at most " + std::to_string(clonesMax) + " clones");
+        for (const auto& clone : clones->members)
+            loading::validateNodeName(clone.key.scalar, clone.key, reading);
+    }
     if (const auto* list = fields.required("do"))
         loading::actions(*list, step.solve, reading);
     if (const auto* anchor = fields.required("anchor"))

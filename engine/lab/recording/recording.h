@@ -3,7 +3,7 @@
 // The data model and the reader of a recording file: the lab itself, all events, the values that the checks read, and
 // the changes of the topology view. A recording opens on any computer and can be graded again from the file alone.
 //
-// docs/recordings.md describes the format; recorder.h writes it.
+// docs/runs.md describes the format, while recorder.h writes it.
 
 #include "base/result.h"
 #include "exercise/cluster_view.h"

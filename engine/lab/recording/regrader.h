@@ -33,7 +33,6 @@ public:
     /// Returns a counter that grows whenever a check, a step or the student changes the guide.
     std::size_t guideRevision() const { return m_guideRevision; }
     Time currentTime() const { return m_now; }
-    ExerciseVerdict worstVerdict() const { return m_runner->worst(); }
     const Runner& runner() const { return *m_runner; }
 
 private:

@@ -1,6 +1,7 @@
 #include "lab/recording/view_lines.h"
 
 #include "cluster/nodes/kinds.h"
+#include "lab/recording/alert_lines.h"
 
 #include <algorithm>
 #include <array>
@@ -50,6 +51,10 @@ void write(json::Writer& out, Time start, const NodeView& node)
     fields.flag("may_share_machine", node.mayShareMachine);
     fields.text("trouble", node.receiverFault);
     fields.integer("silences_on_disk", node.silencesOnDisk, NodeView::unknown);
+    fields.text("settings", node.settingsText);
+    fields.flag("merges", node.mergesReplicas);
+    if (node.alerts)
+        writeHeldAlerts(out, start, *node.alerts);
     if (node.pod) {
         fields.text("statefulset", node.pod->statefulSet);
         fields.text("pod_status", node.pod->status);
@@ -102,6 +107,10 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.mayShareMachine = in.flag("may_share_machine");
     out.receiverFault = in.text("trouble");
     out.silencesOnDisk = in.smallInteger("silences_on_disk", NodeView::unknown);
+    out.settingsText = in.text("settings");
+    out.mergesReplicas = in.flag("merges");
+    if (in.has("alerts"))
+        out.alerts = readHeldAlerts(in, start);
     if (in.has("pod_status"))
         out.pod = PodView{.statefulSet = in.text("statefulset"),
             .status = in.text("pod_status"),

@@ -7,6 +7,8 @@
 #include "drill/scenario.h"
 #include "exercise/substitute.h"
 #include "exercise/vocabulary.h"
+#include "host/address.h"
+#include "host/network.h"
 
 #include <algorithm>
 #include <utility>
@@ -63,6 +65,20 @@ std::vector<NodeSpec> withOriginalIntervals(std::vector<NodeSpec> nodes)
     return nodes;
 }
 
+/// Replaces each IPv4 address of a node that has a port in `text` with the node's name, because the nodes of a copy get
+/// other addresses.
+void replaceNodeAddresses(std::string& text, const Exercise& exercise, const Network& network)
+{
+    for (auto colon = text.find(':', 1); colon != std::string::npos; colon = text.find(':', colon + 1)) {
+        const auto start = text.find_last_not_of("0123456789.", colon - 1) + 1;
+        const auto ip = IpAddress::parse(text.substr(start, colon - start));
+        if (const auto* node = ip ? exercise.node(network.nameOf({*ip, 0})) : nullptr) {
+            text.replace(start, colon - start, node->name);
+            colon = start + node->name.size();
+        }
+    }
+}
+
 /// Returns the cluster to drill. Gossip and probe intervals below one second return to their defaults, to save time.
 drill::DrillCluster makeDrillCopy(const Exercise& exercise)
 {
@@ -98,6 +114,25 @@ std::string describeBrokenPromises(const drill::DrillReport& report, const drill
                                                                : finding.headline;
     }
     return out;
+}
+
+/// Counts the trials that lose an alert and those that duplicate one. A partial repair can turn the first into the
+/// second, and so fail more trials. Returns an empty string if no trial has a duplicate.
+std::string summarizeLossesAndDuplicates(const drill::DrillReport& report)
+{
+    const auto countRows = [&](drill::DrillPromise promise) {
+        const auto breaks = [&](const drill::DrillCell& cell) {
+            return cell.verdict == drill::DrillCell::Verdict::Broken && cell.findingIndex &&
+                report.findings.at(*cell.findingIndex).promise == promise;
+        };
+        return std::ranges::count_if(
+            report.rows, [&](const drill::DrillRow& row) { return std::ranges::any_of(row.cells, breaks); });
+    };
+    const auto duplicates = countRows(drill::DrillPromise::Once);
+    if (duplicates == 0)
+        return {};
+    return formatText(I18n::tr("With a lost alert: %1. With a duplicate: %2."),
+        {std::to_string(countRows(drill::DrillPromise::Notified)), std::to_string(duplicates)});
 }
 
 /// Describes the run of `row` for a replay. Without a finding, the replay follows the alert that is due at the failure.
@@ -146,8 +181,14 @@ DrillActionRunner::DrillActionRunner(
     , m_onDone(std::move(done))
 {
     Exercise copy = exercise;
-    for (NodeSpec& node : copy.nodes)
+    for (NodeSpec& node : copy.nodes) {
         node.start = (node.start || request.startsAllNodes) && std::ranges::count(request.omittedNodes, node.name) == 0;
+        for (auto& [path, text] : node.files)
+            replaceNodeAddresses(text, exercise, host.network());
+        for (auto& argument : node.arguments)
+            if (argument.starts_with("--cluster.peer="))
+                replaceNodeAddresses(argument, exercise, host.network());
+    }
     if (request.scriptedTrials.empty() || !request.trials.empty())
         m_drill = std::make_unique<drill::Drill>(makeDrillCopy(copy), drillOptionsOf(request));
     for (const auto& trial : request.scriptedTrials)
@@ -195,6 +236,8 @@ void DrillActionRunner::advanceFailureDrill()
     }
     if (report.outcome != drill::DrillReport::Outcome::NothingFound)
         m_drillProblem = report.headline;
+    if (m_scriptedLabs.empty()) // the failures of scripted trials have no kind
+        m_failureSummary = summarizeLossesAndDuplicates(report);
     m_drill.reset();
 }
 
@@ -234,7 +277,8 @@ void DrillActionRunner::finish()
     if (m_failedCount > 0)
         fields.emplace_back("findings",
             formatText(I18n::tr("Failed trials: %1 of %2."),
-                {std::to_string(m_failedCount), std::to_string(m_replays.size())}));
+                {std::to_string(m_failedCount), std::to_string(m_replays.size())}) +
+                (m_failureSummary.empty() ? "" : " " + m_failureSummary));
     else if (!m_drillProblem.empty())
         fields.emplace_back("findings", m_drillProblem);
     const auto ended = m_host.trace().record(kind::drillEnded, std::move(fields));

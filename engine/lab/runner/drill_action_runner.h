@@ -48,6 +48,7 @@ private:
     std::vector<TrialReplay> m_replays;
     std::size_t m_runsDone = 0, m_failedCount = 0;
     std::string m_drillProblem; ///< The headline of the drill's report, unless it found nothing.
+    std::string m_failureSummary; ///< How many trials lost an alert, and how many duplicated one. May be empty.
     Host& m_host;
     std::function<void()> m_onDone;
     std::shared_ptr<const DrillTrials> m_trials;

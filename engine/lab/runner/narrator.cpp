@@ -4,6 +4,7 @@
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
 #include "lab/runner/expected_commands.h"
+#include "lab/words/event_captions.h"
 
 #include <algorithm>
 #include <array>
@@ -43,6 +44,8 @@ constexpr auto stateEnds = std::to_array<StateEnd>({
     {kind::memberLeft, kind::memberJoined, "member"},
     {kind::nodeStopping, kind::nodeStopped},
     {kind::nodeResumed, kind::nflogMerged},
+    {kind::remoteWriteStuck, kind::remoteWriteResumed, "to"},
+    {kind::remoteWriteResumed, kind::remoteWriteStuck, "to"},
     {kind::podPending, kind::podScheduled},
     {kind::evictionRefused, kind::podEvicted},
 });
@@ -92,9 +95,13 @@ Narrator::Narrator(const std::vector<Narration>& lines)
 {
 }
 
-const Narration* Narrator::onEvent(const Event& event, Evidence& evidence)
+const Narration* Narrator::onEvent(const Event& event, Evidence& evidence, const std::function<bool()>& isOffPath)
 {
-    if (m_line && outdatesCaption(event, m_event))
+    if (event.fieldText("by") == "student") {
+        m_hasStudentActed = true;
+        m_shownTopics.clear();
+    }
+    if (!m_text.empty() && outdatesCaption(event, m_event))
         withdraw();
     const Narration* begun = nullptr;
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
@@ -112,12 +119,33 @@ const Narration* Narrator::onEvent(const Event& event, Evidence& evidence)
         m_text = std::move(sentence.text);
         ++m_number;
     }
+    if (!begun && m_hasStudentActed)
+        showFact(event, isOffPath);
     return begun;
+}
+
+void Narrator::showFact(const Event& event, const std::function<bool()>& isOffPath)
+{
+    constexpr std::size_t topicsMax = 1000;
+    auto caption = findEventCaption(event);
+    if (!caption || m_shownTopics.size() >= topicsMax || m_shownTopics.contains(caption->topic) || !isOffPath())
+        return;
+    m_shownTopics.insert(std::move(caption->topic));
+    m_line = nullptr;
+    m_event = event;
+    m_text = std::move(caption->text);
+    ++m_number;
+}
+
+void Narrator::withdrawAuthored()
+{
+    if (m_line)
+        withdraw();
 }
 
 void Narrator::withdraw()
 {
-    if (!m_line)
+    if (m_text.empty())
         return;
     m_line = nullptr;
     m_text.clear();
@@ -126,8 +154,10 @@ void Narrator::withdraw()
 
 std::string Narrator::current(Evidence& evidence) const
 {
-    const bool holds = m_line && evidence.now() - m_event.at < captionLifetime &&
-        (!m_line->when || m_line->when->evaluate({}, evidence).truth != Truth::False);
+    if (m_text.empty() || evidence.now() - m_event.at >= captionLifetime)
+        return {};
+    const bool holds = m_line ? !m_line->when || m_line->when->evaluate({}, evidence).truth != Truth::False
+                              : evidence.state(m_event.node) == NodeState::Running;
     return holds ? m_text : std::string();
 }
 

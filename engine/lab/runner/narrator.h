@@ -6,6 +6,8 @@
 #include "lab/evidence/evidence.h"
 
 #include <cstdint>
+#include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +15,7 @@ namespace halab::lab {
 
 /// A caption begins with an event. It ends when the state that this event reported ends, when anybody changes the
 /// cluster, when a later step begins, or after `captionLifetime`. It is hidden while its `when` is false.
+/// While the student is off the solution's path, an event without a fitting line gets its factual caption.
 class Narrator {
 public:
     static constexpr std::chrono::seconds captionLifetime{40}; ///< In lab time.
@@ -21,8 +24,10 @@ public:
     explicit Narrator(const std::vector<Narration>& lines);
 
     /// Handles the next event of the trace. Returns the line whose caption begins with it, or nullptr.
-    const Narration* onEvent(const Event& event, Evidence& evidence);
-    void withdraw();
+    /// `isOffPath` is called only for events that have a factual caption.
+    const Narration* onEvent(const Event& event, Evidence& evidence, const std::function<bool()>& isOffPath);
+    /// Withdraws the caption if it is one of the lab's lines.
+    void withdrawAuthored();
 
     /// Returns the latest caption that has not been withdrawn, or an empty string.
     const std::string& latest() const { return m_text; }
@@ -32,12 +37,17 @@ public:
     std::uint64_t number() const { return m_number; }
 
 private:
+    void withdraw();
+    void showFact(const Event& event, const std::function<bool()>& isOffPath);
+
     const std::vector<Narration>& m_lines;
     std::vector<bool> m_wasSaid;
-    const Narration* m_line = nullptr; ///< The source of m_text.
+    const Narration* m_line = nullptr; ///< The source of m_text, or nullptr for a factual caption.
     Event m_event; ///< The event with which m_text began.
     std::string m_text;
     std::uint64_t m_number = 0;
+    bool m_hasStudentActed = false;
+    std::set<std::string> m_shownTopics; ///< Of the factual captions since the student's latest command.
 };
 
 } // namespace halab::lab

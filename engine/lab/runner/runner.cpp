@@ -71,7 +71,7 @@ void Runner::noteNarration(const Event& event)
         m_moves->onEvent(event);
     noteTrial(event);
     if (m_ready)
-        m_said = m_narrator.onEvent(event, m_evidence);
+        m_said = m_narrator.onEvent(event, m_evidence, [this] { return isOffPath(); });
 }
 
 void Runner::noteSecret(const Event& event)
@@ -112,7 +112,7 @@ void Runner::update()
     finishIfDone();
     // It was written for a step that goes well: “Now you can stop the next app.”
     if (m_current >= 0 && m_steps[static_cast<std::size_t>(m_current)].attempt.phase() == StepAttempt::Phase::Failed)
-        m_narrator.withdraw();
+        m_narrator.withdrawAuthored();
 }
 
 std::string Runner::whoStarts() const
@@ -142,6 +142,7 @@ void Runner::begin(std::size_t index)
     auto& progress = m_steps[index];
     m_current = static_cast<int>(index);
     m_diary.beginStep();
+    m_playCount = 0;
     progress.state = StepState::Current;
     progress.currentSince = m_evidence.now();
     progress.seenSince = m_record(
@@ -303,6 +304,7 @@ void Runner::beginReplay()
 void Runner::beginSolving()
 {
     m_solved = m_current;
+    ++m_playCount;
     m_isSolving = m_current >= 0;
 }
 
@@ -359,6 +361,8 @@ std::optional<std::string> Runner::role(const std::string& name) const
         }
         return std::nullopt;
     };
+    if (name == "attempt_suffix")
+        return m_playCount > 1 ? "-" + std::to_string(m_playCount) : std::string();
     if (name == "holder")
         return holder();
     if (const auto& elections = m_evidence.events().of(kind::replicaElected); name == "elected" && !elections.empty())

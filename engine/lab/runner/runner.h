@@ -64,7 +64,7 @@ public:
     /// One of those above, as `heard` was told of it.
     void obey(const RunnerCommand& order);
 
-    /// stopped, survivor, sender, not-sender, holder (see exercise.h).
+    /// stopped, survivor, sender, not-sender, holder (see exercise.h), and the placeholder attempt_suffix.
     std::optional<std::string> role(const std::string& name) const;
 
     bool isReady() const { return m_ready; }
@@ -115,6 +115,7 @@ private:
     std::vector<Obstacle> obstacles() const;
     std::vector<Obstacle> missedNodes() const;
     bool isWanted(const Event& command) const;
+    bool isOffPath() const;
     bool restoresEarlierStop(const Event& command) const;
     std::optional<std::string> holder() const;
     std::string whoStarts() const; ///< of a cluster; empty = all have
@@ -167,6 +168,7 @@ private:
     Time m_begin = zeroTime;
     int m_current = -1, m_hintCost = 0;
     int m_solved = -1; ///< the step that the lab did last
+    int m_playCount = 0; ///< How often the current step's button or solution has been started.
     bool m_isSolving = false;
     EventId m_appliedAction = 0; ///< The student's latest action that applyStudentAction() has handled.
     EventId m_lastEdit = 0; ///< The latest change of a file or flag since the last update(), or 0.

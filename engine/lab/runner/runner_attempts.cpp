@@ -52,6 +52,7 @@ bool acceptsEarlyAction(const Exercise& exercise)
 void Runner::beginPlay()
 {
     tell({.kind = RunnerCommand::Kind::Play});
+    ++m_playCount;
     if (m_current >= 0)
         m_steps[static_cast<std::size_t>(m_current)].attempt.markButtonPressed(newest());
 }

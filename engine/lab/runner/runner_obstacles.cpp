@@ -1,6 +1,8 @@
 // The Runner methods that find obstacles: conditions that prevent the student from passing a step.
 
 #include "base/i18n.h"
+#include "exercise/vocabulary.h"
+#include "host/vocabulary.h"
 #include "lab/evidence/common_obstacles.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/runner/expected_commands.h"
@@ -61,6 +63,22 @@ bool Runner::isWanted(const Event& command) const
             return true;
     }
     return restoresEarlierStop(command);
+}
+
+/// Returns true while a fault of the student lasts that no step asks for. Returns false in a challenge, which has no
+/// path, and in a diagnosis, whose cause a caption could reveal.
+bool Runner::isOffPath() const
+{
+    if (m_current < 0 || m_moves || step()->kind.hidesCause)
+        return false;
+    // Peers learn of a stop before it is complete, and only a complete one is a leftover fault.
+    if (const auto& stops = m_evidence.events().of(kind::nodeStopping); !stops.empty()) {
+        auto stop = stops.back();
+        stop.kind = kind::nodeStopped;
+        if (m_evidence.state(stop.node) == NodeState::Stopping && stop.fieldText("by") == "student" && !isWanted(stop))
+            return true;
+    }
+    return !findLeftoverFaults(m_evidence, [this](const Event& command) { return isWanted(command); }).empty();
 }
 
 /// Returns true if `command` stops a node that an earlier step has stopped, and that no step has started since.

@@ -220,7 +220,9 @@ StepView Runner::stepView(std::size_t index) const
     if (m_moves) {
         out.moves = m_moves->view();
         const auto& made = m_evidence.events().of(kind::move);
-        const bool isTested = hasFailed() && !progress.attempt.isRetried(made.empty() ? 0 : made.back().id);
+        const EventId lastMove = made.empty() ? 0 : made.back().id;
+        const bool movedDuringTest = !progress.step->play.empty() && progress.step->anchor && lastMove > progress.attempt.anchor().event;
+        const bool isTested = hasFailed() && !progress.attempt.isRetried(lastMove) && !movedDuringTest;
         if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->isOutOfMoves()))) {
             out.advisesRetry = !out.moves->canUndo || isLost();
             out.retryInstructions = out.advisesRetry

@@ -1,6 +1,7 @@
 #include "lab/runner/scripted_trial_run.h"
 
 #include "base/i18n.h"
+#include "lab/loading/trial_clones.h"
 #include "lab/runner/runner.h"
 
 namespace halab::lab {
@@ -14,7 +15,7 @@ constexpr std::chrono::minutes trialStartupMax{5}, trialTimeMax{30};
 
 Exercise makeTrialExercise(const Exercise& exercise, const ScriptedTrial& trial)
 {
-    Exercise out = exercise;
+    Exercise out = withTrialClones(exercise, trial);
     out.runtimes = {"simulated"};
     out.steps = {trial.step};
     out.setup.clear(); // it would plant the repaired fault again

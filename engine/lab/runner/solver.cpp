@@ -76,8 +76,8 @@ void Solver::next()
         m_queue.pop_front();
         run(action);
     });
-    if (m_beforeAnswer && !m_queue.empty() && m_queue.front().kind == Action::Kind::Answer)
-        m_beforeAnswer(m_queue.front().id);
+    if (m_beforeAction && !m_queue.empty())
+        m_beforeAction(m_queue.front());
 }
 
 void Solver::giveUp(std::string why)

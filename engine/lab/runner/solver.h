@@ -26,8 +26,8 @@ public:
     Solver(Session& session, const Runner& runner, Clock& clock, Resolve resolve, Actor by = Actor::Solve);
 
     void begin(const std::vector<Action>& actions);
-    /// Is told of each question before it answers it: time may stand still then.
-    void setBeforeAnswer(std::function<void(const std::string& question)> tell) { m_beforeAnswer = std::move(tell); }
+    /// Sets a callback that is called shortly before each action. It may pause the lab.
+    void setBeforeAction(std::function<void(const Action&)> callback) { m_beforeAction = std::move(callback); }
     /// Does one command at once, if its time has come ("when").
     Status perform(const Action& action);
     /// Goes on where it waits for a check.
@@ -65,7 +65,7 @@ private:
     Resolve m_resolve;
     Actor m_by;
     PostedAlerts m_alerts;
-    std::function<void(const std::string&)> m_beforeAnswer;
+    std::function<void(const Action&)> m_beforeAction;
     std::deque<Action> m_queue;
     std::string m_check; ///< that it waits for
     Time m_beginsBy = zeroTime; ///< later its clock does not begin any more

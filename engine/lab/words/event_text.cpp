@@ -99,7 +99,9 @@ std::string placeholderValue(const Event& event, std::string_view name)
     if (name == "text")
         return event.text;
     if (name == "reason")
-        return reasonSentence(event.reason);
+        return event.fieldBool("entry_ahead")
+            ? I18n::tr("a wrong clock has dated its log entry in the future, so it cannot log what it sends")
+            : reasonSentence(event.reason);
     if (name == "more")
         return decisionDetail(event);
     if (name == "node")

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "cluster/design/vocabulary.h"
 #include "exercise/vocabulary.h"
+#include "explain/reload_survivors.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "lab/words/join_attempts.h"
@@ -62,7 +63,9 @@ const std::map<std::string_view, StoryBuilder::Handler>& StoryBuilder::handlers(
         {kind::alertFiring, &S::onAlertStateChanged},
         {kind::alertResolved, &S::onAlertStateChanged},
         {kind::alertDropped, &S::onAlertStateChanged},
-        {kind::alertLost, &S::appendEventOnce},
+        {kind::alertLost, &S::onAlertSendEnded},
+        {kind::alertPostOk, &S::onAlertSendEnded},
+        {kind::alertPostFailed, &S::onAlertSendEnded},
         {kind::alertPost, &S::onAlertPosted},
         {kind::requestForwarded, &S::onAlertPosted},
         {kind::alertReceived, &S::onAlertReceived},
@@ -122,6 +125,7 @@ void StoryBuilder::clear()
              &m_pendingGossip})
         keys->clear();
     m_linkFaults.clear();
+    m_linkChanges = {};
     ++m_revision;
 }
 
@@ -196,8 +200,7 @@ bool StoryBuilder::closeNodeBlocks(const Event& event)
     bool wasWaiting = false;
     for (auto* block : std::vector(m_openBlocks)) {
         const bool survivesInterruption = isDowntime(block->kind) || block->kind == StoryBlock::Kind::Link ||
-            (!block->subjectKey.empty() &&
-                event.fieldText("fingerprints").find(block->subjectKey) != std::string::npos);
+            explain::survivesReload(event, block->subjectKey);
         if (block->node != event.node || survivesInterruption)
             continue;
         closeBlock(block, event.at);
@@ -329,14 +332,19 @@ void StoryBuilder::onConfigReloaded(const Event& event)
     const bool succeeded = event.fieldBool("ok");
     if (succeeded && !m_readyNodes.contains(event.node))
         return;
-    if (succeeded) // groups restart, and rules may vanish; confirmFiring() covers traces that list no survivors
+    if (succeeded) // groups restart, and rules may vanish
         closeNodeBlocks(event);
+    if (succeeded && !explain::listsReloadSurvivors(event))
+        for (auto& [key, alert] : m_firingAlerts)
+            alert.isUnconfirmed = alert.isUnconfirmed || key.starts_with(nodeKey(event, {}));
     appendEvent(event);
 }
 
 /// Handles a change of a network link. Combines the events of the link's two directions into one diagram item.
 void StoryBuilder::onLinkChanged(const Event& event)
 {
+    if (std::exchange(m_linkChanges.last, event.id) + 1 != event.id)
+        m_linkChanges.first = event.id;
     const auto from = event.fieldText("from"), to = event.fieldText("to");
     const auto link = std::min(from, to) + "\n" + std::max(from, to);
     auto& faults = m_linkFaults[link];
@@ -353,8 +361,7 @@ void StoryBuilder::updateLinkBlock(const Event& event, const std::string& link)
     const auto& faults = m_linkFaults[link];
     const auto firstNode = link.substr(0, link.find('\n')), secondNode = link.substr(firstNode.size() + 1);
     auto* block = findOpenBlock(StoryBlock::Kind::Link, firstNode, link);
-    constexpr std::chrono::milliseconds sameCommandWindow{100}; // one command cuts both directions
-    const bool isSameMoment = block && event.at - block->from <= sameCommandWindow;
+    const bool isSameMoment = block && (block->event >= m_linkChanges.first || block->from == event.at);
     closeBlock(block, event.at);
     if (isSameMoment)
         block->isShown = false;

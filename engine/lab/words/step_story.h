@@ -70,6 +70,16 @@ public:
     std::uint64_t revision() const { return m_revision; }
 
 private:
+    struct FiringAlert {
+        EventId firing = 0; ///< The event with which it began to fire.
+        EventId firstSendEnd = 0; ///< The first outcome of sending it, or 0. Any later post is a resend.
+        bool isUnconfirmed = false; ///< True after a reload that did not list the alerts that remain.
+    };
+    /// Consecutive link.changed events. One command causes them, such as a cut of both directions.
+    struct LinkChangeRun {
+        EventId first = 0, last = 0;
+    };
+
     using Handler = void (StoryBuilder::*)(const Event&);
     static const std::map<std::string_view, Handler>& handlers();
 
@@ -110,6 +120,8 @@ private:
     void onScrape(const Event& event);
     void onAlertStateChanged(const Event& event);
     void onAlertPosted(const Event& event);
+    /// Called when a post of alerts has succeeded or failed, or when Prometheus has dropped them.
+    void onAlertSendEnded(const Event& event);
     void onAlertReceived(const Event& event);
     void onGroupCreated(const Event& event);
     void onGroupFlush(const Event& event);
@@ -135,7 +147,7 @@ private:
     std::string alertLabel(const Event& alert) const;
     /// Returns the target's host (`app`), with its port (`app:9100`) if another port of that host is up.
     std::string targetLabel(const Event& event) const;
-    /// Records that `alert` still fires on `prometheus`. Reopens the alert's timeline entry if a reload closed it.
+    /// Records that `alert` still fires on `prometheus`. Reopens the alert's timeline entry if it is unconfirmed.
     /// Returns that entry, or nullptr if none is known.
     StoryBlock* confirmFiring(const std::string& prometheus, const Event& alert);
     /// Returns the alert.post event that caused `event`, possibly through a load balancer, or nullptr.
@@ -164,11 +176,12 @@ private:
     /// The link.changed event of each active network fault. The outer key identifies the link by its two node names.
     /// The inner key is the sending node of the faulty direction.
     std::map<std::string, std::map<std::string, Event>> m_linkFaults;
+    LinkChangeRun m_linkChanges;
     /// The keys (node, group and receiver) of the alert groups whose current flush is routine, meaning that it only
     /// repeats the previous flush.
     std::set<std::string> m_routineFlushes;
-    /// The event with which each alert began to fire, by Prometheus, alert name and instance.
-    std::map<std::string, EventId> m_firingAlerts;
+    /// The firing alerts, by Prometheus, alert name and instance.
+    std::map<std::string, FiringAlert> m_firingAlerts;
     std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
     /// The firing alerts that each Alertmanager has received. Each entry is a nodeKey() made of the Alertmanager's name
     /// and the alert's fingerprint.

@@ -6,17 +6,14 @@
 #include "lab/words/step_story.h"
 
 #include <algorithm>
-#include <chrono>
 #include <ranges>
+#include <utility>
 
 namespace halab::lab {
 
 namespace {
 
 constexpr std::size_t recentPostsMax = 100;
-/// Time after an alert starts firing in which a POST to an Alertmanager counts as the first send. A later POST counts
-/// as a resend.
-constexpr auto firstPostWindow = std::chrono::milliseconds{900};
 
 /// Returns a key made of the Prometheus server, alert name and instance. The fingerprint would not work, because an
 /// alert has different labels in Prometheus and in Alertmanager.
@@ -88,8 +85,8 @@ std::string StoryBuilder::alertLabel(const Event& alert) const
 StoryBlock* StoryBuilder::confirmFiring(const std::string& prometheus, const Event& alert)
 {
     const auto known = m_firingAlerts.find(alertKey(prometheus, alert));
-    auto* block = known == m_firingAlerts.end() ? nullptr : findBlock(known->second);
-    if (block && !block->isOpen()) { // its rule survived a reload
+    auto* block = known == m_firingAlerts.end() ? nullptr : findBlock(known->second.firing);
+    if (block && std::exchange(known->second.isUnconfirmed, false) && !block->isOpen()) { // its rule survived a reload
         block->to = zeroTime;
         m_openBlocks.push_back(block);
         ++m_revision;
@@ -109,7 +106,7 @@ void StoryBuilder::onAlertStateChanged(const Event& event)
     for (const auto before : {Pending, Firing})
         closeBlock(findOpenBlock(before, event.node, fingerprint), event.at);
     if (kind == Firing)
-        m_firingAlerts[key] = event.id;
+        m_firingAlerts[key] = {.firing = event.id};
     hideTarget(event);
     auto& block = hasDuration(kind) ? openBlock(event, kind) : appendBlock(event, kind);
     block.subjectKey = fingerprint;
@@ -140,6 +137,19 @@ const Event* StoryBuilder::findCausingPost(const Event& event) const
     return found->kind == kind::alertPost ? &*found : findCausingPost(*found);
 }
 
+void StoryBuilder::onAlertSendEnded(const Event& event)
+{
+    // The cause of a post is the latest change of state among its alerts.
+    const auto* post = findCausingPost(event);
+    const EventId latestChange = post ? post->cause : event.id;
+    const auto prefix = nodeKey(event, {});
+    for (auto& [key, alert] : m_firingAlerts)
+        if (alert.firstSendEnd == 0 && alert.firing <= latestChange && key.starts_with(prefix))
+            alert.firstSendEnd = event.id;
+    if (event.kind == kind::alertLost)
+        appendEventOnce(event);
+}
+
 void StoryBuilder::onAlertReceived(const Event& event)
 {
     const auto key = nodeKey(event, event.fieldText("fingerprint"));
@@ -151,7 +161,8 @@ void StoryBuilder::onAlertReceived(const Event& event)
     const auto* firing = post ? confirmFiring(post->node, event) : nullptr;
     if (!m_receivedAlerts.insert(key).second)
         return;
-    if (firing && post->at - firing->from > firstPostWindow && !findBlock(post->id)) {
+    const EventId firstSendEnd = firing ? m_firingAlerts.at(alertKey(post->node, event)).firstSendEnd : 0;
+    if (firstSendEnd != 0 && post->id > firstSendEnd && !findBlock(post->id)) {
         auto& resend = appendBlock(*post, StoryBlock::Kind::Resent);
         resend.subjectKey = firing->subjectKey;
         resend.text = formatText(I18n::tr("resends %1, and %2 gets it"), {event.fieldText("alertname"), event.node});

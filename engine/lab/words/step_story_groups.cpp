@@ -26,19 +26,18 @@ const Event* previousDecision(const explain::GroupDeliveryState& group, const st
     return found == group.previous->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
 }
 
-/// Returns true if `flush` appears to repeat the group's previous flush. Compares only the numbers of firing and
-/// resolved alerts.
+/// Returns true if `flush` has the same alerts as the group's previous flush, and as many of them are firing.
 bool isRoutineFlush(const explain::GroupDeliveryState& group, const Event& flush)
 {
     if (!group.previous || !group.previous->flush)
         return false;
     const auto& before = *group.previous->flush;
-    const auto isUnchanged = [&](const char* count) { return flush.fieldInteger(count) == before.fieldInteger(count); };
+    const auto isUnchanged = [&](const char* field) { return flush.fieldText(field) == before.fieldText(field); };
     // Prometheus resends resolved alerts for 15 minutes, and each resend creates a new group.
     if (flush.fieldInteger("firing") == 0 && before.fieldInteger("firing") == 0)
         return true;
     const bool isNewGroup = group.created && group.created->at > before.at;
-    return !isNewGroup && isUnchanged("firing") && isUnchanged("resolved");
+    return !isNewGroup && isUnchanged("firing") && isUnchanged("resolved") && isUnchanged("fingerprints");
 }
 
 } // namespace
@@ -197,9 +196,18 @@ void StoryBuilder::onDecision(const Event& event)
         return;
     auto& block = appendBlock(event, StoryBlock::Kind::NotSent);
     block.subjectKey = about;
-    block.brief = reasonLabel(event.reason);
+    const auto& flush = m_eventContext.group->flush;
+    block.text = decisionLabel(event, flush);
+    block.brief = decisionReasonLabel(event, flush);
     // The node may have sent "firing", so the label names what it does not send.
-    if (const auto& flush = m_eventContext.group->flush; flush && flush->fieldInteger("firing", 1) == 0) {
+    if (flush && flush->fieldInteger("firing", 1) == 0) {
+        // With send_resolved off, a peer writes its log entry without notifying.
+        const auto saysResolved = [&](const StoryBlock& other) {
+            return other.subjectKey == about && other.isResolved;
+        };
+        if ((event.reason == reason::deduplicated || event.reason == reason::alreadyNotified) &&
+            std::ranges::none_of(m_blocks, saysResolved))
+            block.brief = reasonLabel(reason::nothingToSend);
         block.text = formatText(I18n::tr("“resolved” not sent: %1"), {block.brief});
         block.brief = I18n::tr("“resolved” not sent");
     }

@@ -5,6 +5,7 @@
 #include "cluster/design/vocabulary.h"
 #include "exercise/vocabulary.h"
 #include "explain/formatting.h"
+#include "host/reason_texts.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 
@@ -92,7 +93,27 @@ std::string blockDurationText(const StoryBlock& block, Time now)
         : formatHumanDuration(elapsed);
 }
 
+/// Returns true if silences muted only a part of the flush. A decision names the last stage and counts the alerts that
+/// reached it, and only inhibition removes single alerts before the silences.
+bool isPartlyInhibited(const Event& decision, const std::optional<Event>& flush)
+{
+    const auto silencedCount = decision.reason == reason::silenced ? decision.fieldInteger("alerts") : 0;
+    return flush && silencedCount > 0 && silencedCount < flush->fieldInteger("alerts");
+}
+
 } // namespace
+
+std::string decisionReasonLabel(const Event& decision, const std::optional<Event>& flush)
+{
+    return isPartlyInhibited(decision, flush) ? I18n::tr("partly silenced, partly inhibited")
+                                              : reasonLabel(decision.reason);
+}
+
+std::string decisionLabel(const Event& decision, const std::optional<Event>& flush)
+{
+    return isPartlyInhibited(decision, flush) ? I18n::tr("not sent: partly silenced, partly inhibited")
+                                              : formatEventBrief(decision);
+}
 
 bool isRoutineSkipReason(std::string_view skipReason)
 {
@@ -127,7 +148,11 @@ std::vector<std::string> storyLabels(const StoryBlock& block, Time now)
     const auto duration = blockDurationText(block, now);
     std::vector<std::string> out;
     const auto add = [&](const std::string& text) {
-        if (!block.group.empty())
+        // A group may be named after its receiver, which the row or the text then names already.
+        const bool isNamed = block.subjectKey.ends_with("\n" + block.group) &&
+            (block.group == block.node ||
+                (block.kind == StoryKind::Notification && text.find(" " + block.group) != std::string::npos));
+        if (!block.group.empty() && !isNamed)
             out.push_back(formatText(I18n::tr("%1: %2", "a group, and what happens to it"), {block.group, text}));
         out.push_back(text);
     };

@@ -102,6 +102,11 @@ std::string storyLine(const StoryBlock& block, Time now);
 /// Returns true if `skipReason` is "already notified" or "nothing to send". These reasons recur at every flush.
 bool isRoutineSkipReason(std::string_view skipReason);
 
+/// Returns the reason of `decision` in a few words, such as "silenced". `flush` is the flush that it ends, if known.
+std::string decisionReasonLabel(const Event& decision, const std::optional<Event>& flush);
+/// Returns the outcome of `decision` with that reason, such as "not sent: silenced".
+std::string decisionLabel(const Event& decision, const std::optional<Event>& flush);
+
 /// Returns the full sentence for `event`. A command reads like "You stopped app-1". Any other event gets its text,
 /// prefixed with its node's name.
 std::string storySentence(const Event& event);

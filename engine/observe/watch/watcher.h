@@ -31,7 +31,6 @@ public:
     /// Returns the snapshot of the last poll.
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
     const ClusterPoll& lastPoll() const { return m_lastPoll; }
-    const ServerNameResolver& nameResolver() const { return m_nameResolver; }
     /// Returns the events since the last call, sorted by time. IDs start at 1 and continue across calls.
     std::vector<Event> takeEvents();
     const LogCollector& logs() const { return m_logs; }

@@ -130,7 +130,7 @@ std::string jsonSeries(const std::vector<tsdb::Selection>& selections, std::size
         const auto end = std::unique(found.begin(), found.end());
         for (auto labels = found.begin(); labels != end && write(*labels); ++labels) { }
     }
-    return out + "]" + (isCut ? truncatedFields : "");
+    return std::move(out) + "]" + (isCut ? truncatedFields : "");
 }
 
 /// What `read` gives for each set of matchers, or once without any; sorted, without duplicates.

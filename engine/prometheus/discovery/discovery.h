@@ -37,6 +37,8 @@ public:
     /// Forwarded at the next tick. Sources that were there before go on with what they know.
     void apply(const std::map<std::string, WantedTargets>& jobs);
     void stop();
+    /// Returns true if changes wait for the next tick.
+    bool hasPendingChanges() const { return m_changed; }
 
 private:
     /// A source, and what it has found. Jobs that say the same share it.

@@ -141,6 +141,8 @@ http::Response WriteReceiver::handle(const http::Request& request)
         return undecodable(400, message.error());
     auto outcome = elect(request, *message);
     if (!outcome) {
+        if (m_services.options.traits().validatesRemoteWriteHeaders)
+            m_timestampMax = unixMilliseconds(m_services.host.clock().now() + aheadMax);
         outcome = isFirst ? append(*message) : appendPartly(*message);
         record(request, *protocol, *message, *outcome);
     }
@@ -264,8 +266,7 @@ std::string WriteReceiver::duplicateText(const model::Labels& labels, const Remo
 std::string WriteReceiver::appendSample(
     tsdb::Appender& appender, tsdb::SeriesRef& ref, const model::Labels& labels, const RemoteSample& sample) const
 {
-    const auto latest = unixMilliseconds(m_services.host.clock().now() + aheadMax);
-    if (m_services.options.traits().validatesRemoteWriteHeaders && sample.t > latest)
+    if (sample.t > m_timestampMax)
         return std::string(outOfBoundsText) + ": timestamp is too far in the future";
     const auto appended = appender.append(ref, labels, sample.t, sample.v);
     ref = appended.ref;
@@ -374,7 +375,7 @@ void WriteReceiver::appendGood(tsdb::Appender& appender, const WriteRequest& req
         return addLine(outcome.text,
             "invalid labels for series, labels " + sent.text() + ", duplicated label " + std::string(sent.duplicate));
     const auto labels = sent.labels();
-    const auto behind = " for series " + labels.toString();
+    const auto behind = [&labels] { return " for series " + labels.toString(); };
     tsdb::SeriesRef ref = 0;
     for (std::uint32_t i = 0; i < series.samples.count; ++i) {
         const RemoteSample& sample = request.samples[series.samples.first + i];
@@ -384,7 +385,7 @@ void WriteReceiver::appendGood(tsdb::Appender& appender, const WriteRequest& req
             continue;
         }
         logBadSample(fault, labels, sample.t);
-        addLine(outcome.text, fault + behind);
+        addLine(outcome.text, fault + behind());
     }
     if (series.samples.count == 0 && series.exemplars.count > 0)
         ref = appender.find(labels);
@@ -396,7 +397,7 @@ void WriteReceiver::appendGood(tsdb::Appender& appender, const WriteRequest& req
             break;
         case tsdb::ExemplarOutcome::OutOfOrder:
             ++outOfOrder;
-            addLine(outcome.text, "out of order exemplar" + behind);
+            addLine(outcome.text, "out of order exemplar" + behind());
             break;
         default: // told in the original's log alone
             break;

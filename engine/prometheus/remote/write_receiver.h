@@ -10,6 +10,8 @@
 #include "prometheus/services.h"
 #include "prometheus/storage/append_metrics.h"
 
+#include <cstdint>
+#include <limits>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -57,6 +59,8 @@ private:
     AppendMetrics m_metrics;
     exposition::Scalar* m_invalid = nullptr; ///< later releases count series with impossible labels
     ReplicaElection m_election;
+    /// The latest timestamp that the current request may have. Reading the clock for each sample would be slow.
+    std::int64_t m_timestampMax = std::numeric_limits<std::int64_t>::max();
 };
 
 } // namespace halab::prometheus

@@ -29,7 +29,9 @@ const page = pages[name] || pages.graph;
 
 /* Shows the host, the number of firing alerts, and the external labels, which identify a replica of an HA pair. */
 async function updateHeader() {
-  const [{yaml}, {alerts}] = await Promise.all([ask('status/config'), ask('alerts')]);
+  const [{yaml}, {alerts}, {version}] =
+    await Promise.all([ask('status/config'), ask('alerts'), ask('status/buildinfo')]);
+  byId('spoken').textContent = version;
   const block = /^ {2}external_labels:\n((?: {4}.*\n)+)/m.exec(yaml);
   const labels = block ? block[1].trimEnd().split('\n').map((line) => line.trim().replace(': ', '=')) : [];
   byId('node').textContent = visible([location.host, ...labels].join(' · '));

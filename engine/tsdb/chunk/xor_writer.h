@@ -26,12 +26,6 @@ public:
     std::int64_t maxTime() const { return m_t; }
     double lastValue() const { return std::bit_cast<double>(m_value); }
     void forgetChunk() { m_chunk = {}; }
-    /// What a chunk that was not written here ended with.
-    void setNewest(std::int64_t t, double v)
-    {
-        m_t = t;
-        m_value = std::bit_cast<std::uint64_t>(v);
-    }
 
 private:
     Chunk& makeRoom();

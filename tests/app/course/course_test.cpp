@@ -16,6 +16,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 
 using namespace halab;
 using namespace halab::app;
@@ -234,7 +235,7 @@ private Q_SLOTS:
         LabWindow lab({1440, 900}, course.path()); // the selection persists
         Student student(lab.window());
         QCOMPARE(listedExerciseIds(lab), oneHourTrack);
-        const auto about = student.find<WrapLabel>(QStringLiteral("wayAbout"))->text();
+        const auto about = student.find<WrapLabel>("description", student.find("track"))->text();
         QVERIFY2(about.endsWith(u"49 min on your own, 1 h 1 min in a class. You have done 2 of 6."), qPrintable(about));
         QVERIFY(rowOf(student, "page-twice")->accessibleName().endsWith(u"next"));
         auto* search = student.find<QLineEdit>(QStringLiteral("search"));
@@ -427,6 +428,16 @@ private Q_SLOTS:
         QCOMPARE(timing(), std::string("workshop"));
     }
 
+    void pressedRowStaysUnderThePointer()
+    {
+        LabWindow lab({1366, 768}, m_course->path());
+        Student student(lab.window());
+        const auto* bar = lab.window().homePage()->findChild<QScrollArea*>()->verticalScrollBar();
+        QVERIFY(student.waitFor([&] { return bar->maximum() > 0; }));
+        rowOf(student, "build-a-pair")->setFocus(Qt::MouseFocusReason);
+        QCOMPARE(bar->value(), 0);
+    }
+
     void supportsKeyboardNavigation()
     {
         saveFinishedProgress(QStringLiteral("silence-sync"), 100);
@@ -439,7 +450,7 @@ private Q_SLOTS:
             tabOrder << focusedObjectName();
         }
         QCOMPARE(tabOrder.join(u' '),
-            QStringLiteral("buildCluster openFiles openRunning tab:all search tab:way lab:lose-one-prometheus"));
+            QStringLiteral("buildCluster openCluster chooseExport chooseTalk tab:all search lab:lose-one-prometheus"));
         const auto verifyKeyMovesTo = [&](Qt::Key key, const char* to) {
             student.key(key);
             QCOMPARE(focusedObjectName(), QStringLiteral("lab:") + QString::fromLatin1(to));
@@ -459,6 +470,7 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("course-keyboard"));
         verifyKeyMovesTo(Qt::Key_Home, "silence-sync");
         student.key(Qt::Key_Tab);
+        QCOMPARE(QApplication::focusWidget(), student.find("presentLab", rowOf(student, "silence-sync")));
         student.key(Qt::Key_Backtab, Qt::ShiftModifier);
         QCOMPARE(focusedObjectName(), QStringLiteral("lab:silence-sync")); // Tab returns to the last focused row
         student.key(Qt::Key_Return);

@@ -87,6 +87,7 @@ private Q_SLOTS:
         addRow("en", "After the group wait (not: group) comes group_interval.", "group wait, group, group interval");
         addRow("en", "cluster.peer and peer-group, repositions, silencer", "");
         addRow("en", "Position 0: “firing”.", "position, pending, firing, resolved");
+        addRow("en", "Pending samples wait.", "pending samples");
         addRow("de", "Zwei Silences für alle Empfänger, auch in Gruppen.", "Silence, Empfänger, Gruppe");
         addRow("de", "Empfängerliste, Peer-Liste, Gruppenbild", "");
         addRow("fr", "Les Évaluations et les pairs ; l'évaluation.", "évaluation, pair, évaluation");

@@ -7,9 +7,12 @@
 #include "gui/kit/widgets/text/markup.h"
 #include "support/registry.h"
 
+#include <QLabel>
 #include <QRegularExpression>
 #include <QTest>
 #include <QTextBoundaryFinder>
+#include <QTextCursor>
+#include <QTextDocument>
 
 using namespace halab;
 using namespace halab::app;
@@ -60,6 +63,16 @@ private Q_SLOTS:
                               .remove(QRegularExpression(QStringLiteral("</?p\\b[^>]*>")));
         QTEST(html, "html");
         QCOMPARE(lab::withoutCodeBlocks(markdown.toStdString()).size(), markdown.toStdString().size());
+    }
+
+    void shadesInlineCode()
+    {
+        QLabel label;
+        showLabText(&label, "Draw the metric `up`.");
+        QTextDocument document;
+        document.setHtml(label.text());
+        QCOMPARE(document.find("up").charFormat().background().style(), Qt::SolidPattern);
+        QCOMPARE(document.find("metric").charFormat().background().style(), Qt::NoBrush);
     }
 
     void plainTextOmitsCodeFences()

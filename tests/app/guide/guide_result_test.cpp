@@ -8,6 +8,7 @@
 #include "support/registry.h"
 
 #include <QCursor>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -34,6 +35,18 @@ private Q_SLOTS:
             if (button->isVisible())
                 QCOMPARE(
                     button->property("kind").toString(), button->objectName() == u"finishNext" ? "primary" : "link");
+    }
+
+    void pointsOfRepairAppearWhenItHasPassed()
+    {
+        auto repair = makeStep("mend", "Repair it", "repair", lab::StepState::Current, {});
+        repair.earned = 30;
+        StepBar bar(nullptr);
+        bar.show(makeGuide({repair}, 0));
+        QVERIFY(bar.findChild<QLabel*>()->text().endsWith(" 0 points"));
+        repair.state = lab::StepState::Passed;
+        bar.show(makeGuide({repair}, -1));
+        QVERIFY(bar.findChild<QLabel*>()->text().endsWith(" 30 points"));
     }
 
     void resultListsLostPoints()

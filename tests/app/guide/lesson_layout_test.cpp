@@ -184,7 +184,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.page().inspector()->tabs()->current(), "silences"); // the page of the first step
     }
 
-    void pictureReturnsOnlyAfterSuccessfulReload()
+    void pictureReturnsOnlyAfterReloadThatPassesTheStep()
     {
         Fixture fixture({1366, 768}, "half-a-reload", "half");
         fixture.student.rest();
@@ -203,9 +203,31 @@ private Q_SLOTS:
         QVERIFY(fixture.student.waitFor([&] { return page->statusText().startsWith("Reload failed"); }));
         QVERIFY(page->isVisible() && rectInWindow(fixture.canvas()) != picture);
         reload(original + "# a comment\n");
+        QVERIFY(fixture.student.waitFor([&] { return page->statusText().startsWith("In use"); }));
+        QVERIFY(page->isVisible());
+        reload(QString(original).replace("[alertname]", "[alertname, job]"));
         QVERIFY(fixture.student.waitFor([&] { return !page->isVisible(); }));
         fixture.student.rest();
         QCOMPARE(rectInWindow(fixture.canvas()), picture);
+    }
+
+    void openFileCutsOffNoCard()
+    {
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        for (const auto& [name, node] :
+            {std::pair{"build-a-pair", "prometheus-1"}, {"tell-every-one", "alertmanager-1"},
+                {"tcp-is-not-enough", "kubernetes"}, {"ghost", "alertmanager-1"}}) {
+            lab.open(name);
+            student.clickNode(node);
+            student.clickInspectorTab("config");
+            student.rest();
+            lab.picture(QString("layout-editor-") + name);
+            const auto& view = *lab.page().topology();
+            for (const auto& card : view.plan().nodes)
+                QVERIFY2(QRectF(view.rect()).contains(view.cardRect(card.name.c_str())), name);
+            QVERIFY2(!student.find("pictureFit"), name);
+        }
     }
 
     void captionMovesNothing()

@@ -98,7 +98,7 @@ class SeveralAnswersTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void checkedChoicesStayChecked()
+    void ticksCanBeChangedUntilTheyAreGraded()
     {
         QuestionBox box(makeChecks({}, {}, {}));
         QSignalSpy answered(&box, &QuestionBox::answered);
@@ -106,9 +106,14 @@ private Q_SLOTS:
         auto* three = box.findChild<ChoiceButton*>(QStringLiteral("choice:three"));
         QVERIFY(one && three);
         one->click();
+        one->click();
+        QVERIFY(!one->isChecked());
+        one->click();
         three->click();
         QVERIFY(one->isChecked() && three->isChecked());
-        QCOMPARE(answered.size(), 2);
+        QCOMPARE(answered.size(), 0);
+        box.findChild<QAbstractButton*>(QStringLiteral("answer"))->click();
+        QCOMPARE(answered.value(0).value(1).toString(), QStringLiteral("one\nthree"));
         box.show(makeChecks({"one"}, {}, {}));
         auto* message = box.findChild<WrapLabel*>(QStringLiteral("told"));
         QCOMPARE(message->text(), QStringLiteral("1 of 2 found."));
@@ -166,6 +171,9 @@ private Q_SLOTS:
         const auto* number = box.findChild<QWidget*>(QStringLiteral("number:count"));
         QVERIFY(number && QTest::qWaitForWindowExposed(&box));
         const auto before = number->pos();
+        const QSignalSpy scrolled(&box, &QuestionBox::told);
+        box.findChild<ChoiceButton*>(QStringLiteral("choice:two"))->click();
+        QCOMPARE(scrolled.value(0).value(0).value<QWidget*>(), number);
         checkViews.front().questions.front().answer = "two";
         checkViews.front().verdict = lab::ExerciseVerdict::Pass;
         checkViews.front().text = "Noted.";
@@ -174,6 +182,7 @@ private Q_SLOTS:
         const auto* message = box.findChild<WrapLabel*>(QStringLiteral("told"));
         QVERIFY(message->isVisible() && message->text() == QStringLiteral("Noted."));
         QCOMPARE(number->pos(), before);
+        QVERIFY(box.findChild<QWidget*>(QStringLiteral("answer"))->y() < number->geometry().bottom());
         QVERIFY(box.findChild<ChoiceButton*>(QStringLiteral("choice:two"))->accessibleDescription().isEmpty());
     }
 
@@ -204,6 +213,14 @@ private Q_SLOTS:
             [&] { return page->editor()->textCursor().selectedText().contains(QStringLiteral("app:9100")); }));
         QCOMPARE(lab.page().inspector()->node(), QStringLiteral("prometheus-1"));
         lab.pictures(QStringLiteral("several-answers"));
+
+        for (const char* name : {"choice:node", "choice:db", "choice:web", "answer"})
+            student.click(student.find(name));
+        QVERIFY(student.waitFor([&] { return student.find<ChoiceButton>("choice:web")->isGraded(); }));
+        QVERIFY(!student.snapshot()->guide.finished);
+        student.click(student.find("answer"));
+        QVERIFY(student.waitFor([&] { return student.snapshot()->guide.finished; }));
+        QCOMPARE(student.snapshot()->guide.score, 75);
     }
 };
 

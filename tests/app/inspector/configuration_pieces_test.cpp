@@ -393,6 +393,22 @@ private Q_SLOTS:
         QCOMPARE(draft.files().front().edited, QStringLiteral("a: 1\n"));
     }
 
+    void replicaGetsChangeOnceAndKeepsItsOwnLines()
+    {
+        NodeConfigDraft source, replica;
+        source.syncWithNode(makeSettings("replica: a\nx: 1\n", {"--cluster.peer=b:9094"}));
+        replica.syncWithNode(makeSettings("replica: b\nx: 1\n", {"--cluster.peer=a:9094"}));
+        source.setFileText("/c.yml", "replica: a\nx: 1\ny: 2\n");
+        source.commit("a", true);
+        QVERIFY(replica.copyFileChange(source, "/c.yml"));
+        QVERIFY(replica.copyFileChange(source, "/c.yml"));
+        source.setFileText("/c.yml", "replica: c\nx: 1\ny: 2\n");
+        source.setFlags({{"cluster.peer", "c:9094"}});
+        QVERIFY(!replica.copyFileChange(source, "/c.yml") && !replica.copyFlagChange(source));
+        QCOMPARE(replica.files().front().edited, QStringLiteral("replica: b\nx: 1\ny: 2\n"));
+        QVERIFY(!replica.hasUnsentFlags());
+    }
+
     /// discardEdits() resets the draft to the node's current files and flags, and clears the undo history. The app
     /// discards a draft after the lab has applied its own solution.
     void discardingDraftRevertsToNodeSettings()

@@ -15,6 +15,7 @@
 #include <QMimeData>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTextBlock>
 #include <QToolTip>
@@ -71,6 +72,8 @@ private Q_SLOTS:
         m_lab->pictures(QStringLiteral("configuration"));
 
         click("configurationUndo");
+        QVERIFY(waitForStatus("Not loaded yet"));
+        click("configurationReload");
         QVERIFY2(m_student->waitFor([&] { return targetCountOf("prometheus-1") == 4; }), m_student->story());
         QVERIFY(page().editor()->text().contains(QStringLiteral("    - alertmanager-2:9093")));
     }
@@ -114,8 +117,73 @@ private Q_SLOTS:
         m_lab->window().resize(1440, 900);
         m_lab->window().findChild<QToolButton*>(QStringLiteral("maximizePane"))->setChecked(false);
         click("configurationGiven");
+        QVERIFY(waitForStatus("Not loaded yet"));
+        click("configurationReload");
         QVERIFY(waitForStatus("In use since"));
         QVERIFY(m_student->waitFor([&] { return page().editor()->findings().isEmpty(); }));
+    }
+
+    void editingKeysLeaveTheClusterAlone()
+    {
+        openConfigOf("prometheus-1");
+        const QSignalSpy performed(&m_lab->window().controller(), &LabController::performed);
+        const auto* editor = page().editor();
+        const auto original = editor->text();
+        moveCursorTo("scrape_time");
+        m_student->key(Qt::Key_D, Qt::ControlModifier);
+        QCOMPARE(editor->textCursor().selectedText(), "scrape_timeout");
+        m_student->key(Qt::Key_H, Qt::ControlModifier);
+        m_student->find<QLineEdit>("replaceText")->setText("other");
+        m_lab->picture(QStringLiteral("configuration-replace"));
+        click("replaceAll");
+        click("findClose");
+        QCOMPARE(editor->text(), QString(original).replace("scrape_timeout", "other"));
+        m_student->key(Qt::Key_Home);
+        m_student->key(Qt::Key_Backspace);
+        QVERIFY(editor->textCursor().block().text().startsWith("other:"));
+        QVERIFY(waitForStatus("A reload would fail"));
+        click("configurationUndo");
+        QCOMPARE(editor->text(), original);
+
+        const auto file = page().fileTabs()->current();
+        page().fileTabs()->setCurrent(ConfigurationPage::flagsTab);
+        page().flags()->rows().first()->valueField()->setFocus(Qt::OtherFocusReason);
+        m_student->key(Qt::Key_End);
+        m_student->key(Qt::Key_Return);
+        m_student->key(Qt::Key_D, Qt::ControlModifier);
+        QVERIFY(!flagsOf("prometheus-1").empty()); // this answer follows that to any command
+        QVERIFY(page().isVisible() && performed.isEmpty());
+        page().fileTabs()->setCurrent(file);
+    }
+
+    void saveReloadsAllReplicas()
+    {
+        openConfigOf("prometheus-1");
+        click("forAllReplicas");
+        const auto original = page().editor()->text();
+        const auto save = [&](const QString& text, int targets) {
+            page().editor()->replaceText(text);
+            page().editor()->setFocus(Qt::OtherFocusReason);
+            m_student->key(Qt::Key_S, Qt::ControlModifier);
+            return m_student->waitFor(
+                [&] { return targetCountOf("prometheus-1") == targets && targetCountOf("prometheus-2") == targets; });
+        };
+        QVERIFY(save(original + "- {job_name: w, static_configs: [{targets: ['webhook:8080']}]}\n", 5));
+        QVERIFY(save(original, 4));
+        click("forAllReplicas");
+    }
+
+    void noteDoesNotMoveLineBeingEdited()
+    {
+        FileEditor editor;
+        editor.loadText("a: 1\nb: 2");
+        editor.moveCursor(QTextCursor::End);
+        QTest::keyClicks(&editor, "3");
+        const int top = editor.cursorRect().top();
+        editor.showFindings(QList<EditorFinding>(1));
+        QCOMPARE(editor.cursorRect().top(), top);
+        editor.showAllFindings();
+        QVERIFY(editor.cursorRect().top() > top);
     }
 
     void offersCompletionsAndQuickFixes()
@@ -255,6 +323,8 @@ private Q_SLOTS:
             m_student->waitFor([&] { return flagsOf("webhook") == std::vector<std::string>{"--answer.delay=2s"}; }));
         QVERIFY(waitForStatus("In use since"));
         click("configurationUndo");
+        QVERIFY(!flagsOf("webhook").empty());
+        click("configurationRestart");
         QVERIFY(m_student->waitFor([&] { return flagsOf("webhook").empty(); }));
     }
 
@@ -291,6 +361,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor(showsError));
         QVERIFY(waitForFlags({"--answer.delay=3s"}));
         click("configurationGiven");
+        click("configurationRestart");
         QVERIFY(waitForFlags({}));
         QVERIFY(waitForStatus("In use since"));
     }
@@ -319,6 +390,7 @@ private Q_SLOTS:
         QVERIFY(waitForStatus("In use since"));
         QCOMPARE(m_student->find<QLabel>(QStringLiteral("configurationDifference"))->text(), "1 flag differs");
         click("configurationGiven");
+        click("configurationRestart");
         QVERIFY(m_student->waitFor([&] { return peers() == 1; }));
         openConfigOf("alertmanager-1");
         QVERIFY2(page().flags()->isVisible(), "the flags have closed on the way to the other node");
@@ -362,6 +434,11 @@ private Q_SLOTS:
         m_lab->open(QStringLiteral("tcp-is-not-enough"));
         QVERIFY2(m_student->reaches(QStringLiteral("predict")), m_student->story());
         openConfigOf("kubernetes");
+        page().editor()->replaceText(QStringLiteral("spec:\n  ingress:\n  - ports:\n    - port: 9094\n      pr"));
+        moveCursorTo("  pr");
+        m_student->type(QStringLiteral("o"));
+        m_student->key(Qt::Key_Tab);
+        QVERIFY(page().editor()->text().endsWith(u"protocol: "));
         page().editor()->replaceText(QStringLiteral("kind: [\n"));
         QVERIFY(waitForStatus("Apply would fail"));
         click("configurationReload");

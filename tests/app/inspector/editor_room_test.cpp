@@ -211,6 +211,7 @@ private Q_SLOTS:
         verifyVisibleLines(QStringLiteral("details-refused"), 18);
         m_lab->page().setDetails(false);
         m_student->click(find("configurationGiven"));
+        m_student->click(find("configurationReload"));
         QVERIFY(waitForStatus("In use"));
     }
 
@@ -275,11 +276,11 @@ private Q_SLOTS:
         QVERIFY2(m_student->waitFor(guideRequestsRestart), m_student->story());
         QVERIFY(waitForStatus("Restart alertmanager-1 to apply the changed flags"));
         m_student->click(find("configurationRestart"));
-        reopenConfigAfterPictureReturns();
         QVERIFY(waitForStatus("In use since"));
         QVERIFY(m_student->waitFor([&] { return !guideRequestsRestart(); }));
         m_student->click(find("configurationGiven"));
-        reopenConfigAfterPictureReturns();
+        QVERIFY(hasFlag("--log.level=debug"));
+        m_student->click(find("configurationRestart"));
         QVERIFY(hasFlag("--log.level=info") && waitForStatus("In use since"));
     }
 
@@ -307,9 +308,21 @@ private Q_SLOTS:
         name->selectAll();
         m_student->type(QStringLiteral("--cluster.peer-timeout=12s"));
         m_student->key(Qt::Key_Return);
-        reopenConfigAfterPictureReturns();
+        QVERIFY(!hasFlag("--cluster.peer-timeout=12s"));
+        m_student->click(find("configurationRestart"));
         QVERIFY(waitForStatus("In use since"));
         QVERIFY(hasFlag("--cluster.peer-timeout=12s") && hasFlag("--storage.path=/data-2"));
+    }
+
+    void copiesChangedFlagToReplica()
+    {
+        openConfigOf(QStringLiteral("alertmanager-2"));
+        qobject_cast<QLineEdit*>(find("flag:log.level"))->setText(QStringLiteral("warn"));
+        m_student->click(find("forAllReplicas"));
+        m_student->click(find("configurationRestart"));
+        QVERIFY(hasFlag("--log.level=warn") && hasFlag("--cluster.peer=alertmanager-2:9094"));
+        openConfigOf(QStringLiteral("alertmanager-1"));
+        QVERIFY(waitForStatus("In use since"));
     }
 
     void copiesStepCodeVerbatim()
@@ -416,11 +429,6 @@ private:
         m_student->rest();
     }
     void openConfigOf(const QString& node) { showPage(node, QStringLiteral("config")); }
-    void reopenConfigAfterPictureReturns()
-    {
-        QVERIFY(m_student->waitFor([&] { return !page().isVisible(); }));
-        openConfigOf(QStringLiteral("alertmanager-1"));
-    }
     void showSilences() { showPage(QStringLiteral("alertmanager-2"), QStringLiteral("silences")); }
 
     bool waitForStatus(const char* text) const

@@ -122,6 +122,17 @@ private Q_SLOTS:
             [&] { return m_student->find<QPlainTextEdit>("testMessage")->toPlainText().contains("TestAlert"); }));
         QCOMPARE(state().undoCount, steps);
         m_lab->picture("design-test-alert");
+        const auto visibleLines = [&](const char* name) {
+            m_student->rest();
+            const auto* box = m_student->find(name);
+            return box->visibleRegion().boundingRect().height() / box->fontMetrics().height();
+        };
+        QVERIFY(visibleLines("testMessage") >= 8);
+        m_student->clickNode("node");
+        QVERIFY(visibleLines("field:addresses") >= 4);
+        m_student->find("field:name")->setFocus();
+        m_student->key(Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(reachesStep(steps - 1));
     }
 
     void typedFileGoesToAllReplicasAndPictureStaysWhole()

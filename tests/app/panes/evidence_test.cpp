@@ -12,6 +12,7 @@
 #include "gui/views/story/story_page.h"
 #include "gui/views/topology/state_painting.h"
 #include "gui/workspace/panes/bottom_pane.h"
+#include "gui/workspace/panes/live_chart.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "host/http/message.h"
 #include "support/registry.h"
@@ -65,6 +66,22 @@ class EvidenceTest : public QObject {
         played.rows.removeDuplicates();
     }
 
+    /// Returns how many samples of the app's `up` a query to the store reads, or the error.
+    static QString countStoredSamples(lab::Session& session)
+    {
+        std::optional<std::string> body;
+        http::Request request;
+        request.path = "/api/v1/query";
+        request.query = "query=sum(count_over_time(up%7Bjob%3D%22app%22%7D%5B1h%5D))";
+        session.request("store", request, 5s, [&](const Result<http::Response>& response) {
+            body = response ? response->body : response.error().message;
+        });
+        session.world().runUntil([&] { return body.has_value(); }, 10s);
+        const auto answer = json::parse(body.value_or(""));
+        return QString::fromStdString(
+            answer ? (*answer)["data"]["result"].at(0)["value"].at(1).text() : body.value_or("no response"));
+    }
+
 private Q_SLOTS:
     void initTestCase() { test::LabWindow::useOwnSettings(); }
 
@@ -78,24 +95,38 @@ private Q_SLOTS:
     {
         QFETCH(const QString, name);
         Played played;
-        std::optional<std::string> body;
-        play(name, played, [&](lab::Session& session) {
-            http::Request request;
-            request.path = "/api/v1/query";
-            request.query = "query=sum(count_over_time(up%7Bjob%3D%22app%22%7D%5B1h%5D))";
-            session.request("store", request, 5s, [&](const Result<http::Response>& response) {
-                body = response ? response->body : response.error().message;
-            });
-            session.world().runUntil([&] { return body.has_value(); }, 10s);
-        });
-        const auto answer = json::parse(body.value_or(""));
-        QVERIFY2(answer.has_value(), body.value_or("no response").c_str());
+        QString count;
+        play(name, played, [&](lab::Session& session) { count = countStoredSamples(session); });
         const auto& store = played.last.rows.back();
         QCOMPARE(store.cells.first(), "store");
-        QCOMPARE(QString::number(store.samples.size()),
-            QString::fromStdString((*answer)["data"]["result"].at(0)["value"].at(1).text()));
+        QCOMPARE(QString::number(store.samples.size()), count);
         QVERIFY(played.styles.contains(LaneSample::Style::Hollow) || name != "store-away");
         QVERIFY(played.styles.contains(LaneSample::Style::Struck) || name != "elected-replica");
+    }
+
+    void mergedRowHasTheSamplesThatAQueryReads()
+    {
+        ScrapeHistory scrapes;
+        SampleHistory samples;
+        const auto opened = lab::Session::open({.labFolder = test::LabWindow::labs().toStdString() + "/merged-replicas",
+            .runtime = "simulated",
+            .headless = true,
+            .listener = [&](const Event& event) {
+                scrapes.add(event);
+                samples.add(event);
+            }});
+        QVERIFY(opened.has_value());
+        auto& session = **opened;
+        const auto reachesStep = [&](int step) {
+            const auto& runner = session.runner();
+            return session.world().runUntil(
+                [&] { return runner.isReady() && runner.currentStep() == step && !session.isSolving(); }, 5min);
+        };
+        QVERIFY(reachesStep(0) && session.solveStep() && reachesStep(1) && session.solveStep() && reachesStep(2));
+        const auto rows = samples.lanes(session.snapshot(), scrapes, "app").rows;
+        QCOMPARE(rows.size(), 4U);
+        QVERIFY(rows[2].items.empty() && !rows[3].items.empty()); // only the merged series has a gap
+        QCOMPARE(QString::number(rows[3].samples.size()), countStoredSamples(session));
     }
 
     void showsWhatTheLabIsAbout_data()
@@ -174,6 +205,46 @@ private Q_SLOTS:
         const double end = charts()[1]->answer()->question.end;
         QVERIFY(student.waitFor([&] { return charts()[1]->answer()->question.end > end; }));
         lab.pictures("evidence-charts");
+        const auto heightOfOne = [](RangeChart* chart) {
+            return chart->positionOf(0, 0).y() - chart->positionOf(0, 1).y();
+        };
+        QVERIFY(qAbs(heightOfOne(charts()[0]) - heightOfOne(charts()[1])) < 1);
+    }
+
+    void chartStartsAtZeroAndKeepsTheEarlierLine()
+    {
+        QSettings().setValue("details", true);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("merged-replicas");
+        QVERIFY2(student.getsSolvedUpTo("why"), student.story());
+        auto& controller = lab.window().controller();
+        LiveChart total(controller, {.title = "Total", .node = "store", .expression = "sum(up) + 9"}, nullptr);
+        LiveChart each(controller, {.title = "Each", .node = "store", .expression = "up"}, nullptr);
+        for (auto* live : {&total, &each}) {
+            live->resize(600, 200);
+            live->show();
+            connect(&controller, &LabController::snapshotChanged, live,
+                [&, live] { live->showSnapshot(controller.snapshot(), zeroTime); });
+        }
+        const auto *sum = total.findChild<RangeChart*>(), *lines = each.findChild<RangeChart*>();
+        QVERIFY(student.waitFor([&] { return sum->seriesCount() == 1; }));
+        QVERIFY(sum->valueRange().first == 0 && !sum->earlierAnswer());
+        controller.perform({.fault = "stop", .node = "store", .otherNode = {}});
+        QVERIFY(student.waitFor([&] { return !sum->answer(); }));
+        controller.perform(
+            {.fault = "args.set", .node = "store", .otherNode = {}, .flags = {{"replica-label", {"other"}}}});
+        controller.perform({.fault = "start", .node = "store", .otherNode = {}});
+        QVERIFY(student.waitFor([&] { return sum->earlierAnswer() && lines->seriesCount() == 2; }));
+        QVERIFY(lines->penOf(1, 1).widthF() > lines->penOf(0, 1).widthF());
+        test::saveScreenshot(total, "evidence-earlier");
+        test::saveScreenshot(each, "evidence-coinciding");
+    }
+
+    void sceneChartReachesItsMoment()
+    {
+        const Time start{std::chrono::seconds{1000}};
+        QCOMPARE(makeChartQuery({}, start, start, start + std::chrono::milliseconds{5250}).end, 1005.25);
     }
 
     void chartNamesItsLines()
@@ -183,7 +254,7 @@ private Q_SLOTS:
         test::Student student(lab.window());
         lab.open("rolling-upgrade");
         QVERIFY2(student.getsSolvedUpTo("arrow"), student.story());
-        lab.page().guide()->reviewStep(2); // the step may have passed already
+        lab.page().guide()->reviewStep(2); // the guide still shows the finished step
         const auto namesAlert = [](const LegendLabel* entry) {
             return entry->isVisible() && entry->accessibleName().contains("AppDown");
         };

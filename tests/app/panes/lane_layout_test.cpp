@@ -169,6 +169,14 @@ private Q_SLOTS:
         QCOMPARE(layout.items.back().label, "17");
     }
 
+    void mergedMarksNameTheirItems()
+    {
+        Lanes lanes{.labStart = start, .from = start, .to = start + 10s, .rows = {{.cells = {"node"}}}};
+        lanes.rows[0].items.resize(markShiftMax + 1, {.from = start + 5s, .labels = {"stopped"}});
+        lanes.rows[0].items.push_back({.from = start + 5s, .labels = {"started"}});
+        QCOMPARE(layOutLanes(lanes, {1000, 40}, LaneSizes(Theme::font())).items.back().label, "(stopped, started)");
+    }
+
     void foldedAxisUsesTheWholeWidth()
     {
         const Lanes lanes{.from = start,

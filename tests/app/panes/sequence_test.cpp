@@ -116,6 +116,26 @@ class SequenceTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void reloadEndsWaitsThatDoNotSurviveIt()
+    {
+        SequenceItems sequence(isNotGossipOrScrape);
+        const auto add = [&](const char* node, const char* eventKind, Fields fields) {
+            const auto event = test::sampleEvent(node, eventKind, std::move(fields));
+            sequence.add(event);
+            return event.id;
+        };
+        const auto isOpen = [&](EventId id) { return isZero(sequence.find(id)->to); };
+        const auto kept = add("p", kind::alertPending, {{"fingerprint", Text("f1")}});
+        const auto removed = add("p", kind::alertPending, {{"fingerprint", Text("f2")}});
+        const auto group = add("a", kind::groupCreated, SplitBrainTrace::groupFields({}));
+        add("p", kind::configReloaded, {{"ok", true}});
+        add("a", kind::configReloaded, {{"ok", false}});
+        QVERIFY(isOpen(kept) && isOpen(removed) && isOpen(group));
+        add("p", kind::configReloaded, {{"ok", true}, {"fingerprints", Text("f1")}});
+        add("a", kind::configReloaded, {{"ok", true}});
+        QVERIFY(isOpen(kept) && !isOpen(removed) && !isOpen(group));
+    }
+
     void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
 
     void combinesEventsIntoItems()

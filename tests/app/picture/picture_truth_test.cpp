@@ -8,6 +8,7 @@
 #include "app/picture/picture_space.h"
 #include "app/played_lab.h"
 #include "base/json.h"
+#include "cluster/picture/figures.h"
 #include "common/node_state/state_history.h"
 #include "common/node_state/state_texts.h"
 #include "host/vocabulary.h"
@@ -33,15 +34,22 @@ class PictureTruthTest : public QObject {
                                    : nullptr;
     }
 
+    static std::string describeFlags(bool isPending, bool isSilenced, bool isInhibited)
+    {
+        return std::string(isPending ? " pending" : "") + (isSilenced ? " silenced" : "") +
+            (isInhibited ? " inhibited" : "");
+    }
+
     static QString reportedBy(lab::NodeKind kind, const json::Value& response)
     {
         const auto& list = kind == lab::NodeKind::Prometheus ? response["data"]["alerts"] : response;
         QStringList out;
         for (std::size_t i = 0; i < list.size(); ++i) {
             const auto& entry = list.at(i);
-            out << QString::fromStdString(kind == lab::NodeKind::Receiver
-                    ? entry["status"].text()
-                    : entry["labels"]["alertname"].text() + (entry["state"].text() == "pending" ? " pending" : ""));
+            out << QString::fromStdString(kind == lab::NodeKind::Receiver ? entry["status"].text()
+                                                                          : entry["labels"]["alertname"].text() +
+                        describeFlags(entry["state"].text() == "pending", entry["status"]["silencedBy"].size() > 0,
+                            entry["status"]["inhibitedBy"].size() > 0));
         }
         out.sort();
         return out.join(", ");
@@ -53,16 +61,30 @@ class PictureTruthTest : public QObject {
         lab::StoryBuilder story;
         std::map<std::string, std::vector<Time>> starts;
 
-        QString shownFor(const lab::NodeView& node, lab::Snapshot snapshot, Time at) const
+        QString shownFor(const lab::NodeView& node, const lab::Snapshot& snapshot) const
         {
-            snapshot.now = at;
+            const Time at = snapshot.now;
             // A receiver reports only what it has received since its last start.
             const Time start = *std::prev(std::ranges::upper_bound(starts.at(node.name), at));
             auto state = history.at(snapshot, {.phone = true}, start);
             QStringList out;
-            for (const auto& token : state.tokens[node.name])
-                if (!token.isResolved)
-                    out << token.title.section(" · ", 0, 0) + (token.status.startsWith("pending") ? " pending" : "");
+            const auto& alerts = std::ranges::find(snapshot.nodes, node.name, &lab::NodeView::name)->alerts;
+            for (const auto& alert : alerts.value_or(model::HeldAlerts())) {
+                using Phase = model::AlertPhase;
+                if (alert.isResolved)
+                    continue;
+                const std::string name(alert.labels.get("alertname"));
+                out << QString::fromStdString(
+                    name + describeFlags(alert.phase == Phase::Pending, alert.isSilenced, alert.isInhibited));
+                // A flush that is under way has already passed its mute stages.
+                const bool looksMuted = alert.phase == Phase::Silenced || alert.phase == Phase::Inhibited;
+                const auto showsAlert = [&](const CardToken& token) {
+                    return token.phase == alert.phase && token.title.startsWith(name.c_str());
+                };
+                if ((alert.phase < Phase::PeerWait && looksMuted != (alert.isSilenced || alert.isInhibited)) ||
+                    std::ranges::none_of(state.tokens[node.name], showsAlert))
+                    out << "but not on the card";
+            }
             if (const auto phone = state.cards[node.name].phone)
                 out = QStringList(phone->firingCount, "firing") + QStringList(phone->resolvedCount, "resolved");
             using enum lab::StoryBlock::Kind;
@@ -84,6 +106,14 @@ class PictureTruthTest : public QObject {
         {"tell-every-one", "alertmanager-.: AppDown · app-1: "},
         {"one-label-too-many", "alertmanager-1: AppDown · replica="}, // two alerts with one name
         {"rolling-upgrade", "alertmanager-.: .*: start delay, .* left"},
+        {"rolling-upgrade", "alertmanager-.: PageSlow.*: inhibited"},
+        {"ghost", "alertmanager-3: .*: holds old “firing”"},
+        {"ghost", "alertmanager-3: .*: sent old “firing”"},
+        {"when-will-it-ring", ": reminder due in .* s"},
+        {"when-will-it-ring", ": reminder due, waits for a flush"},
+        {"lose-one-prometheus", "^alertmanager-1: .* by prometheus-1.* by prometheus-2"},
+        {"watchdog", ": expires in .* s"},
+        {"false-all-clear", ": expired · "},
         {"elected-replica", "store: keeps only prometheus-"},
         {"lose-one-prometheus", "^prometheus-1 to prometheus-2: last scrape failed"},
         {"lose-one-prometheus", "^alertmanager-1 to alertmanager-2: log entry: InstanceDown was sent"},
@@ -93,8 +123,13 @@ class PictureTruthTest : public QObject {
         {"half-a-reload", "^alertmanager-2: .*keys · bold: written here: .*job=.*\\{alertname=.AppDown.\\}"},
         {"lost-silences", "^alertmanager-1: .*1 in memory, 0 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: .*0 in memory, 1 in the snapshot on disk"},
+        {"lost-silences", "^alertmanager-1: .*1 lost: 0 in memory, 0 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: disk wiped$"},
         {"lost-silences", "^alertmanager-2: (disk wiped, )?restarted$"}, // a start is no reload
+        {"quiet-upgrade", "^alertmanager-3: v0.28 · no volume$"},
+        {"quiet-upgrade", "^alertmanager-3: v0.33 · no volume$"},
+        {"one-store-for-two", "^prometheus-2: no external labels$"},
+        {"one-store-for-two", "^prometheus-2: replica=.b.$"},
         {"safe-drain", "^prometheus-0: evicted, restarted$"},
         {"store-away", "prometheus-1: samples wait for store"},
     };
@@ -112,11 +147,41 @@ class PictureTruthTest : public QObject {
         for (const auto& link : snapshot.links)
             out << QString("%1 to %2: %3").arg(link.from.c_str(), link.to.c_str(), link.deadEnd.c_str());
         for (const auto& node : snapshot.nodes)
-            out << QString("%1: %2").arg(node.name.c_str(), StateText::accessibleDescription(state, node));
+            out << QString("%1: %2").arg(node.name.c_str(), StateText::accessibleDescription(state, node))
+                << QString::fromStdString(node.name + ": " + lab::picture::nodeTagsText(node));
         for (const auto& [node, tokens] : state.tokens)
             for (const auto& token : tokens)
                 out << QString("%1: %2: %3").arg(node.c_str(), token.title, token.status).replace(QChar::Nbsp, u' ');
         return out;
+    }
+
+    static QStringList heldTextsOf(const StateHistory& history, const lab::GuideView& guide, std::size_t step)
+    {
+        const auto& moment = *guide.steps[step].moment;
+        const auto state = history.forMoment(moment, guide);
+        QStringList out;
+        for (const auto& node : moment.snapshot->nodes)
+            out << StateText::accessibleDescription(state, node) + node.stateText.c_str();
+        return out;
+    }
+
+    static constexpr auto requestTimeout = 20ms;
+
+    /// Runs the lab until all requests have ended. Adds a snapshot whenever an alert's status may have changed.
+    static void followAlerts(lab::Session& session, std::vector<lab::Snapshot>& snapshots)
+    {
+        auto& world = session.world();
+        bool hasChanged = false;
+        const int subscription = world.trace().subscribe([&](const Event& event) {
+            hasChanged = hasChanged || (event.kind.starts_with("alert.") && event.field("fingerprint")) ||
+                event.kind.starts_with("silence.") || event.kind.starts_with("node.") ||
+                event.kind == kind::notificationReceived || event.kind == kind::configReloaded;
+        });
+        for (const Time end = world.now() + requestTimeout; world.now() < end; hasChanged = false) {
+            world.runUntil([&] { return hasChanged; }, end - world.now());
+            snapshots.push_back(session.snapshot());
+        }
+        world.trace().unsubscribe(subscription);
     }
 
 private Q_SLOTS:
@@ -138,7 +203,8 @@ private Q_SLOTS:
             QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             QTest::newRow(qPrintable(name)) << name << 0;
             const bool isAlwaysTried =
-                QStringList{"silence-sync", "lose-one-prometheus", "split-brain", "lost-silences"}.contains(name);
+                QStringList{"silence-sync", "lose-one-prometheus", "split-brain", "lost-silences", "rolling-upgrade"}
+                    .contains(name);
             const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
             const int count = std::max(int(isAlwaysTried), qEnvironmentVariableIntValue("HALAB_SEEDS"));
             for (int seed = first; seed < first + count; ++seed)
@@ -153,32 +219,30 @@ private Q_SLOTS:
         QFETCH(const int, seed);
         struct Report {
             lab::NodeView node;
-            lab::SnapshotPtr snapshot;
+            std::shared_ptr<std::vector<lab::Snapshot>> snapshots; ///< From the request on, after each change.
             Time answeredAt;
             QString text;
         };
         Picture picture;
         std::vector<Report> reports;
-        std::set<Time> eventTimes;
+        std::map<std::size_t, QStringList> heldTexts; // by step
         QStringList cardTexts;
         m_space->beginLab();
         // Not qHash(), which differs between processes even with a fixed seed.
         test::MistakeMaker mistakes((std::uint64_t{qChecksum(name.toUtf8())} << 32U) + std::uint64_t(seed));
         int comparedCount = 0;
-        // Compares during the run, because the history keeps only the latest states of an alert that flaps.
         const auto compareReports = [&] {
             for (const auto& report : std::exchange(reports, {})) {
                 ++comparedCount;
                 // The node answered at some moment between the request and the response.
-                QStringList shown{picture.shownFor(report.node, *report.snapshot, report.snapshot->now)};
-                eventTimes.insert(report.answeredAt);
-                for (auto at = eventTimes.upper_bound(report.snapshot->now);
-                     at != eventTimes.end() && *at <= report.answeredAt && shown.last() != report.text; ++at)
-                    shown << picture.shownFor(report.node, *report.snapshot, *at);
+                QStringList shown;
+                for (const auto& snapshot : *report.snapshots)
+                    if (!shown.contains(report.text))
+                        shown << picture.shownFor(report.node, snapshot);
                 QVERIFY2(shown.contains(report.text),
                     qPrintable(QString("%1 at %2 s has [%3], but shows [%4] after %5")
                                    .arg(report.node.name.c_str())
-                                   .arg(seconds(report.answeredAt - report.snapshot->startedAt))
+                                   .arg(seconds(report.answeredAt - report.snapshots->front().startedAt))
                                    .arg(report.text, shown.last(), mistakes.log())));
             }
         };
@@ -192,29 +256,48 @@ private Q_SLOTS:
                 picture.story.onEvent(event);
                 if (event.kind == kind::nodeStarted)
                     picture.starts[event.node].push_back(event.at);
-                eventTimes.insert(event.at);
             }
             compareReports();
+            for (std::size_t i = 0; i < snapshot.guide.steps.size(); ++i)
+                if (snapshot.guide.steps[i].moment && !heldTexts.contains(i))
+                    heldTexts[i] = heldTextsOf(picture.history, snapshot.guide, i);
         };
         const auto askNodes = [&](lab::Session& session) {
             session.world().runUntil([] { return false; }, 1us); // lets the other events of this instant happen
-            const auto snapshot = std::make_shared<const lab::Snapshot>(session.snapshot());
-            for (const auto& node : snapshot->nodes) {
+            const auto snapshots = std::make_shared<std::vector<lab::Snapshot>>(1, session.snapshot());
+            for (const auto& node : snapshots->front().nodes) {
                 if (node.state != lab::NodeState::Running || !pathOf(node.kind))
                     continue;
                 http::Request request;
                 request.path = pathOf(node.kind);
-                session.request(node.name, request, 100ms,
-                    [&reports, &session, node, snapshot](const Result<http::Response>& response) {
+                session.request(node.name, request, requestTimeout,
+                    [&reports, &session, node, snapshots](const Result<http::Response>& response) {
                         if (const auto body = json::parse(response ? response->body : ""))
-                            reports.push_back({node, snapshot, session.world().now(), reportedBy(node.kind, *body)});
+                            reports.push_back({node, snapshots, session.world().now(), reportedBy(node.kind, *body)});
                     });
             }
+            followAlerts(session, *snapshots);
+        };
+        // Five minutes later, each finished step still holds the same picture.
+        const auto waitAndCompareMoments = [&](lab::Session& session) {
+            if (seed != 0 || session.exercise().isChallenge())
+                return;
+            auto& trace = session.world().trace();
+            const int subscription = trace.subscribe([&](const Event& event) { picture.history.add({event}); });
+            session.world().runUntil([] { return false; }, 5min);
+            trace.unsubscribe(subscription);
+            const auto guide = session.snapshot().guide;
+            for (std::size_t i = 0; i < guide.steps.size(); ++i)
+                QVERIFY2(heldTexts.contains(i) || onlyAsksQuestions(guide.steps[i]) ||
+                        guide.steps[i].state != lab::StepState::Passed,
+                    guide.steps[i].id.c_str());
+            for (const auto& [step, texts] : heldTexts)
+                QCOMPARE(heldTextsOf(picture.history, guide, step), texts);
         };
         test::CaptionClaims captions;
         QStringList problems;
         bool hasAsked = false;
-        test::playLab(name, onSnapshot, {}, askNodes, [&](lab::Session& session) {
+        test::playLab(name, onSnapshot, waitAndCompareMoments, askNodes, [&](lab::Session& session) {
             if (!std::exchange(hasAsked, true)) // mistakes may end a challenge before its first event
                 askNodes(session);
             for (const auto& problem : captions.findProblems(session))

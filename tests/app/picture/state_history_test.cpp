@@ -4,6 +4,7 @@
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
+#include "common/node_state/alert_tokens.h"
 #include "common/node_state/remote_write_history.h"
 #include "common/node_state/state_history.h"
 #include "common/node_state/state_texts.h"
@@ -160,6 +161,12 @@ private Q_SLOTS:
         row("resolved by Prometheus", Kind::Resolved, {fires, alertEvent(5, "p", kind::alertResolved), end});
         row("pending after a restart", Kind::FalseResolved, {fires, stop, alertEvent(3, "p", kind::alertPending), end});
         row("still firing", Kind::FalseResolved, {fires, end});
+        const auto reload = [](const char* survivors) {
+            return makeEvent(2, "p", kind::configReloaded, {{"fingerprints", survivors}});
+        };
+        row("its rule is removed", Kind::Resolved, {fires, reload(""), end});
+        row("its rule survives a reload", Kind::FalseResolved, {fires, reload("1"), end});
+        row("a reload lists no survivors", Kind::FalseResolved, {fires, makeEvent(2, "p", kind::configReloaded), end});
         row("no server runs that could know", Kind::Resolved, {fires, stop, end});
         row("pending for the next outage", Kind::Resolved,
             {fires, alertEvent(5, "p", kind::alertResolved), alertEvent(6, "p", kind::alertPending), end});
@@ -192,7 +199,7 @@ private Q_SLOTS:
     {
         const auto history = buildHistory<AlertHistory>({alertEvent(0, "p", kind::alertFiring),
             alertEvent(5, "p", kind::alertResolved, "2"), alertEvent(6, "p", kind::alertResolved, "3")});
-        const auto tokens = history.tokens("p", timeAt(9), timeAt(2));
+        const auto tokens = makeAlertTokens({{"p", history.alertsAt("p", timeAt(9))}}, timeAt(9), timeAt(2)).at("p");
         QCOMPARE(tokens.size(), std::size_t{3});
         QVERIFY(tokens[0].isResolved && !tokens[1].isResolved);
     }
@@ -204,8 +211,8 @@ private Q_SLOTS:
         };
         const auto history = buildHistory<AlertHistory>({validFor(0, kind::alertReceived, 60),
             validFor(1, kind::alertReceived, 8), validFor(1, kind::alertMerged, 59)});
-        QVERIFY(!history.tokens("a", timeAt(59), timeAt(0)).at(0).isResolved);
-        QVERIFY(history.tokens("a", timeAt(61), timeAt(0)).at(0).isResolved);
+        QVERIFY(!history.alertsAt("a", timeAt(59)).at(0).isResolved);
+        QVERIFY(history.alertsAt("a", timeAt(61)).at(0).isResolved);
     }
 
     void lateMergeDoesNotReviveExpiredAlert()
@@ -213,15 +220,7 @@ private Q_SLOTS:
         const auto history =
             buildHistory<AlertHistory>({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0),
                 withField(alertEvent(10, "a", kind::alertMerged), "valid_for", 0.0)});
-        QVERIFY(history.tokens("a", timeAt(9), timeAt(0)).at(0).isResolved);
-    }
-
-    void alertDoesNotExpireWhileEventsAreHeldBack()
-    {
-        const auto history =
-            buildHistory<AlertHistory>({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0)});
-        QVERIFY(!history.tokens("a", timeAt(20), timeAt(0), timeAt(2)).at(0).isResolved);
-        QVERIFY(history.tokens("a", timeAt(20), timeAt(0), timeAt(9)).at(0).isResolved);
+        QVERIFY(history.alertsAt("a", timeAt(9)).at(0).isResolved);
     }
 
     void alertFollowsSilencesBetweenFlushes_data()
@@ -355,6 +354,26 @@ private Q_SLOTS:
         };
         const auto history = buildHistory<GossipHistory>({merged("1", "active"), merged("2", "expired")});
         QCOMPARE(history.recentArrival("a", true, timeAt(2)).value().state, StoredRecord::State::Active);
+        auto ofOtherMessage = merged("2", "expired");
+        ofOtherMessage.cause = 7;
+        const auto separate = buildHistory<GossipHistory>({merged("1", "active"), ofOtherMessage});
+        QCOMPARE(separate.recentArrival("a", true, timeAt(2)).value().state, StoredRecord::State::Expired);
+    }
+
+    void linkStopsSayingAllResolvedWhenAlertFiresAgain()
+    {
+        StateHistory history;
+        history.add({groupEvent(2, "b", kind::nflogMerged, 0)});
+        lab::Snapshot snapshot;
+        snapshot.now = timeAt(4);
+        snapshot.nodes = {test::sampleNode("b", lab::NodeKind::Alertmanager, lab::NodeState::Running, "")};
+        const auto hasNoteWith = [&](const model::HeldAlert& alert) {
+            snapshot.nodes.front().alerts = model::HeldAlerts{alert};
+            return !history.at(snapshot, {.phone = true}).linkNotes.empty();
+        };
+        QVERIFY(hasNoteWith({.isResolved = true, .since = timeAt(3)}));
+        QVERIFY(hasNoteWith({.since = timeAt(1)})); // of another group
+        QVERIFY(!hasNoteWith({.since = timeAt(3)}));
     }
 
     void marksOnlyUpdatesSentOverCutLinkAsLost()

@@ -34,11 +34,13 @@
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMessageBox>
 #include <QMouseEvent>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QProcess>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QSpinBox>
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -448,6 +450,40 @@ private Q_SLOTS:
             student->closeWriteChannel();
         for (auto& student : studentProcesses)
             QVERIFY(student->waitForFinished(test::waitTimeoutMs));
+    }
+
+    void previewsExplanationBeforeSending()
+    {
+        ClassHost desk;
+        ClassPage page(desk);
+        test::openFilledClass(desk, page);
+        const auto buttons = page.findChildren<QPushButton*>("explainToAll");
+        auto* button = *std::ranges::find_if(buttons, &QWidget::isVisible);
+        const QSignalSpy sent(qobject_cast<AnswerCard*>(button->parent()), &AnswerCard::explanationRequested);
+        button->click();
+        const auto* preview = page.findChild<QMessageBox*>();
+        QVERIFY(preview && sent.isEmpty());
+        const auto text = preview->informativeText();
+        QVERIFY2(text.endsWith("not answered yet: 6"), qPrintable(text));
+        preview->findChild<QPushButton*>("yes")->click();
+        QVERIFY(sent.size() == 1 && text.startsWith(sent.first().first().toString()));
+    }
+
+    void resultsCountTheStepThatIsStillBeingRead()
+    {
+        ClassHost desk;
+        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {.lab = "silence-sync", .timing = "classroom"},
+            labFolder("silence-sync")));
+        QSettings().setValue("details", false); // otherwise the test window clicks "Next step"
+        test::LabWindow lab;
+        test::Student student(lab.window());
+        lab.window().teaching().studentSession()->join(
+            classroom::parseClassAddress(desk.address().toString()).value(), "Anna");
+        QVERIFY(student.reaches("create") && student.getsStepSolved());
+        QVERIFY(test::waitFor(
+            [&] { return classroom::formatResultsCsv(desk.roster()).find("silence-sync,1,") != std::string::npos; }));
+        QCOMPARE(desk.roster().seats().at(1).progress.step, 0);
+        QSettings().clear();
     }
 
     /// Checks the class page's status line, its filter for stuck students, and the line count of the CSV export. Uses a

@@ -14,6 +14,8 @@
 #include "gui/teach/classroom/seats/saved_seat.h"
 #include "gui/teach/classroom/seats/wall_view.h"
 #include "gui/teach/classroom/student/student_session.h"
+#include "gui/teach/present/presentation_windows.h"
+#include "gui/teach/present/presenter.h"
 #include "support/real_time.h"
 #include "support/zip_parts.h"
 
@@ -151,6 +153,18 @@ private Q_SLOTS:
         QCOMPARE(tomorrow.items().size(), plan.items().size());
     }
 
+    void planWaitsForItsStartTime()
+    {
+        using course_day::courseDayAt, course_day::formatSchedule;
+        DayPlan plan;
+        plan.add({.lab = QStringLiteral("a"), .minutes = 20});
+        plan.add({.minutes = 10});
+        plan.begin(QStringLiteral("a"), 5, courseDayAt(8, 15));
+        QCOMPARE(formatSchedule(plan, courseDayAt(8, 50)), QStringLiteral("09:00 a, 09:20 -"));
+        plan.beginNext(courseDayAt(8, 55));
+        QCOMPARE(formatSchedule(plan, courseDayAt(8, 55)), QStringLiteral("08:55 a, 08:55 -"));
+    }
+
     void parsesTimeOfDayFormats_data()
     {
         QTest::addColumn<QString>("text");
@@ -224,6 +238,14 @@ private Q_SLOTS:
         teacher.click(teacher.find(QStringLiteral("planNext")));
         QCOMPARE(desk->roster().task().lab, std::string(course_day::plannedLabs[2]));
         QVERIFY(!teacher.find(QStringLiteral("planNext")));
+
+        teacher.click(teacher.find(QStringLiteral("presentExercise")));
+        QVERIFY(teaching.stage());
+        auto& presenter = teaching.stage()->presenter();
+        QVERIFY(test::waitFor([&] { return presenter.shown() != nullptr; }));
+        QCOMPARE(presenter.lesson().id, course_day::plannedLabs[2]);
+        Q_EMIT presenter.endRequested();
+        QVERIFY(teaching.page()->isVisible());
 
         // No font can render this name. The student has done nothing, but still appears in the report.
         QVERIFY(desk->roster().join({.name = "\U00050000", .ticket = {}}, desk->now()));

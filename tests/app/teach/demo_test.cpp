@@ -40,6 +40,8 @@ class DemoTest : public QObject {
         SlideRecorder recorder;
         HALAB_TRY(recorder.open(optionsFor(folder)));
         while (recorder.advance()) { }
+        if (const auto missed = recorder.findMissedScenes(); !missed.empty() && recorder.frames())
+            return fail(ErrorKind::NotFound, missed.front());
         return recorder.frames();
     }
 
@@ -48,7 +50,8 @@ class DemoTest : public QObject {
     {
         static const QRegularExpression order(
             "(^|[.!?] |^\\d\\d:\\d\\d +|^ +)(Click|Press|Watch|Look|Open|Stop|Start|Kill|Pause|Resume|Create|Choose|"
-            "Select|Leave|Try|Restore|Restart|Let|Find|Read|Compare|Wait|Type|Enter|Use|To (?!its )\\w+ [^,]+, [a-z]+) "
+            "Select|Leave|Try|Restore|Restart|Let|Find|Read|Compare|Wait|Type|Enter|Use|To (?!its )\\w+ [^,]+, (?!we "
+            ")[a-z]+) "
             ".*|.*[…{]\\{.*|.* ….*");
         return order.match(text).captured();
     }
@@ -137,7 +140,7 @@ private Q_SLOTS:
 
     void scenesSuitAnAudience()
     {
-        constexpr qsizetype scenesMax = 18;
+        constexpr qsizetype scenesMax = 26;
         constexpr std::size_t largeNodesMax = 6;
         QFETCH(const QString, folder);
         const auto frames = recordFrames(folder);
@@ -152,12 +155,16 @@ private Q_SLOTS:
         SceneView view;
         view.resize(SceneView::referenceSize);
         view.show();
+        const bool hasStoryboard = frames->first().scene.subject == lab::SceneSubject::Title;
         const bool isChallenge = frames->first().snapshot->guide.steps.front().moves.has_value();
         QStringList problems;
         for (qsizetype i = 0; i < frames->size(); ++i) {
             const auto& frame = frames->at(i);
             view.showFrame(frame);
-            auto found = findUnreadableTexts(view, frame.snapshot->nodes.size() <= largeNodesMax && !isChallenge);
+            auto found = findUnreadableTexts(
+                view, hasStoryboard || (frame.snapshot->nodes.size() <= largeNodesMax && !isChallenge));
+            if (hasStoryboard && frame.scene.notes.empty())
+                found << "it has no notes";
             for (const auto& text : {frame.scene.lead, frame.scene.caption})
                 if (text != frame.snapshot->guide.title) // a title may be an imperative
                     found << findOrder(QString::fromStdString(text));
@@ -195,9 +202,10 @@ private Q_SLOTS:
             return out.join('|');
         };
         QCOMPARE(captionsOf(questions.path()),
-            "Our pager|Who is paged?|Who is paged?|At which time?|At which time?|This is the end of the demo.");
+            "Our pager|Who is paged?|Who is paged?|At which time?|At which time?|That was all.");
         QCOMPARE(captionsOf(actions.path()),
-            "Off and on|We stopped webhook.|We started webhook.|This is the end of the demo.");
+            "Off and on|We will stop webhook.|We stopped webhook.|We will start webhook.|We started webhook.|That was "
+            "all.");
     }
 
     void captionsFollowOwnFaults_data()
@@ -235,7 +243,7 @@ private Q_SLOTS:
             QVERIFY2(stage.clock() >= clockBefore || previous.kind == Kind::Interruption, log.c_str());
             const bool isScripted = scene->kind != Kind::Event && scene->kind != Kind::Interruption;
             QVERIFY2(!isScripted || previous.kind != Kind::Event || scene->kind == Kind::Takeaway ||
-                    scene->kind == Kind::Narration || scene->kind == Kind::Summary,
+                    scene->kind == Kind::Announcement || scene->kind == Kind::Narration || scene->kind == Kind::Summary,
                 log.c_str());
             if (scene->kind == Kind::Event)
                 QVERIFY2(!claims.isFalse(stage.session(), QString::fromStdString(scene->caption)), log.c_str());
@@ -263,7 +271,7 @@ private Q_SLOTS:
         QCOMPARE(stage.advance().value().kind, Kind::Event); // there is no step to return to
     }
 
-    /// run.sh adds two empty lines and five of its own.
+    /// run.sh adds two empty lines and seven of its own, and must stay within 80.
     void terminalNarratesBothWorkshopExercises()
     {
         QStringList lines;
@@ -274,11 +282,11 @@ private Q_SLOTS:
             lines << QString::fromUtf8(result.out).trimmed().split('\n');
         }
         const auto text = lines.join('\n');
-        QVERIFY2(lines.size() <= 62, qPrintable(text));
+        QVERIFY2(lines.size() <= 71, qPrintable(text));
         for (const auto& line : std::as_const(lines))
             QVERIFY2(line.size() <= DemoFormatter::columnsMax && lines.count(line) == 1 && findOrder(line).isEmpty(),
                 qPrintable(line));
-        for (const char* wanted : {"plays itself", "─gossip→", "scraped twice", "[1 notification, firing"})
+        for (const char* wanted : {"plays itself", "─gossip→", "scraped twice", "• Any", "[1 notification, firing"})
             QVERIFY2(text.contains(QString::fromUtf8(wanted)), wanted);
         QVERIFY(!text.contains('\033'));
     }

@@ -3,6 +3,7 @@
 
 #include "app/lab_window.h"
 #include "app/teach/live_scenes.h"
+#include "common/talk/talk.h"
 #include "gui/teach/present/caption_panel.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presentation_windows.h"
@@ -11,6 +12,7 @@
 #include "lab/loading/loader.h"
 #include "support/registry.h"
 
+#include <QSignalSpy>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -124,6 +126,9 @@ private Q_SLOTS:
         QStringList labIds;
         for (const auto& exercise : lab::listExercises(machine->host().disk(), test::LabWindow::labs().toStdString()))
             labIds << QString::fromStdString(exercise.folder).section(u'/', -1);
+        const auto talk = planTrackTalk(test::LabWindow::labs().toStdString(), "half-day", {}).value();
+        for (const auto& part : talk.parts) // talk_test.cpp presents these
+            labIds.removeOne(QString::fromStdString(part.labFolder).section(u'/', -1));
         QTest::newRow("lose-one-prometheus") << QStringList{"lose-one-prometheus"} << false; // for the quick tier
         constexpr int batchSize = 8;
         for (const bool usesClicker : {false, true})
@@ -173,7 +178,7 @@ private Q_SLOTS:
     void acceptsStepPerformedByTeacher()
     {
         LessonFixture lecture(QStringLiteral("three-ways-to-leave"));
-        QVERIFY2(lecture.advanceTo(Kind::Takeaway), lecture.diagnostics());
+        QVERIFY2(lecture.advanceTo([](const lab::Scene& scene) { return scene.step == 2; }), lecture.diagnostics());
         QVERIFY2(lecture.improvise("stop", "alertmanager-1"), lecture.diagnostics());
         QVERIFY2(lecture.advanceTo(Kind::Summary), lecture.diagnostics());
         QVERIFY2(lecture.countScenes(Kind::Interruption) == 0, lecture.diagnostics());
@@ -189,7 +194,8 @@ private Q_SLOTS:
         QVERIFY2(lecture.improvise("kill", "alertmanager-1"), lecture.diagnostics());
         QCOMPARE(lecture.scene().caption, std::string("We killed alertmanager-1."));
         const auto isTakenOver = [](const lab::Scene& scene) {
-            return scene.caption == "alertmanager-2 has notified webhook that InstanceDown is firing.";
+            return scene.caption ==
+                "alertmanager-2 has notified webhook that InstanceDown (prometheus-2:9090) is firing.";
         };
         QVERIFY2(lecture.advanceTo(isTakenOver), lecture.diagnostics());
         lecture.projector.setUpdatesEnabled(true);
@@ -202,6 +208,30 @@ private Q_SLOTS:
         const auto clockOf = [&](qsizetype i) { return frames[i].snapshot->now - frames[i].snapshot->startedAt; };
         for (qsizetype i = 1; i < frames.size(); ++i)
             QCOMPARE(clockOf(i) < clockOf(i - 1), frames[i - 1].scene.kind == Kind::Interruption);
+    }
+
+    void faultStartsFromShownSceneAndHomeReturns()
+    {
+        LessonFixture lecture(QStringLiteral("lose-one-prometheus"));
+        QVERIFY2(lecture.advanceTo(Kind::Summary), lecture.diagnostics());
+        auto& presenter = lecture.presenter;
+        while (presenter.shownIndex() > 0 && !lecture.scene().caption.starts_with("The alert is pending"))
+            presenter.back();
+        const int index = presenter.shownIndex();
+        const auto cards = test::summarizeScene(*presenter.shown());
+        const QSignalSpy menus(&lecture.projector, &ProjectorView::nodeMenuRequested);
+        Q_EMIT lecture.projector.topologyView()->nodeMenuRequested("alertmanager-1", {});
+        QVERIFY(menus.isEmpty() && test::waitFor([&] { return !menus.isEmpty(); }));
+        QCOMPARE(presenter.shownIndex(), index);
+        QCOMPARE(presenter.liveSnapshot()->guide.currentStep, 1);
+        QCOMPARE(test::summarizeScene(*presenter.shown()), cards);
+        QVERIFY2(lecture.improvise("kill", "alertmanager-1") && lecture.advance(), lecture.diagnostics());
+        QVERIFY(presenter.isImprovising());
+        QTest::keyClick(&lecture.projector, Qt::Key_Home);
+        QVERIFY(test::waitFor([&] { return presenter.visibleFrame().scene.lead == lecture.scene().lead; }));
+        QCOMPARE(test::summarizeScene(*presenter.shown()), cards);
+        QVERIFY2(
+            lecture.advance() && lecture.scene().caption.starts_with("The alert is firing"), lecture.diagnostics());
     }
 
     void showsVotesBeforeAnswer()

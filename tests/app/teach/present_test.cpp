@@ -14,6 +14,7 @@
 #include "gui/teach/present/projector_content.h"
 #include "gui/teach/present/projector_view.h"
 #include "gui/teach/present/save_slides.h"
+#include "lab/words/sentences.h"
 #include "support/registry.h"
 
 #include <QComboBox>
@@ -52,6 +53,7 @@ private Q_SLOTS:
         addRow("Why? It waits 3.5 s. Then it tells.", "Why?", "It waits 3.5 s. Then it tells.");
         addRow("Use e.g. the label job. Then look.", "Use e.g. the label job.", "Then look.");
         addRow("Do it:\n\n1. Click **app**, then *Stop*.\n2. Wait.", "Do it: Click app, then Stop.", "Wait.");
+        addRow("It fires. webhook hears.", "It fires.", "webhook hears.");
         addRow("", "", "");
     }
 
@@ -60,8 +62,8 @@ private Q_SLOTS:
         QFETCH(QString, text);
         QFETCH(QString, first);
         QFETCH(QString, rest);
-        QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).first, first);
-        QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).rest, rest);
+        const auto plain = stripLabMarkdown(text).toStdString();
+        QCOMPARE(QString::fromStdString(lab::removeSentencesWith(plain, first.toStdString())), rest);
     }
 
     /// Hints and explanations must contain neither "…", which replaces a value known only during a run, nor Markdown's
@@ -127,15 +129,16 @@ private Q_SLOTS:
         projector.resize(1440, 900);
         const auto text = [&] { return presenter.shown() ? sceneTextsOf(*presenter.shown()).caption : QString(); };
         const auto press = [&](Qt::Key key) { QTest::keyClick(&projector, key); };
-        QVERIFY(teacher.waitFor([&] { return text().startsWith(u"Two Prometheus servers scrape"); }));
+        QVERIFY(teacher.waitFor([&] { return text().startsWith(u"Who tells you"); }));
         QVERIFY2(lab.window().controller().isPaused(), "the lab waits for the teacher");
         const auto advancesTo = [&](const QString& expectedPrefix, Qt::Key key = Qt::Key_Space) {
             const int index = presenter.shownIndex();
             press(key);
             return teacher.waitFor([&] { return presenter.shownIndex() > index; }) && text().startsWith(expectedPrefix);
         };
+        QVERIFY2(advancesTo(QStringLiteral("With two Prometheus")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("How many notifications")), qPrintable(text()));
-        QVERIFY2(advancesTo(QStringLiteral("How many seconds"), Qt::Key_PageDown), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("We will stop prometheus-2"), Qt::Key_PageDown), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("A scrape has failed")), qPrintable(text()));
         QCOMPARE(presenter.shown()->scene.lead, std::string("We stopped prometheus-2."));
         QVERIFY2(advancesTo(QStringLiteral("The alert is pending")), qPrintable(text()));
@@ -186,7 +189,7 @@ private Q_SLOTS:
         while (projector.pair())
             press(Qt::Key_S);
 
-        QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
         QVERIFY2(advancesTo(QStringLiteral("Both Alertmanagers had the alert")), qPrintable(text()));
         QCOMPARE(presenter.shown()->scene.step, 1);
         test::saveScreenshot(projector, QStringLiteral("present-takeaway"));
@@ -254,10 +257,12 @@ private Q_SLOTS:
         test::Student teacher(lab.window());
         lab.open(QStringLiteral("silence-sync"));
         const QTemporaryDir folder;
-        saveSlidesTo(folder.filePath("slides.pdf"), lab.window().controller().options(), &lab.window());
+        const auto& options = lab.window().controller().options();
+        saveSlidesTo(
+            folder.filePath("slides.pdf"), {.talk = planLabTalk(options.labFolder, options.timing)}, &lab.window());
         QVERIFY(lab.window().findChild<QWidget*>("slidesProgress")->isVisible());
         QVERIFY(teacher.waitFor([&] { return lab.window().findChild<QMessageBox*>() != nullptr; }));
-        QCOMPARE(lab.window().findChild<QMessageBox*>()->text(), "Saved 9 slides as slides.pdf.");
+        QCOMPARE(lab.window().findChild<QMessageBox*>()->text(), "Saved 13 slides as slides.pdf.");
         QVERIFY(QFile::exists(folder.filePath("slides.pdf")));
         QCOMPARE(Theme::instance().mode(), Theme::Mode::Light);
     }

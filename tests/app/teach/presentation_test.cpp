@@ -143,6 +143,19 @@ private Q_SLOTS:
         QVERIFY2(!glyphs.front().isNews, "it tells the other what that one knows");
     }
 
+    void senderDoesNotWaitForTheResponse()
+    {
+        Fixture fixture;
+        fixture.publish();
+        const auto post = fixture.addEvent("am-2", kind::alertPost, 0, {{"to", std::string("am-1")}});
+        fixture.addEvent("am-1", kind::alertReceived, post);
+        fixture.addEvent("am-2", kind::alertPostOk, post);
+        fixture.silencesOnFirst = fixture.silencesOnSecond = 1; // marks the new state of each node
+        fixture.publish();
+        QVERIFY(!fixture.firstShowsSilence());
+        QVERIFY(fixture.secondShowsSilence());
+    }
+
     void pauseFreezesMessageInFlight()
     {
         const auto travelTime = MessageAnimator::travelTime(1);

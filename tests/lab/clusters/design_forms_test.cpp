@@ -212,6 +212,19 @@ private Q_SLOTS:
         QVERIFY2(message->find("After 30 s") == 0 && message->find("TestAlert") != std::string::npos, message->c_str());
     }
 
+    void newReceiverHasUsefulDefaults()
+    {
+        auto design = makeCompanyDesign();
+        const auto page = simulateTestAlert(design, "on-call").value(),
+                   chat = simulateTestAlert(design, "team").value();
+        QVERIFY2(page.find(R"("severity":"critical")") != std::string::npos, page.c_str());
+        QVERIFY2(chat.find(R"("text":)") != std::string::npos && chat.find(R"("text":"")") == std::string::npos,
+            chat.c_str());
+        QVERIFY(applyDesignEdit(design, parseFormEdit("receiver +;name=pager;service=pagerduty")));
+        QVERIFY(describePartEffect(design, {PartKind::Rule, "InstanceDown"}).ends_with("pager"));
+        QVERIFY(simulateTestAlert(design, "pager"));
+    }
+
     void realAddressesAnswerAndEachAlertArrivesOnce()
     {
         test::OpenedCluster cluster(convert::buildEmptyCluster());
@@ -219,6 +232,8 @@ private Q_SLOTS:
         drawCompanyDesign(session);
         cluster.runFor(2min);
         QCOMPARE(cluster.count(kind::targetDown), 0);
+        const auto nodes = session.snapshot().nodes;
+        QCOMPARE(std::ranges::find(nodes, "prometheus-1", &NodeView::name)->badge, "only the heartbeat");
         QCOMPARE(cluster.getJson("prometheus-2", "/api/v1/targets")["data"]["activeTargets"].size(), 14U);
         QVERIFY(
             session.perform({.fault = "machine.off", .node = {}, .otherNode = {}, .machineOrZone = "mon1.example.org"},

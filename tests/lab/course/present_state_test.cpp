@@ -1,5 +1,6 @@
 // Tests that checks follow the present state of the cluster, and that a student can recover from a mistake.
 
+#include "app/picture/caption_claims.h"
 #include "lab/loading/event_kinds.h"
 #include "lab/random_mistakes.h"
 #include "lab/solved_labs.h"
@@ -8,6 +9,8 @@
 #include "support/registry.h"
 
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace lt = halab::test::lab;
 
@@ -63,6 +66,120 @@ private Q_SLOTS:
         QVERIFY(lt::performAsStudent(*run, script.toStdString()));
         QVERIFY2(verdictName(run->runner().judge(names[2].toStdString())->verdict()) == verdict.toStdString(),
             lt::describe(*run).constData());
+    }
+
+    static void everyCaptionHasClaim_data() { lt::addLabAndTimingRows(); }
+
+    static void everyCaptionHasClaim()
+    {
+        QFETCH(const QString, lab);
+        const auto exercise = halab::lab::loadExercise(halab::makeMachineHost()->host().disk(), lab.toStdString());
+        QVERIFY(exercise);
+        for (const auto& line : exercise->narration)
+            QVERIFY2(halab::test::CaptionClaims().canJudge(QString::fromStdString(line.say)),
+                ("add a claim to caption_claims.h for: " + line.say).c_str());
+    }
+
+    static void captionFollowsWhatHappened_data()
+    {
+        QTest::addColumn<QString>("lab");
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("caption");
+        const QString restart = "{stop: prometheus-1}, {wait: 2s}, %1{start: prometheus-1}";
+        QTest::newRow("an intact disk") << "two-histories" << restart.arg("")
+                                        << "prometheus-1 loads the samples that it had stored.";
+        QTest::newRow("a wiped disk") << "two-histories" << restart.arg("{wipe: prometheus-1}, ") << "";
+        QTest::newRow("a fault that no step asks for") << "silence-sync"
+                                                       << "{stop: alertmanager-2}, {wait: 2s}"
+                                                       << "alertmanager-1 knows that its peer alertmanager-2 has left.";
+        QTest::newRow("back on the path") << "silence-sync"
+                                          << "{stop: alertmanager-2}, {wait: 2s}, {start: alertmanager-2}, {wait: 5s}"
+                                          << "";
+    }
+
+    static void captionFollowsWhatHappened()
+    {
+        QFETCH(const QString, lab);
+        QFETCH(const QString, script);
+        const lt::StudentRun run(lt::courseLabOptions(lab));
+        QVERIFY(lt::performAsStudent(*run, script.toStdString()));
+        QTEST(QString::fromStdString(run->runner().view().narration), "caption");
+    }
+
+    static void rightRepairNeverLooksWrongWhileItTakesEffect_data()
+    {
+        QTest::addColumn<QString>("step");
+        QTest::newRow("killed-by-a-probe") << "repair";
+        QTest::newRow("merged-replicas") << "victoria";
+        QTest::newRow("half-a-reload") << "repair";
+    }
+
+    static void rightRepairNeverLooksWrongWhileItTakesEffect()
+    {
+        QFETCH(const QString, step);
+        const lt::StudentRun run(lt::courseLabOptions(QTest::currentDataTag()));
+        QVERIFY(lt::advanceToStep(*run, step.toStdString()));
+        const int index = run.stepIndex();
+        auto actions = run.stepSpec().solve;
+        std::erase_if(actions, [](const auto& action) { return action.kind == halab::lab::Action::Kind::RunUntil; });
+        QVERIFY(lt::performAsStudent(*run, actions));
+        for (int second = 0; run.stepIndex() == index; ++second) {
+            QVERIFY(second < 300);
+            run.runFor(std::chrono::seconds{1});
+            const auto guide = run->runner().view();
+            for (const auto& check : guide.steps.at(std::size_t(index)).checks)
+                QVERIFY2(!check.reportsMistake, check.text.c_str());
+        }
+    }
+
+    static void challengeDoesNotMarkItsWrongPort()
+    {
+        const lt::StudentRun run(lt::courseLabOptions("lose-an-alert"));
+        for (const auto& link : run->snapshot().links)
+            QCOMPARE(link.deadEnd, std::string());
+    }
+
+    static void momentOfDiagnosisShowsTheHiddenFault()
+    {
+        const lt::StudentRun run(lt::courseLabOptions("tcp-is-not-enough"));
+        QVERIFY(lt::advanceToStep(*run, "repair"));
+        const auto steps = run->snapshot().guide.steps;
+        QVERIFY(std::ranges::none_of(steps.at(1).moment->snapshot->links, &halab::lab::LinkView::degraded));
+        QVERIFY(std::ranges::any_of(steps.at(2).moment->snapshot->links, &halab::lab::LinkView::degraded));
+    }
+
+    static void doesNotAdviseUndoOfUntestedMove()
+    {
+        const lt::StudentRun run(lt::courseLabOptions("page-twice"));
+        QVERIFY(lt::performAsStudent(
+            *run, "{play: {}}, {wait: 11s}, {partition: {a: alertmanager-1, b: alertmanager-2}}, {wait: 15s}"));
+        QVERIFY(run->runner().hasFailed());
+        QCOMPARE(run->runner().view().steps.front().retryInstructions, std::string());
+    }
+
+    /// The last question of the lab rejects a limit of 1.5 intervals, and accepts one of 3.
+    static void unluckyCrashHasTheGapThatItsQuestionExpects()
+    {
+        for (const auto& [timing, interval] : {std::pair("classroom", 4.0), std::pair("workshop", 60.0)}) {
+            const auto run = lt::openSimulated(QString::fromStdString(lt::sourceFolder()) + "/labs/watchdog", timing);
+            QVERIFY(run && lt::advanceToStep(*run, "limit") && run->solveStep());
+            QVERIFY(run->world().runUntil([&] { return run->runner().isFinished(); }, std::chrono::hours{1}));
+            const auto& received = run->runner().evidence().events().of(halab::kind::notificationReceived);
+            const double gap = halab::seconds(received.back().at - received.at(received.size() - 2).at);
+            QVERIFY2(gap > 1.5 * interval && gap < 3 * interval, qPrintable(QString::number(gap)));
+        }
+    }
+
+    static void rejectsInvalidClones()
+    {
+        const auto loads = [](const std::string& clones) {
+            const auto play = "    play: {title: Try, do: [{drill: {trials: [{title: T, clones: {" + clones +
+                "}, do: [{wait: 1s}], anchor: {kind: node.started}, checks: [{id: t, event: {kind: log}}]}]}}]}\n";
+            return lt::load(lt::with(lt::smallLab(), "    checks:\n", play + "    checks:\n")).has_value();
+        };
+        QVERIFY(loads("twin: hook"));
+        for (const char* clones : {"twin: nobody", "spare: hook", "a/b: hook"})
+            QVERIFY2(!loads(clones), clones);
     }
 
     void offersOnlyOneWayBack()

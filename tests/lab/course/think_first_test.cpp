@@ -1,5 +1,5 @@
 // Tests that titles do not give away a result that the student is asked to predict. Spoilers are detected by keywords.
-// The check that shows the result must have a pass message.
+// The check that shows the result must have a pass message. Nor may the length of a choice give away an answer.
 
 #include "exercise/question.h"
 #include "lab/support.h"
@@ -38,12 +38,51 @@ std::vector<const halab::lab::Check*> predictionOutcomeChecks(const halab::lab::
     return out;
 }
 
+/// Counts how often a student is right who always picks the longest choice, or always the shortest.
+struct LengthGuesses {
+    double longest = 0, shortest = 0;
+    int questionCount = 0;
+
+    /// Skips questions whose answer depends on the seed, or that accept several. A tie counts as a random pick.
+    void add(const halab::lab::Question& question)
+    {
+        if (question.correctChoices.size() != 1 || question.correctChoices.front().starts_with("{{"))
+            return;
+        const auto lengthOf = [&](const std::string& choice) {
+            return QString::fromStdString(question.choiceText(choice)).size();
+        };
+        const auto length = lengthOf(question.correctChoices.front());
+        const double chance = 1.0 / double(std::ranges::count(question.choices, length, lengthOf));
+        longest += length == lengthOf(std::ranges::max(question.choices, {}, lengthOf)) ? chance : 0;
+        shortest += length == lengthOf(std::ranges::min(question.choices, {}, lengthOf)) ? chance : 0;
+        ++questionCount;
+    }
+};
+
 } // namespace
 
 class TitleSpoilerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// The lower bound keeps “never the longest” from becoming a clue.
+    static void choiceLengthDoesNotRevealAnswer()
+    {
+        const auto machine = halab::makeMachineHost();
+        LengthGuesses guesses;
+        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs")) {
+            const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.folder).value();
+            for (const auto& step : exercise.steps)
+                for (const auto& check : step.checks)
+                    for (const auto* question : check.predicate->questions())
+                        guesses.add(*question);
+        }
+        qInfo("of %d: longest %.1f, shortest %.1f", guesses.questionCount, guesses.longest, guesses.shortest);
+        QVERIFY(guesses.questionCount >= 50);
+        for (const double right : {guesses.longest, guesses.shortest})
+            QVERIFY(right >= 0.2 * guesses.questionCount && right <= 0.4 * guesses.questionCount);
+    }
+
     void detectsTitleThatRevealsResult_data()
     {
         QTest::addColumn<QString>("title");

@@ -13,8 +13,9 @@
     - play: {}
   ticks: [drill, kept, loaded]
 - step: goal
-  name: the short repair, on the other nodes
+  name: the short repair, on the other nodes and with the IP address of the webhook
   do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: receivers.0.webhook_configs.0.url, value: "http://172.18.0.8:8080"}
     - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-a-both.yml}
     - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-b-both.yml}
     - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.labels.replica, value: b}
@@ -34,7 +35,7 @@
     - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.labels.replica, value: b}
     - play: {}
   not: [drill]
-  says: Without any failure
+  says: "With a lost alert: 0. With a duplicate: 3.\nWithout any failure"
 - step: goal
   name: one machine still needs the other
   do:
@@ -81,3 +82,21 @@
     - play: {}
   not: [drill]
   says: again and again
+- step: goal
+  name: the pair is repaired, but its notifications arrive nowhere
+  do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: receivers.0.webhook_configs.0.url, value: "http://nowhere:8080"}
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: receivers.0.webhook_configs.0.url, value: "http://nowhere:8080"}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-a-mended.yml}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-b-mended.yml}
+    - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
+    - play: {}
+  not: [drill]
+- step: goal
+  name: the duplicates go to the app
+  do:
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: receivers.0.webhook_configs.0.url, value: "http://app:8080"}
+    - play: {}
+  for: 500ms
+  not: [kept]
+  says: address of the webhook

@@ -85,3 +85,22 @@
   for: 40s
   ticks: [c4, c5]
   not: [reports]
+- step: files
+  name: the addresses are right, but the path is wrong
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers, value: "[{path_prefix: /am, static_configs: [{targets: [alertmanager-1:9093, alertmanager-2:9093]}]}]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers, value: "[{path_prefix: /am, static_configs: [{targets: [alertmanager-1:9093, alertmanager-2:9093]}]}]"}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 15s
+  not: [c4]
+  says: could not deliver
+- step: files
+  name: the list has IP addresses
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[172.18.0.3:9093, 172.18.0.4:9093]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[172.18.0.3:9093, 172.18.0.4:9093]"}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 15s
+  ticks: [c4]

@@ -29,3 +29,19 @@
     - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: SecondGhost}, lasts: 2500ms}
   for: 20s
   not: [c3, c4]
+- step: repair
+  name: the right settings are tested soon after a failed attempt
+  do:
+    - play: {}
+    - wait: 40s
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_interval, value: 10s}
+    - reload: alertmanager-1
+    - wait: 8s
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_interval, value: 10s}
+    - reload: alertmanager-2
+    - wait: 8s
+    - config.set: {node: alertmanager-3, file: /etc/alertmanager/config.yml, path: route.group_interval, value: 10s}
+    - reload: alertmanager-3
+    - wait: 2s
+    - play: {}
+  ticks: [c3, c3b, c4]

@@ -48,7 +48,7 @@
     - reload: {node: prometheus-2}
   for: 40s
   not: [single]
-  says: If two lines go on
+  says: If two series remain
 - step: victoria
   name: the labels are equal, and the store still merges
   do:
@@ -78,6 +78,7 @@
     - reload: {node: prometheus-2}
   for: 40s
   ticks: [single]
+  not: [clock]
 - step: victoria
   name: both servers drop the label when they send
   do:
@@ -93,6 +94,7 @@
 - step: victoria
   name: one server drops its samples
   do:
+    - skew: {node: prometheus-2, by: 0s}
     - args.set: {node: store, args: {replicas: dedup}}
     - restart: store
     - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: remote_write.0.write_relabel_configs, value: "[{action: drop}]"}

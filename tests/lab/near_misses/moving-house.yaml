@@ -95,3 +95,28 @@
   for: 10s
   not: [c6, c7]
   says: listens for its peers on port 9094
+- step: servers
+  name: the new address is an IP address
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[alertmanager-1:9093, alertmanager-2:9093, 172.18.0.5:9093]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[alertmanager-1:9093, alertmanager-2:9093, 172.18.0.5:9093]"}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 15s
+  ticks: [c4]
+- step: address
+  name: the addresses are right, but the path is wrong
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers, value: "[{path_prefix: /am, static_configs: [{targets: [alertmanager-1:9093, alertmanager-3:9093]}]}]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers, value: "[{path_prefix: /am, static_configs: [{targets: [alertmanager-1:9093, alertmanager-3:9093]}]}]"}
+    - reload: prometheus-1
+    - reload: prometheus-2
+  for: 15s
+  not: [c5]
+  says: could not deliver
+- step: names
+  name: the address is right, but the peers refuse another cluster label
+  do: [{args.set: {node: alertmanager-1, args: {cluster.peer: "alertmanager-3:9094", cluster.label: new}}}, {restart: alertmanager-1}]
+  for: 10s
+  not: [c7]
+  says: has not found alertmanager-3

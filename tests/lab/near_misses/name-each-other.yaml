@@ -48,3 +48,11 @@
   name: the first app is stopped once more
   do: [{start: {node: app-1}}, {wait: 15s}, {stop: {node: app-1}}]
   not: [c10]
+- step: repair
+  name: the peers are given by their IP addresses
+  do:
+    - args.set: {node: alertmanager-2, args: {cluster.peer: ["alertmanager-1:9094", "172.18.0.5:9094"]}}
+    - args.set: {node: alertmanager-3, args: {cluster.peer: ["172.18.0.3:9094", "172.18.0.4:9094"]}}
+    - start: alertmanager-2
+    - start: alertmanager-3
+  ticks: [c8, c9, survives]

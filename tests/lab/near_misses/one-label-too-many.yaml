@@ -29,3 +29,30 @@
   do: [{restart: app}]
   for: 15s
   not: [c6, c7]
+- step: repair
+  name: one server gives its alerts the other's label
+  do:
+    - start: app
+    - wait: 10s
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, value: "[{target_label: replica, replacement: b}]"}
+    - reload: prometheus-1
+  for: 15s
+  ticks: [c4, c5, gone, survives]
+- step: repair
+  name: one server gives its alerts a third label
+  do:
+    - start: app
+    - wait: 10s
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, value: "[{target_label: replica, replacement: c}]"}
+    - reload: prometheus-1
+  for: 15s
+  not: [c4]
+- step: repair
+  name: only one server drops the label
+  do:
+    - start: app
+    - wait: 10s
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, value: "[{action: labeldrop, regex: replica}]"}
+    - reload: prometheus-1
+  for: 15s
+  not: [c4]

@@ -49,3 +49,9 @@
   for: 15s
   not: [twice]
   says: sent by hand does not count
+- step: goal
+  name: the link is cut after the first notification
+  do: [{play: {}}, {wait: 11s}, {partition: {a: alertmanager-1, b: alertmanager-2}}]
+  for: 15s
+  not: [twice]
+  says: You acted during the outage

@@ -6,9 +6,21 @@
 
 - step: arrow
   name: only the symptom arrives
-  do: [{stop: {node: prometheus-1}}, {stop: {node: prometheus-2}}]
+  do: [{stop: {node: prometheus-1}}, {stop: {node: prometheus-2}}, {answer: {id: resend, value: evaluation}}]
   for: 15s
   not: [c3]
+
+- step: arrow
+  name: the student is still reading
+  do: [{wait: 1s}]
+  for: 15s
+  not: [c3]
+
+- step: arrow
+  name: the right answer comes late, after a wrong one
+  do: [{answer: {id: resend, value: scrape}}, {wait: 20s}, {answer: {id: resend, value: evaluation}}]
+  for: 11s
+  ticks: [resend, c3]
 
 - step: restart
   name: the other Alertmanager is restarted

@@ -27,3 +27,8 @@
   do: [{heal: {a: alertmanager-1, b: alertmanager-2}}, {stop: {node: alertmanager-1}}, {stop: {node: alertmanager-2}}]
   for: 20s
   not: [c5]
+- step: third
+  name: the pair is cut again instead
+  do: [{partition: {a: alertmanager-1, b: alertmanager-2}}]
+  for: 10s
+  not: [three]

@@ -55,3 +55,11 @@
   for: 20s
   not: [c3]
   says: blocks gossip again
+- step: repair
+  name: the port is named after UDP, but has no protocol
+  do:
+    - config.set: {node: kubernetes, file: /manifests/policy.yaml, path: spec.ingress.1.ports, value: "[{port: 9094}, {port: mesh-udp}]"}
+    - reload: kubernetes
+  for: 5s
+  not: [c2]
+  says: means TCP

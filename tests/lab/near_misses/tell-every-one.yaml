@@ -35,3 +35,35 @@
   for: 10s
   not: [c4]
   says: letter by letter
+- step: repair
+  name: the list has the published ports
+  do:
+    - start: holder
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[127.0.0.1:9093, 127.0.0.1:9094]"}
+    - reload: prometheus-1
+  not: [c4]
+  says: lead to Prometheus itself
+- step: repair
+  name: the list has the nodes' IP addresses, and one node is still down
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[172.18.0.3:9093, 172.18.0.4:9093]"}
+    - reload: prometheus-1
+  ticks: [c4, survives]
+- step: repair
+  name: the addresses are right, but the path is wrong
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-with-list.yml}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.path_prefix, value: /alertmanager}
+    - reload: prometheus-1
+  not: [c4]
+  says: could not deliver
+- step: repair
+  name: the list is right, and no alert is left to send
+  do:
+    - start: app-1
+    - start: app-2
+    - wait: 3s
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-with-list.yml}
+    - reload: prometheus-1
+  for: 8s
+  ticks: [c4]

@@ -61,3 +61,8 @@
   do: [{kill: alertmanager-2}]
   for: 15s
   ticks: [c5]
+- step: limit
+  name: the heartbeat is back, but nothing has crashed
+  do: [{start: alertmanager-2}]
+  for: 15s
+  not: [gap]

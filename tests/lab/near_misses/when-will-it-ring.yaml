@@ -4,6 +4,11 @@
   do: [{stop: app-1}, {stop: app-2}]
   for: 12s
   not: [c1]
+- step: first
+  name: the second app is stopped before the first
+  do: [{stop: app-2}, {wait: 7s}, {stop: app-1}]
+  for: 10s
+  not: [c1, c2]
 - step: second
   name: only a reminder about the first app arrives
   do: [{wait: 1s}]
@@ -24,3 +29,8 @@
   do: [{stop: {node: alertmanager-2}}]
   for: 8s
   not: [once]
+- step: reminder
+  name: a reminder arrives after the step has failed
+  do: [{stop: webhook}, {wait: 20s}, {start: webhook}]
+  for: 15s
+  not: [c3]

@@ -16,6 +16,7 @@
 #include "gui/session/lab_controller.h"
 #include "host/vocabulary.h"
 
+#include <QCheckBox>
 #include <QCoreApplication>
 #include <QLabel>
 #include <QPointer>
@@ -75,6 +76,7 @@ void ConfigurationPage::clear()
     m_nodeStates.clear();
     m_lastFileName.clear();
     m_folds.clear();
+    m_forAllReplicas->setChecked(bool(m_replicaFinder));
     m_series->clear();
     m_node = {};
     m_linter.clear();
@@ -117,10 +119,10 @@ void ConfigurationPage::show(const InspectionTarget& inspected)
     }
     updateFooter();
     m_linter.setStep(guide, currentGuideStep(guide));
-    // While linting is on, also request the other nodes' settings: cluster problems span several nodes.
+    // Also request the settings of the replicas. The linter needs all nodes, because cluster problems span several.
     for (const auto& [other, kind] : m_nodeKinds.asKeyValueRange()) {
         const bool hasFiles = !nodeKindStyle(kind).settingsHint;
-        if (other != name && (!hasFiles || m_linter.isSuppressed()))
+        if (other != name && (!hasFiles || (m_linter.isSuppressed() && kind != node.kind)))
             continue;
         m_controller.settings(
             other, this, [this, other = other, generation = m_generation](const lab::NodeSettings& settings) {
@@ -410,8 +412,8 @@ void ConfigurationPage::updateFooter()
     m_statusLabel->setText(addCodeBreakHints(sanitizeText(status.text)));
     m_restartButton->setText(isNodeUp() ? tr("Restart") : tr("Start"));
     const bool isManifest = m_node.kind == lab::NodeKind::Kubernetes;
-    m_reloadButton->setToolTip(isManifest ? tr("Applies the manifests, like kubectl apply (Ctrl+Enter)")
-                                          : tr("Makes the node load its files again, like SIGHUP (Ctrl+Enter)"));
+    m_reloadButton->setToolTip(isManifest ? tr("Applies the manifests, like kubectl apply (Ctrl+S)")
+                                          : tr("Makes the node load its files again, like SIGHUP (Ctrl+S)"));
     m_reloadButton->setText(isManifest ? tr("Apply") : tr("Reload"));
     const bool prefersRestart = nodeKindStyle(m_node.kind).settingsHint || m_fileTabs->current() == flagsTab ||
         nodeState.draft.hasUnsentFlags() || nodeState.needsRestart;
@@ -422,6 +424,7 @@ void ConfigurationPage::updateFooter()
     setButtonEnabled(m_reloadButton, isNodeUp());
     setButtonEnabled(m_undoButton, nodeState.draft.canUndo());
     setButtonEnabled(m_resetButton, !nodeState.draft.matchesOriginal());
+    m_forAllReplicas->setVisible(!findReplicas(m_fileTabs->current()).empty());
     showDifference(nodeState.draft);
     m_diffLabel->setVisible(!status.isError); // An error message needs the full width.
     updateLayout(); // The button labels may have changed.
@@ -454,7 +457,7 @@ void ConfigurationPage::addEvents(const lab::EventBatch& events)
     }
     if (isSolved)
         discardDrafts();
-    if (affectsCurrentNode || isSolved)
+    if (affectsCurrentNode)
         updateFooter();
 }
 
@@ -464,8 +467,14 @@ void ConfigurationPage::discardDrafts()
 {
     for (auto& nodeState : m_nodeStates)
         nodeState.draft.discardEdits();
+    showDraft();
+}
+
+void ConfigurationPage::showDraft()
+{
     showFile();
     m_flags->showDraft(m_nodeStates[QString::fromStdString(m_node.name)].draft);
+    updateFooter();
 }
 
 } // namespace halab::app

@@ -16,10 +16,13 @@
 
 #include <functional>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 class QBoxLayout;
 class QCborMap;
+class QCheckBox;
 class QLabel;
 class QPushButton;
 class QVBoxLayout;
@@ -78,6 +81,12 @@ public:
     /// loaded an edited file, the node loads that file again. All other edits appear in the editor but are not applied.
     void restoreEdits(const QCborMap& savedEdits, const std::function<void(const RestoreResult&)>& done);
 
+    /// Returns the other nodes that share the file `path` with `node`, or its flags if `path` is flagsTab.
+    using ReplicaFinder = std::function<std::vector<std::string>(const std::string& node, const std::string& path)>;
+    /// Sets which nodes "All replicas" means, and turns it on. With an empty `finder`, as in an exercise, it is off and
+    /// means the nodes of the same kind.
+    void setReplicaFinder(ReplicaFinder finder);
+
     FileEditor* editor() const { return m_editor; }
     FlagList* flags() const { return m_flags; }
     /// Returns the tab strip, which has one tab per file and then the Flags tab. A file tab's ID is the file's path,
@@ -87,13 +96,13 @@ public:
     QString statusText() const; ///< Returns the status message in the footer.
 
 Q_SIGNALS:
-    /// Emitted before the text that the user has typed in the visible editor is sent to its node.
-    void sendingFile(const halab::lab::LabCommand& command);
+    void saved(); ///< Emitted on Ctrl+S, after the edits were sent.
     /// Emitted when the lint findings for unsent edits change. `findings` is std::nullopt if there are no unsent edits,
     /// linting is off, or a file is too large to lint.
     void draftFindingsChanged(const std::optional<std::vector<lab::LintFinding>>& findings);
 
 protected:
+    bool event(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -147,8 +156,16 @@ private:
     void restart();
     /// Sends the node its unsent edits, followed by `command`: a start, restart or reload.
     void sendAndPerform(const lab::LabCommand& command);
-    /// Sends the draft to the current node. If the node is up, reloads it, or restarts it if flags have changed.
-    void apply();
+    /// Shows the current node's draft after something other than typing has changed it.
+    void showDraft();
+    std::vector<std::string> findReplicas(const QString& path) const;
+    /// Repeats the visible node's latest change in its replicas' drafts, and returns the replicas that now have it.
+    std::set<std::string> copyChangeToReplicas();
+    /// If "All replicas" is on, sends them the visible node's latest change. Those that run reload it, or restart if
+    /// `mayRestart` is true and their flags have changed.
+    void sendToReplicas(bool mayRestart);
+    /// Like sendAndPerform(), but without the replicas, and without updating the page.
+    void sendToNode(const lab::LabCommand& command);
     void perform(const std::vector<lab::LabCommand>& commands);
     void restoreNodeEdits(const lab::NodeView& node, const lab::NodeSettings& settings, const QCborMap& savedEdits,
         RestoreResult& result);
@@ -176,7 +193,11 @@ private:
         scheduleLint();
     }};
 
+    ReplicaFinder m_replicaFinder;
+
     QBoxLayout* m_buttonLayout = nullptr;
+    QBoxLayout* m_applyLayout = nullptr;
+    QCheckBox* m_forAllReplicas = nullptr;
     TabStrip* m_fileTabs = nullptr;
     QLabel* m_diffLabel = nullptr;
     QPushButton* m_undoButton = nullptr;

@@ -48,7 +48,7 @@ QCborMap ConfigurationPage::saveEdits(const QMap<QString, lab::NodeSettings>& cu
     QCborMap editsByNode;
     for (auto nodeState = nodes.cbegin(); nodeState != nodes.cend(); ++nodeState) {
         const auto& draft = nodeState->draft;
-        const bool hasSent = !current.isEmpty() || draft.canUndo();
+        const bool hasSent = !current.isEmpty() || draft.hasCommits();
         if (!hasSent && !draft.hasUnsentFiles() && !draft.hasUnsentFlags())
             continue;
         QCborMap sentFiles, unsentFiles;

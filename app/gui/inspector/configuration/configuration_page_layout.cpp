@@ -6,12 +6,14 @@
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/inspector/expression/series_names.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/check_box.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_access.h"
 
 #include <QFrame>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -102,16 +104,15 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
         m_flags->showDraft(draft);
         updateFooter();
     });
-    connect(m_flags, &FlagList::restartRequested, this, &ConfigurationPage::restart);
     connect(m_reloadButton, &QPushButton::clicked, this, &ConfigurationPage::reload);
     connect(m_restartButton, &QPushButton::clicked, this, &ConfigurationPage::restart);
     connect(m_undoButton, &QPushButton::clicked, this, [this] {
         m_nodeStates[QString::fromStdString(m_node.name)].draft.undo();
-        apply();
+        showDraft();
     });
     connect(m_resetButton, &QPushButton::clicked, this, [this] {
         m_nodeStates[QString::fromStdString(m_node.name)].draft.resetToOriginal();
-        apply();
+        showDraft();
     });
     connect(&Theme::instance(), &Theme::changed, this, &ConfigurationPage::updateLayout);
     updateLayout();
@@ -149,10 +150,13 @@ void ConfigurationPage::buildFooter(QVBoxLayout* column)
     statusRow->addWidget(m_statusLabel, 1);
     statusRow->addWidget(m_diffLabel, 0, Qt::AlignBottom);
     footer->addLayout(statusRow);
-    m_undoButton = makeFooterButton(
-        tr("Undo"), "configurationUndo", tr("Takes back the last change that was sent to the node"), this);
-    m_resetButton = makeFooterButton(
-        tr("Reset all"), "configurationGiven", tr("Resets all files and flags to the lab's versions"), this);
+    m_undoButton = makeFooterButton(tr("Undo"), "configurationUndo",
+        tr("Takes back your last change in the editor. The node loads nothing yet."), this);
+    m_resetButton = makeFooterButton(tr("Reset all"), "configurationGiven",
+        tr("Puts the lab's files and flags into the editor. The node loads nothing yet."), this);
+    m_forAllReplicas = new CheckBox(tr("All replicas"), this);
+    m_forAllReplicas->setObjectName(QStringLiteral("forAllReplicas"));
+    m_forAllReplicas->setToolTip(tr("Reload and Restart also apply your change to the other replicas"));
     m_restartButton = makeFooterButton(
         tr("Restart"), "configurationRestart", tr("Restarts the node with these files and flags"), this);
     m_reloadButton = makeFooterButton(tr("Reload"), "configurationReload", QString(), this);
@@ -167,22 +171,46 @@ void ConfigurationPage::buildFooter(QVBoxLayout* column)
     applyButtons->addWidget(m_reloadButton);
     m_buttonLayout = new QBoxLayout(QBoxLayout::LeftToRight);
     m_buttonLayout->setSpacing(footerButtonSpacing);
-    m_buttonLayout->addLayout(revertButtons);
-    m_buttonLayout->addLayout(applyButtons);
+    m_buttonLayout->addLayout(revertButtons, 1);
+    m_applyLayout = new QBoxLayout(QBoxLayout::LeftToRight);
+    m_applyLayout->addWidget(m_forAllReplicas);
+    m_applyLayout->addLayout(applyButtons);
+    m_buttonLayout->addLayout(m_applyLayout);
     footer->addLayout(m_buttonLayout);
     column->addLayout(footer);
 }
 
-/// Puts the four buttons in one row if they fit, otherwise in two.
+/// Puts the footer's controls in one row if they fit, otherwise in two or three.
 void ConfigurationPage::updateLayout()
 {
-    int needed = 2 * pageSideMargin - footerButtonSpacing;
-    for (const auto* button : {m_undoButton, m_resetButton, m_restartButton, m_reloadButton})
-        needed += button->isHidden() ? 0 : button->sizeHint().width() + footerButtonSpacing;
+    const auto widthOf = [](const QWidget* control) {
+        return control->isHidden() ? 0 : control->sizeHint().width() + footerButtonSpacing;
+    };
+    const int neededToApply = 2 * pageSideMargin - footerButtonSpacing + widthOf(m_forAllReplicas) +
+        widthOf(m_restartButton) + widthOf(m_reloadButton);
+    const int needed = neededToApply + widthOf(m_undoButton) + widthOf(m_resetButton);
     // Use the parent's width: the scroll area stretches this page to whatever the row needs.
     const int availableWidth = parentWidget() ? parentWidget()->width() : width();
     m_buttonLayout->setDirection(needed <= availableWidth ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_applyLayout->setDirection(neededToApply <= availableWidth ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_editor->setMinimumHeight(editorLinesMin * (QFontMetrics(Theme::mono()).height() + AnnotatedTextLayout::lineGap));
+}
+
+/// Handles Ctrl+S for all fields of the page, and keeps Ctrl+D from the window, where it would start a drill.
+bool ConfigurationPage::event(QEvent* event)
+{
+    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
+        return InspectorPage::event(event);
+    const auto* key = static_cast<QKeyEvent*>(event);
+    if (key->modifiers() != Qt::ControlModifier || (key->key() != Qt::Key_S && key->key() != Qt::Key_D))
+        return InspectorPage::event(event);
+    if (event->type() == QEvent::KeyPress && key->key() == Qt::Key_S && !key->isAutoRepeat()) {
+        if (!m_reloadButton->isHidden())
+            reload();
+        Q_EMIT saved();
+    }
+    event->accept();
+    return true;
 }
 
 void ConfigurationPage::resizeEvent(QResizeEvent* event)

@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/lab_controller.h"
 
+#include <QCheckBox>
 #include <QPushButton>
 
 #include <utility>
@@ -16,10 +17,65 @@ namespace halab::app {
 void ConfigurationPage::perform(const std::vector<lab::LabCommand>& commands)
 {
     ++m_generation;
-    for (const auto& command : commands) {
-        if (isVisible() && command.node == m_node.name && !command.file.empty())
-            Q_EMIT sendingFile(command);
+    for (const auto& command : commands)
         m_controller.perform(command);
+}
+
+void ConfigurationPage::setReplicaFinder(ReplicaFinder finder)
+{
+    m_replicaFinder = std::move(finder);
+    m_forAllReplicas->setChecked(bool(m_replicaFinder));
+}
+
+std::vector<std::string> ConfigurationPage::findReplicas(const QString& path) const
+{
+    if (m_replicaFinder)
+        return m_replicaFinder(m_node.name, path.toStdString());
+    const auto snapshot = m_controller.snapshot();
+    std::vector<std::string> replicas;
+    if (snapshot && (m_node.kind == lab::NodeKind::Prometheus || m_node.kind == lab::NodeKind::Alertmanager))
+        for (const auto& node : snapshot->nodes)
+            if (node.kind == m_node.kind && node.name != m_node.name && !node.isGuest)
+                replicas.push_back(node.name);
+    return replicas;
+}
+
+std::set<std::string> ConfigurationPage::copyChangeToReplicas()
+{
+    const auto source = m_nodeStates.value(QString::fromStdString(m_node.name)).draft;
+    QStringList paths;
+    for (const auto& file : source.files())
+        paths << file.path;
+    if (nodeFlagsError(m_node.name, m_node.kind).isEmpty())
+        paths << flagsTab;
+    std::set<std::string> replicas;
+    for (const auto& path : std::as_const(paths)) {
+        for (const auto& replica : findReplicas(path)) {
+            auto& draft = m_nodeStates[QString::fromStdString(replica)].draft;
+            if (path == flagsTab ? draft.copyFlagChange(source) : draft.copyFileChange(source, path))
+                replicas.insert(replica);
+            else if (path == flagsTab || draft.file(path))
+                Q_EMIT m_controller.refused(
+                    tr("%1 differs where you made this change. Edit it separately.").arg(sanitizeLine(replica)));
+        }
+    }
+    return replicas;
+}
+
+void ConfigurationPage::sendToReplicas(bool mayRestart)
+{
+    if (!isVisible() || !m_forAllReplicas->isChecked())
+        return;
+    for (const auto& replica : copyChangeToReplicas()) {
+        auto& state = m_nodeStates[QString::fromStdString(replica)];
+        const bool withFlags = !findReplicas(flagsTab).empty() && nodeFlagsError(replica, m_node.kind).isEmpty();
+        const bool restarts = mayRestart && withFlags && (state.draft.hasUnsentFlags() || state.needsRestart);
+        const lab::LabCommand command{.fault = restarts ? "restart" : "reload", .node = replica, .otherNode = {}};
+        if ((restarts || state.draft.hasUnsentFiles()) &&
+            lab::isOffered(*lab::faultNamed(command.fault), *m_controller.snapshot(), command))
+            sendToNode(command);
+        else
+            perform(state.draft.commit(replica, withFlags));
     }
 }
 
@@ -36,6 +92,7 @@ std::vector<lab::LabCommand> ConfigurationPage::unsentCommands() const
 
 void ConfigurationPage::sendAllEdits()
 {
+    sendToReplicas(false);
     for (const auto& node : m_controller.snapshot()->nodes)
         if (const auto nodeState = m_nodeStates.find(QString::fromStdString(node.name));
             nodeState != m_nodeStates.end())
@@ -75,7 +132,7 @@ void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
     sendAndPerform(command);
 }
 
-void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
+void ConfigurationPage::sendToNode(const lab::LabCommand& command)
 {
     auto& nodeState = m_nodeStates[QString::fromStdString(command.node)];
     // Send valid flags even with a reload, although a reload does not apply flags. The guide can then tell the student
@@ -89,10 +146,16 @@ void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
     nodeState.isLoading = true;
     nodeState.loadError.clear();
     perform(commands);
+}
+
+void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
+{
     if (command.node != m_node.name)
-        return;
+        return sendToNode(command);
+    sendToReplicas(isNodeUp() && lab::configurationLoadedBy(command) == lab::FaultDefinition::Loads::FilesAndFlags);
+    sendToNode(command);
     m_editor->showAllFindings();
-    m_flags->showDraft(nodeState.draft);
+    m_flags->showDraft(m_nodeStates[QString::fromStdString(m_node.name)].draft);
     updateFooter();
 }
 
@@ -100,6 +163,7 @@ void ConfigurationPage::reload()
 {
     if (isNodeUp())
         return sendAndPerform({.fault = "reload", .node = m_node.name, .otherNode = {}});
+    sendToReplicas(false);
     auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
     m_editor->showAllFindings();
     nodeState.isLoading = false;
@@ -118,21 +182,6 @@ void ConfigurationPage::restart()
         return updateFooter(); // The footer shows the error.
     }
     sendAndPerform({.fault = isNodeUp() ? "restart" : "start", .node = m_node.name, .otherNode = {}});
-}
-
-void ConfigurationPage::apply()
-{
-    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
-    const bool flagsChanged = nodeState.draft.hasUnsentFlags(), filesChanged = nodeState.draft.hasUnsentFiles();
-    showFile();
-    m_flags->showDraft(nodeState.draft);
-    if (flagsChanged && isNodeUp())
-        return restart();
-    if (filesChanged || flagsChanged)
-        perform(nodeState.draft.commit(m_node.name, true));
-    if (filesChanged && isNodeUp())
-        return reload();
-    updateFooter();
 }
 
 } // namespace halab::app

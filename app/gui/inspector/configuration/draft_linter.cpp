@@ -2,6 +2,7 @@
 
 #include "gui/inspector/configuration/line_difference.h"
 #include "gui/kit/platform/async.h"
+#include "gui/kit/platform/engine_thread.h"
 
 #include <QCoreApplication>
 

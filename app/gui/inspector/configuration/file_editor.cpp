@@ -174,16 +174,21 @@ void FileEditor::showFindings(const QList<EditorFinding>& findings)
 
 void FileEditor::layoutNotes()
 {
-    QHash<int, int> spaceBelow;
+    const bool followsCursor = hasFocus() && viewport()->rect().contains(cursorRect());
+    // The space above the line being edited stays as it is, so that no note moves that line.
+    m_noteHeights.removeIf([this](QHash<int, int>::iterator entry) { return entry.key() >= m_lineBeingEdited; });
     for (int i = 0; i < m_notes.size(); ++i)
-        if (isFindingVisible(m_findings[i]))
-            spaceBelow[m_findings[i].line] +=
+        if (m_findings[i].line > m_lineBeingEdited)
+            m_noteHeights[m_findings[i].line] +=
                 m_notes[i]->layoutForWidth(viewport()->width() - noteRightMargin) + 2 * noteVerticalMargin;
+    auto spaceBelow = m_noteHeights;
     const int lineHeight = QFontMetrics(font()).height() + AnnotatedTextLayout::lineGap;
     for (const auto& removed : m_difference.removed)
         spaceBelow[std::max(0, removed.afterLine)] +=
             lineHeight * int(std::min<qsizetype>(removedLinesShownMax, removed.lines.size()));
     m_layout->setSpaceBelow(spaceBelow);
+    if (followsCursor && !viewport()->rect().contains(cursorRect()))
+        ensureCursorVisible();
     updateExtraSelections();
     positionNotes();
     viewport()->update();
@@ -199,15 +204,18 @@ void FileEditor::positionNotes()
         const auto block = document()->findBlockByNumber(m_findings[i].line);
         const bool isOnScreen = block.isVisible() && isFindingVisible(m_findings[i]) &&
             block.blockNumber() >= firstVisibleBlock().blockNumber();
-        m_notes[i]->setVisible(isOnScreen);
-        if (!isOnScreen)
+        if (!isOnScreen) {
+            m_notes[i]->hide();
             continue;
+        }
         const int width = viewport()->width() - noteRightMargin;
         const int top = int(blockBoundingGeometry(block).translated(contentOffset()).top()) +
             m_layout->textHeight(block) + AnnotatedTextLayout::lineGap + usedHeight[m_findings[i].line];
         const int height = m_notes[i]->layoutForWidth(width);
         m_notes[i]->setGeometry(0, top + noteVerticalMargin, width, height);
         usedHeight[m_findings[i].line] += height + 2 * noteVerticalMargin;
+        m_notes[i]->setVisible(m_findings[i].line > m_lineBeingEdited ||
+            usedHeight[m_findings[i].line] <= m_noteHeights.value(m_findings[i].line));
     }
 }
 

@@ -9,6 +9,8 @@
 #include "gui/inspector/configuration/line_folds.h"
 #include "gui/inspector/expression/completing_editor.h"
 
+#include <QHash>
+
 #include <functional>
 
 namespace halab::app {
@@ -114,6 +116,8 @@ private:
     void forEachVisibleLine(const std::function<void(const QTextBlock&, const QRectF&)>& visit) const;
     /// Moves, duplicates, deletes or comments lines. Returns false if `event` is not such a shortcut.
     bool handleLineShortcut(const QKeyEvent& event);
+    /// Finds, replaces, or selects the next occurrence.
+    void handleSearchShortcut(const QKeyEvent& event);
     void insertIndentedNewline();
     void indent(bool increase);
     void setTabMovesFocus(bool movesFocus);
@@ -127,6 +131,7 @@ private:
     FindBar* m_findBar = nullptr;
     QList<EditorFinding> m_findings;
     QList<LineNote*> m_notes; ///< The widgets that show findings below their lines, in the same order as m_findings.
+    QHash<int, int> m_noteHeights; ///< The pixels reserved for notes, by line number.
     LineDifference m_difference;
     QString m_lastText; ///< The text at the last edited() signal or loadText() call.
     int m_highlightedLine = -1;

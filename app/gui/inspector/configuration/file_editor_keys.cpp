@@ -87,7 +87,18 @@ bool isVerticalMove(const QKeyEvent& event)
 
 bool isSearchShortcut(const QKeyEvent& event)
 {
-    return event.key() == Qt::Key_F3 || (event.key() == Qt::Key_F && event.modifiers() == Qt::ControlModifier);
+    const int key = event.key();
+    return key == Qt::Key_F3 ||
+        (event.modifiers() == Qt::ControlModifier && (key == Qt::Key_F || key == Qt::Key_H || key == Qt::Key_D));
+}
+
+/// Returns how many spaces `event` removes if it is a Backspace in the indentation, and otherwise 0.
+int countUnindentedSpaces(const QKeyEvent& event, const QTextCursor& cursor)
+{
+    const int column = cursor.positionInBlock();
+    const bool unindents = event.key() == Qt::Key_Backspace && event.modifiers() == Qt::NoModifier &&
+        !cursor.hasSelection() && column > 0 && column <= countLeadingSpaces(cursor.block().text());
+    return unindents ? (column - 1) % indentWidth + 1 : 0;
 }
 
 } // namespace
@@ -129,11 +140,8 @@ void FileEditor::keyPressEvent(QKeyEvent* event)
         return goToFinding(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
     if (event->key() == Qt::Key_F1)
         return showKeyHelp(textCursor());
-    if (isSearchShortcut(*event)) {
-        if (event->key() == Qt::Key_F || m_findBar->isHidden())
-            return m_findBar->open();
-        return m_findBar->goToMatch(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
-    }
+    if (isSearchShortcut(*event))
+        return handleSearchShortcut(*event);
     if (isFoldShortcut(*event))
         return toggleFold(textCursor().blockNumber());
     if (isVerticalMove(*event))
@@ -154,11 +162,32 @@ void FileEditor::keyPressEvent(QKeyEvent* event)
         setTabMovesFocus(false); // Once the user types, Tab indents.
     if (isEnter)
         return insertIndentedNewline();
+    if (const int spaces = countUnindentedSpaces(*event, textCursor()); spaces > 0) {
+        auto cursor = textCursor();
+        cursor.movePosition(QTextCursor::Left, QTextCursor::KeepAnchor, spaces);
+        setTextCursor(cursor);
+    }
     QPlainTextEdit::keyPressEvent(event);
     if (isTextInput(*event))
         offerCompletions();
     else
         closePopup();
+}
+
+void FileEditor::handleSearchShortcut(const QKeyEvent& event)
+{
+    closePopup();
+    if (event.key() == Qt::Key_F3 && !m_findBar->isHidden())
+        return m_findBar->goToMatch(event.modifiers() & Qt::ShiftModifier ? -1 : 1);
+    if (event.key() != Qt::Key_D)
+        return m_findBar->open(event.key() == Qt::Key_H);
+    auto cursor = textCursor();
+    if (cursor.hasSelection())
+        cursor = document()->find(cursor.selectedText(), cursor, QTextDocument::FindCaseSensitively);
+    else
+        cursor.select(QTextCursor::WordUnderCursor);
+    if (!cursor.isNull())
+        setTextCursor(cursor);
 }
 
 void FileEditor::moveCursorSkippingFolds(QKeyEvent* event)
@@ -388,6 +417,8 @@ void FileEditor::insertFromMimeData(const QMimeData* source)
     position.setPosition(position.selectionStart());
     insertPlainText(
         reindentPastedYaml(text, position.block().text().left(position.positionInBlock())).left(std::max(0, capacity)));
+    if (text.contains(u'\n'))
+        showAllFindings();
 }
 
 } // namespace halab::app

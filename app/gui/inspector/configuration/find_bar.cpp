@@ -9,10 +9,13 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QToolButton>
+#include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -28,14 +31,20 @@ FindBar::FindBar(QPlainTextEdit* editor)
     , m_editor(*editor)
     , m_queryField(new QLineEdit(this))
     , m_countLabel(new QLabel(this))
+    , m_replaceRow(new QWidget(this))
+    , m_replacementField(new QLineEdit(m_replaceRow))
 {
     setObjectName(QStringLiteral("findBar"));
     setProperty("card", "true");
     setAutoFillBackground(true);
     setCursor(Qt::ArrowCursor);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(6, 5, 6, 5);
-    row->setSpacing(4);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(6, 5, 6, 5);
+    column->setSpacing(4);
+    auto* row = new QHBoxLayout;
+    column->addLayout(row);
+    column->addWidget(m_replaceRow);
+    buildReplaceRow();
     m_queryField->setObjectName(QStringLiteral("findText"));
     m_queryField->setAccessibleName(tr("Find in this file"));
     m_queryField->setPlaceholderText(tr("Find"));
@@ -73,8 +82,45 @@ FindBar::FindBar(QPlainTextEdit* editor)
     hide();
 }
 
-void FindBar::open()
+void FindBar::buildReplaceRow()
 {
+    m_replacementField->setObjectName(QStringLiteral("replaceText"));
+    m_replacementField->setAccessibleName(tr("Replace with"));
+    m_replacementField->setPlaceholderText(tr("Replace with"));
+    m_replacementField->installEventFilter(this);
+    auto* allButton = new QPushButton(tr("Replace all"), m_replaceRow);
+    allButton->setObjectName(QStringLiteral("replaceAll"));
+    allButton->installEventFilter(this); // the editor must not get its Enter
+    connect(allButton, &QPushButton::clicked, this, &FindBar::replaceAllMatches);
+    auto* row = new QHBoxLayout(m_replaceRow);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_replacementField, 1);
+    row->addWidget(allButton);
+}
+
+void FindBar::replaceMatch()
+{
+    if (!m_editor.isReadOnly() && m_matches.contains(m_editor.textCursor()))
+        m_editor.insertPlainText(m_replacementField->text());
+    goToMatch(1);
+}
+
+void FindBar::replaceAllMatches()
+{
+    if (m_editor.isReadOnly())
+        return;
+    auto matches = std::exchange(m_matches, {});
+    auto undoStep = m_editor.textCursor();
+    undoStep.beginEditBlock();
+    for (auto& match : matches)
+        match.insertText(m_replacementField->text());
+    undoStep.endEditBlock();
+    updateMatches();
+}
+
+void FindBar::open(bool withReplacement)
+{
+    m_replaceRow->setVisible(withReplacement && !m_editor.isReadOnly());
     const auto selected = m_editor.textCursor().selectedText();
     show();
     raise();
@@ -179,6 +225,8 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event)
         return true;
     if (isFind)
         m_queryField->selectAll();
+    else if (isNavigation && key->key() != Qt::Key_F3 && watched != m_queryField)
+        watched == m_replacementField ? replaceMatch() : replaceAllMatches();
     else if (isNavigation)
         goToMatch(isBack ? -1 : 1);
     else

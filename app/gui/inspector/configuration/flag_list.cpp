@@ -96,7 +96,6 @@ FlagRow* FlagList::addRow(const FlagText& flag)
         updateLayout(); // The row may now have a note.
         scrollIntoView(row);
     });
-    connect(row, &FlagRow::returnPressed, this, &FlagList::restartRequested);
     connect(row, &FlagRow::removeRequested, this, [this, row] {
         const auto name = row->flag().name;
         const auto isSame = [&](const FlagRow* candidate) { return candidate->flag().name == name; };

@@ -32,7 +32,6 @@ public:
 
 Q_SIGNALS:
     void edited();
-    void restartRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -52,7 +52,6 @@ FlagRow::FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent
     m_valueField->setCursorPosition(0);
     connect(m_valueField, &QLineEdit::textChanged, this, &FlagRow::edited);
     connect(m_valueField, &QLineEdit::editingFinished, this, &FlagRow::normalizeFields);
-    connect(m_valueField, &QLineEdit::returnPressed, this, &FlagRow::returnPressed);
     valueLayout->addWidget(m_valueField, 1);
     m_note = new QLabel(this);
     m_note->setProperty("role", "muted");
@@ -92,8 +91,6 @@ void FlagRow::makeNameField(const FlagText& flag, const QStringList& names)
     connect(m_nameField, &QLineEdit::returnPressed, this, [this] {
         m_valueField->setFocus(Qt::OtherFocusReason);
         normalizeFields();
-        if (!m_valueField->text().isEmpty())
-            Q_EMIT returnPressed();
     });
     m_layout->addWidget(m_nameField);
 }

@@ -44,7 +44,6 @@ public:
 Q_SIGNALS:
     void edited();
     void removeRequested();
-    void returnPressed();
 
 private:
     void makeNameField(const FlagText& flag, const QStringList& names);

@@ -3,6 +3,7 @@
 #include "alertmanager/config/schema.h"
 
 #include <QCoreApplication>
+#include <QMap>
 
 #include <algorithm>
 #include <array>
@@ -237,11 +238,65 @@ QList<KnownKey> keysOfBlock(const QString& block)
     return keys;
 }
 
+/// Returns the keys of StatefulSets, PodDisruptionBudgets and NetworkPolicies that can be nested under `path`.
+QList<KnownKey> manifestKeys(const QStringList& path)
+{
+    // The keys by the end of their parents' path. A key with ":" has nested keys, and one with "#" takes a number.
+    constexpr const char* probe =
+        "httpGet: tcpSocket: initialDelaySeconds# periodSeconds# timeoutSeconds# failureThreshold#";
+    constexpr const char* selector = "matchLabels: matchExpressions:";
+    constexpr const char* affinityTerm = "labelSelector: topologyKey";
+    constexpr const char* peer = "podSelector: namespaceSelector:";
+    static const QMap<QString, const char*> keysByParent{
+        {"", "apiVersion kind metadata: spec:"},
+        {"metadata", "name namespace labels:"},
+        {"spec",
+            "replicas# serviceName podManagementPolicy selector: template: minAvailable# maxUnavailable# podSelector: "
+            "policyTypes: ingress: egress:"},
+        {"template", "metadata: spec:"},
+        {"template.spec", "containers: affinity: topologySpreadConstraints: terminationGracePeriodSeconds#"},
+        {"containers", "name image ports: startupProbe: readinessProbe: livenessProbe:"},
+        {"containers.ports", "name containerPort# protocol"},
+        {"startupProbe", probe},
+        {"readinessProbe", probe},
+        {"livenessProbe", probe},
+        {"httpGet", "path port"},
+        {"tcpSocket", "port"},
+        {"affinity", "podAntiAffinity:"},
+        {"podAntiAffinity",
+            "requiredDuringSchedulingIgnoredDuringExecution: preferredDuringSchedulingIgnoredDuringExecution:"},
+        {"requiredDuringSchedulingIgnoredDuringExecution", affinityTerm},
+        {"preferredDuringSchedulingIgnoredDuringExecution", "weight# podAffinityTerm:"},
+        {"podAffinityTerm", affinityTerm},
+        {"topologySpreadConstraints", "maxSkew# topologyKey whenUnsatisfiable labelSelector:"},
+        {"selector", selector},
+        {"labelSelector", selector},
+        {"podSelector", selector},
+        {"namespaceSelector", selector},
+        {"matchExpressions", "key operator values:"},
+        {"ingress", "from: ports:"},
+        {"egress", "to: ports:"},
+        {"from", peer},
+        {"to", peer},
+        {"ports", "port protocol"},
+    };
+    const auto pathEnd = [&](qsizetype count) { return path.last(std::min(count, path.size())).join(u'.'); };
+    const auto words = QString::fromLatin1(keysByParent.value(pathEnd(2), keysByParent.value(pathEnd(1))));
+    QList<KnownKey> keys;
+    for (const auto& word : words.split(u' ', Qt::SkipEmptyParts)) {
+        const auto type = word.endsWith(u':') ? KeyType::Block : word.endsWith(u'#') ? KeyType::Number : KeyType::Text;
+        keys << KnownKey{.key = type == KeyType::Text ? word : word.chopped(1), .type = type, .description = {}};
+    }
+    return keys;
+}
+
 } // namespace
 
 QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMainConfig, const QStringList& path)
 {
-    if (kind == lab::NodeKind::Kubernetes || (kind == lab::NodeKind::Alertmanager && !isMainConfig))
+    if (kind == lab::NodeKind::Kubernetes)
+        return manifestKeys(path);
+    if (kind == lab::NodeKind::Alertmanager && !isMainConfig)
         return {};
     auto keys = keysOfBlock(kind == lab::NodeKind::Alertmanager ? QStringLiteral("amtop")
             : isMainConfig                                      ? QStringLiteral("prometheus")

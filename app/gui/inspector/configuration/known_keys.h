@@ -1,6 +1,6 @@
 #pragma once
 
-// The commonly used keys of Prometheus and Alertmanager configuration files, with types and descriptions. The editor
+// The commonly used keys of Prometheus and Alertmanager configuration files and of Kubernetes manifests. The editor
 // uses them for completion and help.
 
 #include "base/time.h"
@@ -40,8 +40,6 @@ struct KnownKey {
     QString description;
     QString childBlock{}; ///< The ID of the set of keys nested under this key; empty if unknown.
     bool isList = false;
-
-    bool hasChildren() const { return isList || type == ValueType::Block || type == ValueType::Labels; }
 };
 
 /// Returns the known keys that can be nested under `path`, such as {"alerting", "alertmanagers"}. The list may omit

@@ -1,7 +1,9 @@
 #include "gui/inspector/configuration/node_config_draft.h"
 
+#include "base/edit/line_diff.h"
 #include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/error_explanation.h"
+#include "gui/inspector/configuration/line_difference.h"
 #include "gui/kit/widgets/text/display_text.h"
 
 #include <algorithm>
@@ -141,32 +143,95 @@ std::vector<lab::LabCommand> NodeConfigDraft::unsentCommands(const std::string& 
 
 std::vector<lab::LabCommand> NodeConfigDraft::commit(const std::string& node, bool withFlags)
 {
-    UndoState before{.files = {}, .flags = m_mountedFlags};
     auto commands = unsentCommands(node, withFlags);
-    for (auto& file : m_files) {
-        before.files[file.path] = file.mounted;
+    if (matches(sentState(m_undoneCommits)))
+        m_undoStack.resize(m_undoStack.size() - m_undoneCommits);
+    else if (!commands.empty())
+        m_undoStack << sentState(0);
+    if (m_undoStack.size() > undoStatesMax)
+        m_undoStack.removeFirst();
+    m_undoneCommits = 0;
+    for (auto& file : m_files)
         file.mounted = file.edited;
-    }
     if (withFlags)
         m_mountedFlags = m_flags;
-    if (!commands.empty() && !m_isUndoing) {
-        m_undoStack << before;
-        if (m_undoStack.size() > undoStatesMax)
-            m_undoStack.removeFirst();
-    }
-    m_isUndoing = false;
     return commands;
+}
+
+NodeConfigDraft::UndoState NodeConfigDraft::sentState(qsizetype commits) const
+{
+    if (commits > 0)
+        return m_undoStack[m_undoStack.size() - commits];
+    UndoState state{.files = {}, .flags = m_mountedFlags};
+    for (const auto& file : m_files)
+        state.files[file.path] = file.mounted;
+    return state;
+}
+
+NodeConfigDraft::UndoState NodeConfigDraft::stateBeforeLatestChange() const
+{
+    return sentState(hasUnsentFiles() || hasUnsentFlags() || m_undoStack.isEmpty() ? 0 : 1);
+}
+
+bool NodeConfigDraft::matches(const UndoState& state) const
+{
+    return flagValuesByName(m_flags) == flagValuesByName(state.flags) &&
+        std::ranges::all_of(
+            m_files, [&](const File& file) { return file.edited == state.files.value(file.path, file.edited); });
+}
+
+bool NodeConfigDraft::canUndo() const
+{
+    return m_undoneCommits < m_undoStack.size() || !matches(sentState(m_undoneCommits));
 }
 
 void NodeConfigDraft::undo()
 {
-    if (m_undoStack.isEmpty())
-        return;
-    const auto before = m_undoStack.takeLast();
+    if (m_undoneCommits < m_undoStack.size() && matches(sentState(m_undoneCommits)))
+        ++m_undoneCommits;
+    const auto before = sentState(m_undoneCommits);
     for (auto& file : m_files)
         file.edited = before.files.value(file.path, file.edited);
     m_flags = before.flags;
-    m_isUndoing = true;
+}
+
+bool NodeConfigDraft::copyFileChange(const NodeConfigDraft& source, const QString& path)
+{
+    const auto *own = file(path), *changed = source.file(path);
+    if (!own || !changed)
+        return false;
+    const auto before = source.stateBeforeLatestChange().files.value(path, changed->edited);
+    const auto merge = [own](const QString& from, const QString& to) {
+        return edit::mergeLineChanges(own->edited.toStdString(), from.toStdString(), to.toStdString());
+    };
+    // A file that has the change already must not get its new lines twice.
+    if (diffLines(own->edited, changed->edited).count() < diffLines(own->edited, before).count())
+        return merge(changed->edited, before).has_value();
+    const auto merged = merge(before, changed->edited);
+    if (merged)
+        setFileText(path, QString::fromStdString(*merged));
+    return merged.has_value();
+}
+
+bool NodeConfigDraft::copyFlagChange(const NodeConfigDraft& source)
+{
+    auto before = flagValuesByName(source.stateBeforeLatestChange().flags), after = flagValuesByName(source.m_flags),
+         own = flagValuesByName(m_flags);
+    for (const auto& entry : before)
+        after.try_emplace(entry.first);
+    auto flags = m_flags;
+    for (const auto& [key, values] : after) {
+        if (values == before[key] || values == own[key])
+            continue;
+        if (own[key] != before[key])
+            return false;
+        const auto name = QString::fromStdString(key);
+        flags.removeIf([&](const FlagText& flag) { return flag.name == name; });
+        for (const auto& value : values)
+            flags << FlagText{name, QString::fromStdString(value)};
+    }
+    m_flags = flags;
+    return true;
 }
 
 void NodeConfigDraft::resetToOriginal()
@@ -182,7 +247,7 @@ void NodeConfigDraft::discardEdits()
         file.edited = file.mounted;
     m_flags = m_mountedFlags;
     m_undoStack.clear();
-    m_isUndoing = false;
+    m_undoneCommits = 0;
 }
 
 } // namespace halab::app

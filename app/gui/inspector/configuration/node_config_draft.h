@@ -59,9 +59,16 @@ public:
     /// Returns unsentCommands() for the caller to perform, marks the edits as sent, and saves the previous state for
     /// undo().
     std::vector<lab::LabCommand> commit(const std::string& node, bool withFlags);
-    bool canUndo() const { return !m_undoStack.isEmpty(); }
-    /// Resets the draft to the files and flags that the node had before the last commit().
+    bool hasCommits() const { return !m_undoStack.isEmpty(); }
+    bool canUndo() const;
+    /// Takes back the unsent edits, or else one more commit(). Changes only the draft, not the node.
     void undo();
+    /// Repeats the latest change of a file of `source` here: its unsent edits, or else its last commit(). Returns
+    /// false, and changes nothing, if this file differs in the changed lines.
+    bool copyFileChange(const NodeConfigDraft& source, const QString& path);
+    /// Repeats the latest change of the flags of `source` here. Returns false, and changes nothing, if a changed flag
+    /// has a value of its own here.
+    bool copyFlagChange(const NodeConfigDraft& source);
     /// Sets the draft to the lab's files and flags.
     void resetToOriginal();
     /// Discards the unsent edits and the undo history. Does not change the node.
@@ -74,12 +81,17 @@ private:
     };
     static constexpr int undoStatesMax = 50;
 
+    /// Returns the files and flags that the node had `commits` commits ago.
+    UndoState sentState(qsizetype commits) const;
+    UndoState stateBeforeLatestChange() const;
+    bool matches(const UndoState& state) const;
+
     QList<File> m_files;
     /// Three versions of the node's flags: the user's draft, the flags last sent to the node, and the lab's original
     /// flags.
     QList<FlagText> m_flags, m_mountedFlags, m_originalFlags;
     QList<UndoState> m_undoStack;
-    bool m_isUndoing = false; ///< The next commit() is an undo and adds no undo state.
+    qsizetype m_undoneCommits = 0; ///< How far undo() has gone back since the last commit().
 };
 
 } // namespace halab::app

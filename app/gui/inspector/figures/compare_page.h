@@ -25,8 +25,6 @@ public:
     using QWidget::show;
     void clear() override;
 
-    QComboBox* leftSelector() const { return m_leftSelector; }
-    QComboBox* rightSelector() const { return m_rightSelector; }
     const QList<FigureView*>& tables() const { return m_tables; }
     QString summary() const;
 

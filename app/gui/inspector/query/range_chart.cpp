@@ -29,7 +29,47 @@ QPen RangeChart::penOf(int series, qreal width) const
     const qsizetype round = series / lines.size();
     pen.setStyle(round == 0 ? Qt::SolidLine : round == 1 ? Qt::DashLine : round == 2 ? Qt::DotLine : Qt::DashDotLine);
     pen.setJoinStyle(Qt::RoundJoin);
+    if (const int covering = countCoveringLines(series); covering > 0) {
+        pen.setWidthF(width * (1 + 3 * covering));
+        const QColor color = pen.color(), ground = Theme::instance().colors().panel;
+        pen.setColor({(color.red() + ground.red()) / 2, (color.green() + ground.green()) / 2,
+            (color.blue() + ground.blue()) / 2});
+    }
     return pen;
+}
+
+/// Counts the lines that are drawn over most of the line of `series`.
+int RangeChart::countCoveringLines(int series) const
+{
+    constexpr int linesMax = 4; // more would make the lowest one too wide
+    if (!m_hasLessonStyle || series >= seriesCount() || seriesCount() > linesMax)
+        return 0;
+    const auto& points = m_answer->series[series].points;
+    int count = 0;
+    for (int other = 0; other < series; ++other) {
+        const auto isCovered = [&](const QPointF& point) { return passesThrough(other, point); };
+        count += 2 * std::ranges::count_if(points, isCovered) > points.size() ? 1 : 0;
+    }
+    return count;
+}
+
+bool RangeChart::passesThrough(int series, const QPointF& point) const
+{
+    constexpr double tolerance = 0.02;
+    const auto value = valueAt(series, point.x());
+    return value && std::abs(*value - point.y()) <= tolerance * std::abs(point.y());
+}
+
+void RangeChart::setEarlierAnswer(const QueryAnswerPtr& earlier)
+{
+    m_earlier = earlier;
+    invalidate();
+}
+
+void RangeChart::setSharedValues(const QList<double>& values)
+{
+    if (std::exchange(m_sharedValues, values) != values)
+        invalidate();
 }
 
 void RangeChart::show(const QueryAnswerPtr& answer, Time labStart, const QList<QColor>& colors)

@@ -8,6 +8,7 @@
 #include "gui/inspector/query/query_answer.h"
 
 #include <optional>
+#include <utility>
 
 namespace halab::app {
 
@@ -25,6 +26,15 @@ public:
     const QueryAnswerPtr& answer() const { return m_answer; }
     int seriesCount() const; ///< of the drawn ones
     bool hasHiddenSeries() const { return m_shown.contains(false); }
+    /// Makes this the chart of a lesson: its axis includes zero, and a line that another one covers is wider and paler.
+    void setLessonStyle() { m_hasLessonStyle = true; }
+    /// Also draws `earlier`, dashed and grey, unless it is nullptr.
+    void setEarlierAnswer(const QueryAnswerPtr& earlier);
+    const QueryAnswerPtr& earlierAnswer() const { return m_earlier; }
+    /// Returns the lowest and the highest value drawn. Without values, the first is greater than the second.
+    std::pair<double, double> valueRange() const;
+    /// Makes the value axis include `values`, so that several charts can have the same one.
+    void setSharedValues(const QList<double>& values);
     void setStacked(bool stacked);
     void setSeriesShown(int series, bool shown);
     bool isSeriesShown(int series) const { return series >= 0 && series < m_shown.size() && m_shown[series]; }
@@ -41,6 +51,8 @@ public:
     const std::optional<Reading>& reading() const { return m_reading; }
     /// The value of a series at the time that is read off; nothing where it has no sample there.
     std::optional<double> valueAt(int series, double time) const;
+    /// Returns true if `series` has about the value of `point` at its time.
+    bool passesThrough(int series, const QPointF& point) const;
     /// Where a moment and a value are drawn.
     QPointF positionOf(double time, double value);
 
@@ -63,6 +75,8 @@ private:
     void setRanges(ChartContents& chart) const;
     void setTicks(ChartContents& chart) const;
     void drawLines(ChartContents& chart) const;
+    QList<QList<QPointF>> earlierPieces() const;
+    int countCoveringLines(int series) const;
     void drawStack(ChartContents& chart) const;
     void paintReading(QPainter& painter);
     double timeAt(double x);
@@ -75,7 +89,9 @@ private:
     std::vector<double> stackedUpon(const std::vector<double>& below, int series) const;
     double drawnValue(int series, double time, double value) const;
 
-    QueryAnswerPtr m_answer;
+    QueryAnswerPtr m_answer, m_earlier;
+    QList<double> m_sharedValues;
+    bool m_hasLessonStyle = false;
     Time m_labStart{};
     QList<bool> m_shown;
     QList<QColor> m_colors;

@@ -6,6 +6,7 @@
 
 #include <QPainter>
 
+#include <algorithm>
 #include <cmath>
 
 namespace halab::app {
@@ -28,7 +29,24 @@ void RangeChart::draw(ChartContents& chart)
         m_stacked ? drawStack(chart) : drawLines(chart);
 }
 
-void RangeChart::setRanges(ChartContents& chart) const
+/// Returns the lines of the earlier answer within the current range, with times relative to its start.
+QList<QList<QPointF>> RangeChart::earlierPieces() const
+{
+    QList<QList<QPointF>> pieces;
+    if (!m_answer || !m_earlier)
+        return pieces;
+    const auto& question = m_answer->question;
+    for (const auto& series : m_earlier->series.mid(0, seriesMax)) {
+        QList<QPointF> points;
+        for (const auto& point : series.points)
+            if (point.x() >= question.start && point.x() <= question.end)
+                points << point - QPointF(question.start, 0);
+        pieces << chartPieces(points, question.step * 1.5);
+    }
+    return pieces;
+}
+
+std::pair<double, double> RangeChart::valueRange() const
 {
     double low = INFINITY, high = -INFINITY;
     const auto take = [&](double value) {
@@ -38,7 +56,7 @@ void RangeChart::setRanges(ChartContents& chart) const
         }
     };
     std::vector<double> stack(std::size_t(m_stacked ? gridSize() : 0), 0);
-    if (m_stacked)
+    if (m_stacked || m_hasLessonStyle)
         take(0);
     for (int i = 0; i < seriesCount(); ++i) {
         if (!m_shown[i])
@@ -51,12 +69,27 @@ void RangeChart::setRanges(ChartContents& chart) const
             if (!m_stacked)
                 take(point.y());
     }
+    for (const auto& piece : earlierPieces())
+        for (const auto& point : piece)
+            take(point.y());
+    return {low, high};
+}
+
+void RangeChart::setRanges(ChartContents& chart) const
+{
+    auto [low, high] = valueRange();
+    for (const double value : m_sharedValues) {
+        low = std::min(low, value);
+        high = std::max(high, value);
+    }
     if (!(low <= high)) {
         low = 0;
         high = 1;
     }
-    if (low == high) // Only the distance from zero gives a flat line a scale.
-        take(0);
+    if (low == high) { // Only the distance from zero gives a flat line a scale.
+        low = std::min(low, 0.0);
+        high = std::max(high, 0.0);
+    }
     // A range that begins near zero begins at zero.
     const double span = high - low;
     const double pad = span > 0 ? span * 0.08 : 0.5;
@@ -89,7 +122,10 @@ void RangeChart::drawLines(ChartContents& chart) const
     using namespace range_chart_detail;
     // A wide antialiased pen is slow on long lines; those are drawn fine.
     constexpr qsizetype manyPoints = 20'000;
-    const double width = m_answer->points > manyPoints ? 1.0 : 1.8;
+    const bool isDense = m_hasLessonStyle && 2 * gridSize() > this->width(); // a wide zigzag would become a block
+    const double width = m_answer->points > manyPoints || isDense ? 1.0 : 1.8;
+    for (const auto& piece : earlierPieces())
+        chart.lines.append({.points = piece, .pen = QPen(Theme::instance().colors().muted, width, Qt::DashLine)});
     const auto& question = m_answer->question;
     for (int i = seriesCount() - 1; i >= 0; --i) {
         if (!m_shown[i])

@@ -339,7 +339,7 @@ QToolButton[kind="tab"] { border: none; border-bottom: 2px solid transparent; bo
 QToolButton[kind="tab"]:checked { color: @text; border-bottom: 2px solid @accent; font-weight: 600; }
 QToolButton[kind="tab"]:focus { border: 2px solid @accent; border-radius: 4px; padding: 4px 0px 4px 0px; }
 QWidget[kind="segments"] { background: @window; border-radius: 8px; }
-QWidget#levels, QWidget#ways { border: 1px solid @line; }
+QWidget#ways { border: 1px solid @line; }
 QToolButton[kind="segment"] { border: 1px solid transparent; border-radius: 6px; background: transparent; padding: 3px 2px; min-height: @low; color: @muted; }
 QToolButton[kind="segment"]:checked { color: @text; background: @panel; border-color: @line; font-weight: 600; }
 QToolButton[kind="segment"]:focus { border: 2px solid @accent; padding: 2px 1px; }

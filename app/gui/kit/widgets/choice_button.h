@@ -14,6 +14,7 @@ public:
     explicit ChoiceButton(const QString& text, QWidget* parent = nullptr);
     /// What has become of it, once it was chosen.
     void setMark(Mark mark);
+    bool isGraded() const { return m_mark != Mark::None; }
     void setIsOneOfSeveral(bool isOne);
 
     QSize sizeHint() const override;

@@ -24,7 +24,7 @@ CourseList::CourseList(QWidget* parent)
 
 void CourseList::setChapters(const QList<ChapterInfo>& chapters)
 {
-    const auto focusedId = m_current != nullptr && m_current->hasFocus() ? m_current->lab().id : QString();
+    const auto focusedId = focusedLabId();
     m_current = nullptr;
     for (auto* card : std::exchange(m_cards, {})) { // deferred delete: we may be inside a row's click handler
         card->hide();
@@ -36,9 +36,11 @@ void CourseList::setChapters(const QList<ChapterInfo>& chapters)
         m_cards << card;
         for (auto* row : card->rows()) {
             connect(row, &ExerciseRow::clicked, this, [this, row] { Q_EMIT labActivated(row->lab().id); });
-            connect(row, &ExerciseRow::focused, this, [this, row] {
+            connect(row, &ExerciseRow::presentRequested, this, [this, row] { Q_EMIT presentRequested(row->lab().id); });
+            connect(row, &ExerciseRow::focused, this, [this, row](Qt::FocusReason reason) {
                 setCurrent(row);
-                Q_EMIT rowFocused(row);
+                if (reason != Qt::MouseFocusReason) // scrolling would move the row away before the click ends
+                    Q_EMIT rowFocused(row);
             });
         }
     }
@@ -101,6 +103,15 @@ void CourseList::focusFirst() const
         first->setFocus(Qt::TabFocusReason);
 }
 
+QString CourseList::focusedLabId() const
+{
+    const auto* focus = window()->focusWidget();
+    for (const auto* row : visibleRows())
+        if (row == focus || row->isAncestorOf(focus))
+            return row->lab().id;
+    return {};
+}
+
 QList<ExerciseRow*> CourseList::visibleRows() const
 {
     QList<ExerciseRow*> out;
@@ -114,10 +125,10 @@ QList<ExerciseRow*> CourseList::visibleRows() const
 void CourseList::setCurrent(ExerciseRow* row)
 {
     if (m_current != nullptr)
-        m_current->setFocusPolicy(Qt::ClickFocus);
+        m_current->setTabStop(false);
     m_current = row;
     if (row != nullptr)
-        row->setFocusPolicy(Qt::StrongFocus);
+        row->setTabStop(true);
 }
 
 /// Returns the row to which the Left (-1) or Right (+1) key moves. That is the row at the same position in the previous

@@ -30,11 +30,14 @@ public:
     void setColumns(int columns);
     /// Focuses the first visible exercise.
     void focusFirst() const;
+    /// Returns the ID of the exercise that has the keyboard focus, or an empty string.
+    QString focusedLabId() const;
     /// Returns the rows that pass the filter, in teaching order.
     QList<ExerciseRow*> visibleRows() const;
 
 Q_SIGNALS:
     void labActivated(const QString& labId);
+    void presentRequested(const QString& labId);
     /// Emitted when a row gains the focus, so that the owner can scroll it into view.
     void rowFocused(QWidget* row);
 

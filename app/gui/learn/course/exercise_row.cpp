@@ -1,12 +1,15 @@
 #include "gui/learn/course/exercise_row.h"
 
 #include "gui/kit/theme/shapes.h"
+#include "gui/kit/widgets/widget_factories.h"
+#include "gui/learn/course/present_icon.h"
 #include "gui/learn/course/text_scaling.h"
 
 #include <QFocusEvent>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QTimer>
+#include <QToolButton>
 #include <QToolTip>
 
 #include <algorithm>
@@ -54,19 +57,38 @@ ExerciseRow::ExerciseRow(const LabInfo& lab, const QString& prerequisites, QWidg
     , m_lab(lab)
     , m_baseToolTip(exerciseToolTip(lab, prerequisites))
     , m_toolTipTimer(new QTimer(this))
+    , m_present(makeIconButton(this, "presentLab", tr("Present “%1”").arg(lab.title), presentShortcutText()))
 {
     setObjectName(QStringLiteral("lab:") + lab.id);
     setCursor(Qt::PointingHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setFocusPolicy(Qt::ClickFocus);
+    setTabStop(false);
+    m_present->setProperty("kind", "bare");
+    m_present->setVisible(lab.error.isEmpty());
+    connect(m_present, &QToolButton::clicked, this, &ExerciseRow::presentRequested);
     m_toolTipTimer->setSingleShot(true);
     m_toolTipTimer->setInterval(focusToolTipDelayMs);
     connect(m_toolTipTimer, &QTimer::timeout, this, [this] {
         if (hasFocus())
             QToolTip::showText(mapToGlobal(QPoint(computeGeometry(width()).title.left(), height())), toolTip(), this);
     });
-    connect(&Theme::instance(), &Theme::changed, this, [this] { updateGeometry(); });
+    connect(&Theme::instance(), &Theme::changed, this, &ExerciseRow::applyTheme);
+    applyTheme();
     updateToolTipAndAccessibleText();
+}
+
+void ExerciseRow::applyTheme()
+{
+    m_present->setIcon(presentIcon(Theme::instance().colors().muted));
+    m_present->setIconSize(QSize(1, 1) * scaledToFont(16));
+    m_present->setGeometry(computeGeometry(width()).present);
+    updateGeometry();
+}
+
+void ExerciseRow::setTabStop(bool isTabStop)
+{
+    setFocusPolicy(isTabStop ? Qt::StrongFocus : Qt::ClickFocus);
+    m_present->setFocusPolicy(focusPolicy());
 }
 
 void ExerciseRow::setProgress(const LabProgress& progress, bool isNext)
@@ -131,7 +153,8 @@ ExerciseRow::Geometry ExerciseRow::computeGeometry(int width) const
     const QString status = this->statusText();
     const int statusWidth =
         status.isEmpty() ? 0 : QFontMetrics(rowStatusFont()).horizontalAdvance(status) + scaledToFont(10);
-    const int textWidth = std::max(scaledToFont(60), width - left - margin - statusWidth);
+    const int button = Theme::target(scaledToFont(32)), right = width - button - margin;
+    const int textWidth = std::max(scaledToFont(60), right - left - statusWidth);
     const QFontMetrics titleMetrics(rowTitleFont()), subtitleMetrics(rowSubtitleFont());
     const QString title = elideRowTitle(m_lab.title, titleMetrics, textWidth);
     const int titleHeight = titleMetrics.boundingRect(0, 0, textWidth, 10'000, Qt::TextWordWrap, title).height();
@@ -145,7 +168,8 @@ ExerciseRow::Geometry ExerciseRow::computeGeometry(int width) const
     out.title.translate(0, verticalOffset);
     out.subtitle.translate(0, verticalOffset);
     out.number = {margin, (height - ring) / 2, ring, ring};
-    out.status = {width - margin - statusWidth, 0, statusWidth, height};
+    out.status = {right - statusWidth, 0, statusWidth, height};
+    out.present = {right + margin / 2, (height - button) / 2, button, button};
     return out;
 }
 
@@ -153,6 +177,7 @@ QSize ExerciseRow::sizeHint() const { return {scaledToFont(180), computeGeometry
 
 void ExerciseRow::resizeEvent(QResizeEvent* event)
 {
+    m_present->setGeometry(computeGeometry(width()).present);
     if (event->oldSize().width() != width() || height() != sizeHint().height())
         updateGeometry();
 }
@@ -234,7 +259,7 @@ void ExerciseRow::focusInEvent(QFocusEvent* event)
     QAbstractButton::focusInEvent(event);
     if (event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason)
         m_toolTipTimer->start();
-    Q_EMIT focused();
+    Q_EMIT focused(event->reason());
 }
 
 bool ExerciseRow::event(QEvent* event)

@@ -5,6 +5,7 @@
 #include <QAbstractButton>
 
 class QTimer;
+class QToolButton;
 
 namespace halab::app {
 
@@ -23,12 +24,16 @@ public:
     /// exercise.
     void setProgress(const LabProgress& progress, bool isNext);
 
+    /// Sets whether Tab stops at this row and at its Present button.
+    void setTabStop(bool isTabStop);
+
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
 Q_SIGNALS:
+    void presentRequested();
     /// Emitted when the row gains the keyboard focus.
-    void focused();
+    void focused(Qt::FocusReason reason);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -40,13 +45,14 @@ protected:
 private:
     /// The rectangles in which the parts of the row are painted.
     struct Geometry {
-        QRect number, title, subtitle, status;
+        QRect number, title, subtitle, status, present;
     };
     Geometry computeGeometry(int width) const;
     QString subtitleText() const; ///< level and duration, or the load error
     /// Returns the text at the right of the row: the points earned, "next" for the recommended exercise, or an empty
     /// string.
     QString statusText() const;
+    void applyTheme();
     void updateToolTipAndAccessibleText();
     void paintNumber(QPainter& painter, const QRectF& ring) const;
 
@@ -55,6 +61,7 @@ private:
     LabProgress m_progress;
     bool m_isNext = false;
     QTimer* m_toolTipTimer; ///< shows the tooltip after the row is focused by keyboard
+    QToolButton* m_present;
 };
 
 } // namespace halab::app

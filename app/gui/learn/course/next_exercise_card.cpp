@@ -19,7 +19,7 @@ QString recommendationReasonText(LabRecommendation::Reason reason, const QString
 {
     switch (reason) {
     case LabRecommendation::Reason::FirstExercise:
-        return NextExerciseCard::tr("Start here");
+        return NextExerciseCard::tr("Learn by doing. Start here");
     case LabRecommendation::Reason::Resume:
         return NextExerciseCard::tr("Not finished yet");
     case LabRecommendation::Reason::NextUnfinished:

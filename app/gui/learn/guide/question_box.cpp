@@ -103,7 +103,19 @@ QuestionBox::QuestionBox(const std::vector<lab::CheckView>& checks, QWidget* par
     button->setObjectName(QStringLiteral("answer"));
     button->setProperty("kind", "primary");
     connect(button, &QPushButton::clicked, this, &QuestionBox::answerNumbers);
-    m_column->addWidget(button, 0, Qt::AlignLeft);
+    auto* field = m_entries.back().number;
+    if (!field) {
+        m_column->addWidget(button, 0, Qt::AlignLeft);
+        return;
+    }
+    // Beside the last field, the button is in view whenever that field is.
+    auto* row = new QHBoxLayout;
+    m_column->insertLayout(m_column->indexOf(field), row);
+    m_column->removeWidget(field);
+    row->setSpacing(questionSpacing);
+    row->addWidget(field);
+    row->addWidget(button);
+    row->addStretch(1);
 }
 
 void QuestionBox::separateFromNextQuestion(const Entry& entry)
@@ -132,10 +144,13 @@ void QuestionBox::addChoices(const lab::GuideQuestionView& question)
         button->setAccessibleName(prompt + u' ' + sanitizeText(displayText));
         button->setIsOneOfSeveral(question.requiresAllCorrect);
         group->addButton(button);
-        connect(button, &ChoiceButton::clicked, this, [this, button, id = QString::fromStdString(question.id), text] {
-            button->setChecked(true); // an answer can't be withdrawn
-            Q_EMIT answered(id, text);
-        });
+        connect(button, &ChoiceButton::clicked, this,
+            [this, button, group, id = QString::fromStdString(question.id), text] {
+                if (group->exclusive() || button->isGraded())
+                    button->setChecked(true); // an answer can't be withdrawn
+                if (group->exclusive())
+                    Q_EMIT answered(id, text);
+            });
         m_column->addWidget(button);
         if (const auto location = question.choiceLocations.find(choice); location != question.choiceLocations.end())
             addPlace(location->second);
@@ -143,6 +158,30 @@ void QuestionBox::addChoices(const lab::GuideQuestionView& question)
         if (!m_first)
             m_first = button;
     }
+    if (question.requiresAllCorrect)
+        addSelectionButton();
+    // A number field below several questions may be out of sight. A predicted choice needs no second click.
+    connect(group, &QButtonGroup::buttonClicked, this, [this, next = m_entries.size()] {
+        if (m_isPrediction && next < m_entries.size() && m_entries[next].number)
+            Q_EMIT told(m_entries[next].number);
+    });
+}
+
+/// Adds the button that submits the ticked check boxes of the last question.
+void QuestionBox::addSelectionButton()
+{
+    auto* submit = new QPushButton(tr("Answer"), this);
+    submit->setObjectName(QStringLiteral("answer"));
+    submit->setProperty("kind", "primary");
+    connect(submit, &QPushButton::clicked, this, [this, index = m_entries.size() - 1] {
+        QStringList ticked;
+        for (const auto& [choice, button] : m_entries[index].choices)
+            if (button->isChecked() && !button->isGraded())
+                ticked << QString::fromStdString(choice);
+        if (!ticked.isEmpty())
+            Q_EMIT answered(QString::fromStdString(m_entries[index].id), ticked.join(u'\n'));
+    });
+    m_column->addWidget(submit, 0, Qt::AlignLeft);
 }
 
 /// Adds a link button below an answer choice. The button opens the configuration line or the flags that the choice
@@ -233,6 +272,8 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
         const bool isFound = contains(question.correctChoices, value),
                    isMissed = contains(question.wrongChoices, value);
         const bool isChosen = question.requiresAllCorrect ? isFound || isMissed : value == question.answer;
+        if (question.requiresAllCorrect && button->isGraded() && !isChosen)
+            button->setChecked(false); // the step has begun again
         if (question.requiresAllCorrect)
             button->setMark(isFound ? Mark::Right : isMissed ? Mark::Wrong : Mark::None);
         else

@@ -15,8 +15,9 @@ class ChoiceButton;
 class NumberField;
 class WrapLabel;
 
-/// The questions of a step. A choice is answered by choosing; numbers by "Answer" or Enter. The feedback on a graded
-/// choice opens below that choice. Other feedback has its place below the question. A clicked choice never moves.
+/// The questions of a step. A single choice is answered by choosing; check boxes and numbers by "Answer". The feedback
+/// on a graded choice opens below that choice. Other feedback has its place below the question. A clicked choice never
+/// moves.
 class QuestionBox : public QWidget {
     Q_OBJECT
 
@@ -28,8 +29,9 @@ public:
     QWidget* firstField() const { return m_first; }
 
 Q_SIGNALS:
+    /// For check boxes, `value` has one line for each ticked choice that has not been graded yet.
     void answered(const QString& questionId, const QString& value);
-    void told(QWidget* message); ///< a new one stands there
+    void told(QWidget* message); ///< a new message, or the next field, has to come into view
     /// Somebody wants to see where a choice stands; without a file it is among the node's flags.
     void placeWanted(const QString& node, const QString& file, int line);
 
@@ -47,6 +49,7 @@ private:
 
     void separateFromNextQuestion(const Entry& entry);
     void addChoices(const lab::GuideQuestionView& question);
+    void addSelectionButton();
     void addPlace(const lab::ChoiceLocationView& place);
     void addNumber(const lab::GuideQuestionView& question);
     void addMessage();

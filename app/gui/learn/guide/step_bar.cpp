@@ -151,9 +151,13 @@ void StepBar::show(const lab::GuideView& guide)
     for (int i = 0; i < int(m_segments.size()); ++i)
         m_segments[i]->show(i + 1, int(m_segments.size()), guide.steps[std::size_t(i)]);
     m_pointsByStep.clear();
-    for (const auto& step : guide.steps)
-        m_pointsByStep << step.earned;
     m_score = guide.score;
+    for (const auto& step : guide.steps) {
+        // The next edit can reopen the checks of an unfinished repair, and the score would fall.
+        const int provisional = step.state == lab::StepState::Current && step.kind.judgesEdits ? step.earned : 0;
+        m_pointsByStep << step.earned - provisional;
+        m_score -= provisional;
+    }
     m_completionText = guide.finished ? tr("Finished") : guide.ready ? tr("All steps done") : QString();
     m_currentStep = guide.currentStep;
     updateProgressLabel();

@@ -6,11 +6,18 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QVBoxLayout>
 
 namespace halab::app {
+
+void setTextBoxHeight(QWidget& box, int heightEm)
+{
+    box.setStyleSheet(
+        QStringLiteral("QPlainTextEdit { min-height: %1px; max-height: %1px; }").arg(heightEm * Theme::letter()));
+}
 
 FormRow::FormRow(const lab::FormField& field, QWidget* parent)
     : QWidget(parent)
@@ -26,13 +33,11 @@ FormRow::FormRow(const lab::FormField& field, QWidget* parent)
             [this](int index) { Q_EMIT edited(m_choices.at(std::size_t(index)).value); });
         m_input = box;
     } else if (field.input == Lines) {
-        constexpr int heightEm = 7;
+        constexpr int heightEm = 6;
         auto* lines = new QPlainTextEdit(this);
         lines->setProperty("kind", QStringLiteral("field"));
         lines->setTabChangesFocus(true);
-        // The style sheet resets a minimum height.
-        lines->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        lines->setMaximumHeight(heightEm * Theme::letter());
+        setTextBoxHeight(*lines, heightEm);
         connect(lines, &QPlainTextEdit::textChanged, this,
             [this, lines] { Q_EMIT edited(lines->toPlainText().toStdString()); });
         m_input = lines;
@@ -46,11 +51,25 @@ FormRow::FormRow(const lab::FormField& field, QWidget* parent)
     m_input->setObjectName(QStringLiteral("field:") + QString::fromStdString(m_key));
     m_note->setObjectName(QStringLiteral("note:") + QString::fromStdString(m_key));
     setFocusProxy(m_input);
+    m_input->installEventFilter(this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(3);
     for (auto* widget : std::initializer_list<QWidget*>{m_label, m_input, m_note})
         column->addWidget(widget);
+}
+
+/// Leaves Undo and Redo to the design while the input has no typing of its own to take back.
+bool FormRow::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() != QEvent::ShortcutOverride)
+        return false;
+    const auto* key = static_cast<QKeyEvent*>(event);
+    const auto* line = qobject_cast<QLineEdit*>(watched);
+    const auto* lines = qobject_cast<QPlainTextEdit*>(watched);
+    const bool hasTyping = (line && (line->isUndoAvailable() || line->isRedoAvailable())) ||
+        (lines && (lines->document()->isUndoAvailable() || lines->document()->isRedoAvailable()));
+    return !hasTyping && (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo));
 }
 
 void FormRow::showField(const lab::FormField& field, bool showsProblem, bool keepsText)

@@ -10,6 +10,9 @@ namespace halab::app {
 
 class WrapLabel;
 
+/// Gives a text box a fixed height. The theme's style sheet would override QWidget::setFixedHeight().
+void setTextBoxHeight(QWidget& box, int heightEm);
+
 /// One field of a SettingsForm: its label, its input, and below them a hint or the reason why the value is wrong.
 class FormRow : public QWidget {
     Q_OBJECT
@@ -23,6 +26,9 @@ public:
 Q_SIGNALS:
     void edited(const std::string& value);
     void submitted(); ///< Emitted on Enter in an input of one line.
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     std::string m_key;

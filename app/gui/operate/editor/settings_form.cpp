@@ -4,9 +4,9 @@
 #include "cluster/design/forms/part_effects.h"
 #include "common/plain_text.h"
 #include "gui/kit/platform/async.h"
-#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/flow_layout.h"
+#include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
@@ -16,6 +16,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace halab::app {
@@ -45,7 +46,8 @@ SettingsForm::SettingsForm(QWidget* parent)
     m_message->setAccessibleName(tr("Message of the test alert"));
     m_message->setReadOnly(true);
     m_message->setTabChangesFocus(true);
-    m_message->setFixedHeight(messageHeightEm * Theme::letter());
+    m_message->setProperty("kind", QStringLiteral("field"));
+    setTextBoxHeight(*m_message, messageHeightEm);
     m_lines->fitToLines();
 
     auto* content = new QWidget;
@@ -264,7 +266,8 @@ void SettingsForm::sendTestAlert()
             if (generation != m_generation)
                 return;
             m_message->setPlainText(sanitizeText(message ? *message : message.error().message));
-            m_scroll->ensureWidgetVisible(m_message);
+            flushLayoutRequests();
+            m_scroll->verticalScrollBar()->setValue(m_effect->isHidden() ? m_message->y() : m_effect->y());
         });
 }
 

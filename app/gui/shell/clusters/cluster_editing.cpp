@@ -161,20 +161,4 @@ void ClusterEditing::send(const lab::DesignEdit& edit)
     });
 }
 
-void ClusterEditing::sendToReplicas(const lab::LabCommand& command)
-{
-    const auto& nodes = m_state.design.nodes;
-    const auto own = std::ranges::find(nodes, command.node, &lab::NodeSpec::name);
-    if (own == nodes.end())
-        return;
-    for (const std::string& replica : lab::findNodesSharingFile(nodes, *own, command.file)) {
-        auto copy = command;
-        copy.node = replica;
-        m_controller.perform(copy);
-        const lab::LabCommand reload{.fault = "reload", .node = replica, .otherNode = {}};
-        if (lab::isOffered(*lab::faultNamed(reload.fault), *m_controller.snapshot(), reload))
-            m_controller.perform(reload);
-    }
-}
-
 } // namespace halab::app

@@ -25,8 +25,6 @@ public:
     void request(const lab::DesignEdit& edit);
     /// Undoes an action if `direction` is -1, and redoes one if it is 1.
     void stepHistory(int direction);
-    /// Sends a typed file to the nodes that share it with the command's node, and reloads them.
-    void sendToReplicas(const lab::LabCommand& command);
 
     const lab::DesignState& state() const { return m_state; }
     /// Return the name of the step that Undo or Redo would take, or an empty string.

@@ -1,6 +1,7 @@
 #include "gui/shell/clusters/side_panel.h"
 
 #include "base/ranges.h"
+#include "cluster/design/design_links.h"
 #include "common/plain_text.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_header.h"
@@ -19,7 +20,6 @@
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
 
-#include <QCheckBox>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QStackedWidget>
@@ -68,11 +68,6 @@ SidePanel::SidePanel(RunPanes& panes, ClusterEditing& editing, QWidget* overview
     connect(&panes, &RunPanes::nodeSelected, this, &SidePanel::followSelection);
     connect(panes.panes(), &LabPanes::lentPageRequested, this, &SidePanel::followInspector);
     connect(inspector->tabs(), &TabStrip::currentChanged, this, &SidePanel::followInspector);
-    connect(
-        inspector->configurationPage(), &ConfigurationPage::sendingFile, this, [this](const lab::LabCommand& command) {
-            if (m_isActive && m_forAllReplicas->isChecked())
-                m_editing.sendToReplicas(command);
-        });
     connect(&editing, &ClusterEditing::stateChanged, this, &SidePanel::refresh);
     connect(&editing, &ClusterEditing::edited, this, &SidePanel::followEdit);
     connect(&editing.commands(), &EditCommands::machineChosen, this,
@@ -132,15 +127,12 @@ QWidget* SidePanel::makeDetailPage()
     m_partChoice = new ComboBox(page);
     m_partChoice->setAccessibleName(tr("Job or receiver"));
     m_partChoice->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_forAllReplicas = new QCheckBox(tr("Also for the replicas with this file"), page);
-    m_forAllReplicas->setObjectName(QStringLiteral("forAllReplicas"));
     auto* head = new QVBoxLayout;
     head->setContentsMargins(14, 8, 12, 4);
     head->setSpacing(6);
     head->addLayout(titleRow);
     head->addWidget(m_tabs, 0, Qt::AlignLeft);
     head->addWidget(m_partChoice);
-    head->addWidget(m_forAllReplicas);
 
     m_details = new QStackedWidget(page);
     m_form = new SettingsForm(m_details);
@@ -158,7 +150,12 @@ void SidePanel::setActive(bool isActive)
 {
     m_isActive = isActive;
     m_form->forgetAllDrafts();
-    m_forAllReplicas->setChecked(true);
+    const ConfigurationPage::ReplicaFinder findReplicas = [this](const std::string& name, const std::string& path) {
+        const auto& nodes = m_editing.state().design.nodes;
+        const auto node = std::ranges::find(nodes, name, &lab::NodeSpec::name);
+        return node == nodes.end() ? std::vector<std::string>() : lab::findNodesSharingFile(nodes, *node, path);
+    };
+    m_panes.inspector()->configurationPage()->setReplicaFinder(isActive ? findReplicas : nullptr);
     m_pages->setCurrentIndex(0);
     m_panes.bottomPane()->setPageLent(QStringLiteral("node"), isActive);
     m_panes.panes()->setGuideOnRight(isActive);
@@ -272,11 +269,7 @@ void SidePanel::showTab()
 {
     const QString tab = m_tabs->current();
     TabStrip* pages = m_panes.inspector()->tabs();
-    const auto& nodes = m_editing.state().design.nodes;
-    const auto node = std::ranges::find(nodes, m_panes.inspector()->node().toStdString(), &lab::NodeSpec::name);
     m_partChoice->setVisible(tab == settingsTab && m_parts.size() > 1);
-    m_forAllReplicas->setVisible(tab == filesTab && node != nodes.end() && !node->files.empty() &&
-        std::ranges::count(nodes, node->kind, &lab::NodeSpec::kind) > 1);
     m_details->setCurrentIndex(tab == settingsTab ? 0 : 1);
     pages->setVisible(tab == stateTab);
     m_panes.inspector()->header()->setVisible(tab != filesTab);

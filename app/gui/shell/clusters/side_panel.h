@@ -7,7 +7,6 @@
 
 #include <QFrame>
 
-class QCheckBox;
 class QComboBox;
 class QStackedWidget;
 class QVBoxLayout;
@@ -61,7 +60,6 @@ private:
     QComboBox* m_partChoice = nullptr;
     SettingsForm* m_form = nullptr;
     QVBoxLayout* m_inspectorColumn = nullptr;
-    QCheckBox* m_forAllReplicas = nullptr;
 };
 
 } // namespace halab::app

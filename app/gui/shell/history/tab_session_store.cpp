@@ -130,6 +130,12 @@ void TabSessionStore::begin(const QString& labId, const PageLocation& location, 
     m_isStored = writeTabRecord(m_key, m_record);
 }
 
+void TabSessionStore::beginUnstored()
+{
+    m_key.clear();
+    m_restoreState = RestoreState::None;
+}
+
 bool TabSessionStore::storeOwnLab(const QString& labId, const std::string& folder)
 {
     const auto machine = makeMachineHost();
@@ -151,7 +157,7 @@ bool TabSessionStore::save()
         return record && store(*record);
     }
     const auto& runs = page->branching()->runs();
-    if (runs.at(runs.current()).isPlayback) // played by the lab, not by the student
+    if (runs.at(runs.current()).isPlayback || page->isPresented()) // played by the lab, not by the student
         return store(m_record) && !m_labs.hasUnsavedWork();
     auto record = m_record; // a finished exercise retains its last step
     const auto& guide = snapshot->guide;

@@ -31,6 +31,8 @@ public:
     /// Called before a lab starts. Checks whether the browser tab's storage holds a run of this lab at the step that is
     /// being opened. If so, copies that run's settings into `options`, and later restores the student's edits.
     void begin(const QString& labId, const PageLocation& location, lab::SessionOptions& options);
+    /// Called instead of begin() for a run that must leave the stored work alone, such as a demo.
+    void beginUnstored();
     /// Stores the running lab now. This also happens automatically every few seconds. Returns false if a reload would
     /// still lose the lab.
     bool save();

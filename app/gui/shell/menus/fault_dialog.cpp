@@ -13,7 +13,7 @@
 namespace halab::app {
 
 void promptForFaultValue(QWidget* parent, const lab::FaultDefinition& fault, const lab::LabCommand& command,
-    const LabCommandHandler& perform)
+    const QString& proposal, const LabCommandHandler& perform)
 {
     constexpr int widthInChars = 48;
     const auto verb = sanitizeText(I18n::tr(fault.label.data())),
@@ -27,7 +27,7 @@ void promptForFaultValue(QWidget* parent, const lab::FaultDefinition& fault, con
 
     auto* description = new WrapLabel(dialog);
     description->setText(sanitizeText(I18n::tr(fault.tooltip.data())));
-    auto* field = new QLineEdit(sanitizeText(fault.parameter.defaultText), dialog);
+    auto* field = new QLineEdit(proposal, dialog);
     field->setObjectName(QStringLiteral("faultValue"));
     field->setAccessibleName(valueLabel);
     field->selectAll();

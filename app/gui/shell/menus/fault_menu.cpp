@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "cluster/nodes/faults.h"
+#include "cluster/nodes/kinds.h"
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -75,6 +76,20 @@ QString withUniqueMnemonic(const QString& label, QString& taken)
     return QString(label).insert(at - label.begin(), u'&');
 }
 
+/// Returns the value that the dialog of `fault` starts with. A port is the one that the command's link uses.
+QString proposeFaultValue(
+    const lab::FaultDefinition& fault, const lab::Snapshot& snapshot, const lab::LabCommand& command)
+{
+    const auto link = std::ranges::find_if(snapshot.links, [&](const lab::LinkView& candidate) {
+        return std::minmax(candidate.from, candidate.to) == std::minmax(command.node, command.otherNode);
+    });
+    if (fault.parameter.key == "port" && link != snapshot.links.end() && link->layer != lab::LinkLayer::Gossip)
+        if (const auto to = std::ranges::find(snapshot.nodes, link->to, &lab::NodeView::name);
+            to != snapshot.nodes.end())
+            return QString::number(lab::kindOf(to->kind).webPort);
+    return sanitizeText(fault.parameter.defaultText);
+}
+
 /// Adds an action for each fault that passes `filter` and currently applies to the target of `baseCommand`.
 void addFaultActions(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabCommand& baseCommand,
     const std::function<bool(const lab::FaultDefinition&)>& filter, const LabCommandHandler& perform)
@@ -95,13 +110,14 @@ void addFaultActions(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabC
         action->setObjectName(sanitizeText(fault.label));
         action->setToolTip(sanitizeText(I18n::tr(fault.tooltip.data())));
         disableIfForbidden(*action, snapshot, command);
-        QObject::connect(action, &QAction::triggered, &menu, [&menu, &fault, needsValue, perform, command] {
+        const auto proposal = proposeFaultValue(fault, snapshot, command);
+        QObject::connect(action, &QAction::triggered, &menu, [&menu, &fault, needsValue, proposal, perform, command] {
             if (!needsValue)
                 return perform(command);
             QWidget* owner = &menu; // a menu cannot own the dialog, because it is deleted when it closes
             while (qobject_cast<QMenu*>(owner) != nullptr)
                 owner = owner->parentWidget();
-            promptForFaultValue(owner, fault, command, perform);
+            promptForFaultValue(owner, fault, command, proposal, perform);
         });
     }
 }

@@ -125,7 +125,7 @@ void showKeyboardShortcuts(QWidget* window)
         "<tr><td><b>Ctrl+Shift+L</b></td><td>explain notifications from the logs of your own "
         "Alertmanagers</td></tr>"
         "</table>");
-    if (!hasCapability(Capability::Windows)) // presenting needs multiple windows
+    if (!hasCapability(Capability::Windows)) // in a browser, F5 reloads the page
         keys.remove(QRegularExpression(QStringLiteral("<tr><td><b>F5</b>.*?</tr>")));
     showTrustedHtmlDialog(window, WindowHelp::tr("Keyboard shortcuts"), platformKeys(keys));
 }

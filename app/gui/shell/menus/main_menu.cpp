@@ -1,5 +1,7 @@
 #include "gui/shell/menus/main_menu.h"
 
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/keys.h"
 #include "gui/kit/widgets/controls/button_menu.h"
@@ -28,6 +30,7 @@
 #include "gui/shell/opening/link_controller.h"
 #include "gui/shell/opening/progress_file.h"
 #include "gui/shell/opening/run_files.h"
+#include "gui/shell/presentation_launcher.h"
 #include "gui/shell/teaching.h"
 #include "gui/shell/window_pages.h"
 #include "gui/teach/classroom/class_page.h"
@@ -128,6 +131,7 @@ void MainMenu::fillFileMenu(QMenu& menu)
     menu.addAction(tr("Loa&d progress…"), &files.progress(), &ProgressFile::choose);
     m_clusterActions << save;
     connect(m_pages.lab()->cluster()->commandBar(), &DesignCommandBar::saveRequested, save, &QAction::trigger);
+    connect(m_pages.lab()->inspector()->configurationPage(), &ConfigurationPage::saved, save, &QAction::trigger);
     if (!hasCapability(Capability::Quitting))
         return;
     menu.addSeparator();
@@ -214,9 +218,10 @@ void MainMenu::fillClassMenu(QMenu& menu)
     menu.addAction(tr("&Join a class…"), &teaching, [&teaching] { teaching.joinClass(); });
     menu.addAction(tr("Save my &certificate…"), &teaching.day(), &CourseDay::saveCertificate);
     menu.addSeparator();
-    if (hasCapability(Capability::Windows))
-        menu.addAction(tr("&Present on a projector"), platformKeys(Qt::Key_F5), &teaching, &Teaching::present);
-    menu.addAction(tr("Save as sli&des…"), &teaching, &Teaching::saveSlides);
+    auto* present = menu.addAction(tr("&Present on a projector"), &teaching, &Teaching::present);
+    if (hasCapability(Capability::Windows)) // in a browser, F5 reloads the page
+        present->setShortcut(Qt::Key_F5);
+    menu.addAction(tr("Save as sli&des…"), &teaching.presentations(), &PresentationLauncher::saveSlides);
 }
 
 void MainMenu::fillHelpMenu(QMenu& menu)

@@ -50,13 +50,6 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
 }
 
-void NodeCommands::attach(TopologyView* topology) const
-{
-    connect(topology, &TopologyView::nodeMenuRequested, this, &NodeCommands::showMenu);
-    connect(topology, &TopologyView::linkMenuRequested, this, &NodeCommands::showLinkMenu);
-    connect(topology, &TopologyView::frameMenuRequested, this, &NodeCommands::showMachineOrZoneMenu);
-}
-
 /// Returns the window that asked for a menu, so that the menu and its dialogs do not open behind the projector.
 QWidget* NodeCommands::menuParent() const
 {

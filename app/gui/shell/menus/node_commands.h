@@ -19,8 +19,13 @@ class NodeCommands : public QObject {
 public:
     NodeCommands(LabController& controller, RunPanes& panes, QWidget* page);
 
-    /// Opens the menus that `topology` requests.
-    void attach(TopologyView* topology) const;
+    /// Opens the menus that `view`, a TopologyView or a ProjectorView, requests.
+    template <class View> void attach(View* view) const
+    {
+        connect(view, &View::nodeMenuRequested, this, &NodeCommands::showMenu);
+        connect(view, &View::linkMenuRequested, this, &NodeCommands::showLinkMenu);
+        connect(view, &View::frameMenuRequested, this, &NodeCommands::showMachineOrZoneMenu);
+    }
     void perform(const lab::LabCommand& command);
     void showMenu(const QString& node, const QPoint& globalPosition);
 

@@ -108,7 +108,7 @@ lab::SessionOptions LabOpener::optionsFor(const LabInfo& lab, const QString& tim
 void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
 {
     auto options = optionsFor(lab, overrides.timing);
-    options.hidesByChance = true;
+    options.hidesByChance = !overrides.isDemo;
     if (overrides.speed > 0)
         options.speed = overrides.speed;
     options.resume = overrides.resume;
@@ -133,14 +133,14 @@ void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
         (opening.externalAddresses.empty() && lab.origin != LabInfo::Origin::Class);
     const bool isTrusted = isListed ? isHarmless : isGeneratedCluster(options.labFolder);
     if (!exercise || isTrusted)
-        return startAndShowLab(lab, options, location); // the lab page reports load errors
+        return startAndShowLab(lab, options, location, overrides.isDemo); // the lab page reports load errors
     const LabConsent consent(*exercise);
     auto shown = lab;
     if (!isListed)
         shown.id += u'@' + consent.shortDigest(); // keeps its progress apart from a listed lab of the same name
     if (const auto reach = consent.load()) {
         options.reach = std::max(options.reach, *reach);
-        return startAndShowLab(shown, options, location);
+        return startAndShowLab(shown, options, location, overrides.isDemo);
     }
     auto* dialog = new LabConsentDialog(shown, opening, m_pages.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -150,15 +150,19 @@ void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
         if (dialog->shouldImport())
             Q_EMIT importRequested(lab.folder, overrides);
         else
-            startAndShowLab(shown, options, location);
+            startAndShowLab(shown, options, location, overrides.isDemo);
     });
     dialog->open();
 }
 
-void LabOpener::startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location)
+void LabOpener::startAndShowLab(
+    const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location, bool isDemo)
 {
     leaveFor(location, [=, this] {
-        startSession(lab.id, options, location);
+        if (isDemo)
+            startDemo(options);
+        else
+            startSession(lab.id, options, location);
         m_openLabId = location.page == PageLocation::cluster ? QString() : lab.id;
         if (location.page == PageLocation::cluster) {
             if (location.link.isEmpty())
@@ -167,12 +171,24 @@ void LabOpener::startAndShowLab(const LabInfo& lab, const lab::SessionOptions& o
         } else {
             m_pages.lab()->begin(lab, m_list.countInCategory(lab));
         }
+        if (isDemo)
+            m_pages.lab()->markPresented();
         show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title), location);
         const auto ending = m_pages.home()->trackEndingAfter(lab.id);
         m_pages.lab()->guide()->setTrackEnding(ending);
         const auto nextLab = ending.isEmpty() ? nextExercise() : std::nullopt;
         m_pages.lab()->guide()->setNextExercise(nextLab && nextLab->id != lab.id ? nextLab->title : QString());
     });
+}
+
+void LabOpener::startDemo(lab::SessionOptions options)
+{
+    if (m_sessionStore)
+        m_sessionStore->beginUnstored();
+    m_controller.close();
+    Q_EMIT demoOpening(QString::fromStdString(options.labFolder));
+    options.labPauses = false; // they have their scenes
+    m_controller.open(options);
 }
 
 void LabOpener::startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location)

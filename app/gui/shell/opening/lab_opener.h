@@ -50,6 +50,8 @@ public:
         /// The URL fragment of the share link from which the lab is opened, or an empty string. The browser tab saves
         /// no state for a lab opened from a link.
         QString link = {};
+        /// The lab is opened to be presented. It then has the seed of its slides, and is not saved as progress.
+        bool isDemo = false;
     };
     void open(const QString& labId, const OpenOptions& overrides);
     /// Opens the lab in `folder`. Asks for the student's consent first if it is an external lab.
@@ -60,6 +62,8 @@ public:
     /// Opens a lab from a link with the options recorded in `journal`, without asking for consent.
     void openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location);
 
+    /// Returns the base options for `lab`. An empty `timing` selects that of the start page.
+    lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     LabList& list() const { return m_list; }
     const QList<LabInfo>& labs() const; ///< Returns all labs that are currently in the lab list.
     /// Returns the ID under which the open lab's progress is stored. The ID of an external lab contains "@".
@@ -88,19 +92,22 @@ public:
     void leaveLab(const std::function<void()>& then);
 
 Q_SIGNALS:
+    /// Emitted for OpenOptions::isDemo after the previous lab has closed, and before the one in `folder` starts.
+    void demoOpening(const QString& folder);
     /// Asks to add the lab in `folder` to the student's own labs and open it from there.
     void importRequested(const QString& folder, const halab::app::LabOpener::OpenOptions& overrides);
 
 private:
     void openLab(const LabInfo& lab, const OpenOptions& overrides);
-    void startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location);
+    void startAndShowLab(
+        const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location, bool isDemo = false);
+    void startDemo(lab::SessionOptions options);
     /// Calls `then` once the running lab may be closed to open `location`. Asks for confirmation first if work would be
     /// lost. That includes replacing an unsaved cluster stored in the browser tab.
     void leaveFor(const PageLocation& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
     void startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location);
     void beginCluster(const ClusterStart& start, const PageLocation& location);
-    lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     void show(QWidget* page, const QString& title, const PageLocation& location);
     /// Saves the cluster and calls `then`. If `then` is empty, shows where the cluster was saved.
     void saveAndThen(const std::function<void()>& then, bool asksForFolder = false);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Creates shareable links to what the window shows, and opens such links. See docs/links.md.
+// Creates shareable links to what the window shows, and opens such links. See docs/runs.md.
 
 #include "gui/operate/sharing/link_job_runner.h"
 #include "share/link_player.h"

@@ -3,6 +3,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
@@ -126,7 +127,7 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     , m_questionCombo(new ComboBox(this))
     , m_questionLabel(new WrapLabel(this))
     , m_bars(new AnswerBars(this))
-    , m_explainButton(new QPushButton(tr("Explain to all"), this))
+    , m_explainButton(new QPushButton(tr("Explain to all…"), this))
 {
     setProperty("card", "true");
     auto* column = new QVBoxLayout(this);
@@ -139,6 +140,7 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     m_questionCombo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_questionCombo->setMinimumContentsLength(14);
     m_explainButton->setToolTip(tr("Send everybody the exercise's explanation of the right answer"));
+    m_explainButton->setObjectName(QStringLiteral("explainToAll"));
     m_explainButton->setVisible(!isPrediction);
     head->addWidget(name);
     head->addStretch(1);
@@ -149,10 +151,21 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     column->addWidget(m_questionLabel);
     column->addWidget(m_bars);
     column->addStretch(1);
-    connect(m_explainButton, &QPushButton::clicked, this, [this] {
-        if (const auto* selected = selectedQuestion())
-            Q_EMIT explanationRequested(QStringLiteral("%1\n%2").arg(selected->prompt, selected->explanation));
-    });
+    connect(m_explainButton, &QPushButton::clicked, this, &AnswerCard::previewExplanation);
+}
+
+void AnswerCard::previewExplanation()
+{
+    const auto* selected = selectedQuestion();
+    if (!selected)
+        return;
+    const auto text = QStringLiteral("%1\n%2").arg(selected->prompt, selected->explanation);
+    auto details = text;
+    if (m_unansweredCount > 0)
+        details += QStringLiteral("\n\n") +
+            tr("This gives the answer away. Students who have not answered yet: %1").arg(m_unansweredCount);
+    askConfirmation(this, tr("Send this explanation to all students?"), details, tr("Send to all"),
+        [this, text] { Q_EMIT explanationRequested(text); });
 }
 
 const Lesson::Question* AnswerCard::selectedQuestion() const
@@ -183,6 +196,9 @@ void AnswerCard::show(const classroom::Roster& roster)
     m_questionLabel->setText(selected->prompt);
     m_explainButton->setEnabled(!selected->explanation.isEmpty()); // empty if the answer depends on the run
     m_bars->setRows(countAnswers(roster, *selected));
+    m_unansweredCount = 0;
+    for (const auto& [number, seat] : roster.seats())
+        m_unansweredCount += int(!seat.answerTo(roster.task().lab, selected->id.toStdString()));
 }
 
 } // namespace halab::app

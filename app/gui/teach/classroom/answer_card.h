@@ -59,8 +59,10 @@ Q_SIGNALS:
 
 private:
     const Lesson::Question* selectedQuestion() const;
+    void previewExplanation();
 
     bool m_isPrediction;
+    int m_unansweredCount = 0; ///< Students who have not answered the selected question.
     QList<Lesson::Question> m_availableQuestions;
     QComboBox* m_questionCombo;
     WrapLabel* m_questionLabel;

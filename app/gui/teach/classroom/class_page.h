@@ -64,6 +64,7 @@ Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
     void closeRequested();
+    void presentRequested(); ///< The teacher wants to show the demo of the class's exercise.
     void changeExerciseRequested(); ///< The teacher wants to choose another exercise for the class.
     void resendRequested(); ///< The teacher wants to send the modified exercise to the students again.
     void nextPlanItemRequested();

@@ -68,6 +68,8 @@ ClassPage::ClassPage(ClassHost& classHost, QWidget* parent)
     connectSeats();
     connectPanel();
     connect(m_answersCard, &AnswerCard::explanationRequested, this, [this](const QString& text) {
+        if (!m_classHost.isOpen())
+            return;
         auto& roster = m_classHost.roster();
         roster.send(roster.seatNumbers(),
             {.kind = classroom::TeacherCommand::Kind::Explanation, .text = text.toStdString(), .task = {}});
@@ -261,6 +263,7 @@ QWidget* ClassPage::makeSeats()
     auto* plan = new PlanStrip(m_classHost, page);
     connect(plan, &PlanStrip::nextPlanItemRequested, this, &ClassPage::nextPlanItemRequested);
     connect(plan, &PlanStrip::editPlanRequested, this, &ClassPage::editPlanRequested);
+    connect(plan, &PlanStrip::presentRequested, this, &ClassPage::presentRequested);
     column->addWidget(plan);
     addFilterButtons(*column);
     m_stepDistribution = new StepDistributionBar(page);

@@ -97,8 +97,8 @@ private:
         const auto sent = seat.hintsSent.find(progress.lab);
         const double number = seat.number;
         m_results.rows.push_back({dateCell(result.begunAt), number, seat.name, title, double(minutesWorked(result)),
-            double(std::max(0, progress.step)), double(progress.stepCount), double(progress.points),
-            double(totalPoints), double(progress.hintsTaken), double(sent == seat.hintsSent.end() ? 0 : sent->second)});
+            double(progress.stepsDone()), double(progress.stepCount), double(progress.points), double(totalPoints),
+            double(progress.hintsTaken), double(sent == seat.hintsSent.end() ? 0 : sent->second)});
         for (const auto& [id, answer] : progress.answers) {
             const auto* question = findLessonQuestion(lesson, id);
             m_answers.rows.push_back({number, seat.name, title, question ? toCellText(question->prompt) : id,

@@ -196,10 +196,12 @@ void CaptionPanel::paintChoiceMarks(QPainter& painter, const Block& block) const
         return;
     const int most = std::max(1, std::ranges::max(m_texts.choices, {}, &SceneTexts::Choice::votes).votes);
     QRectF bar = block.box.adjusted(-m_em / 4, 0, 0, 0);
+    // The track joins the number to its own choice, and not to the next column.
+    painter.fillRect(bar.adjusted(0, 0, (captionVotesWidth - 0.4) * m_em, 0), captionGround.lighter(150));
     bar.setWidth(bar.width() * choice.votes / most);
     painter.fillRect(bar, captionGround.lighter(220));
     painter.setPen(captionInk);
-    painter.drawText(QRectF(block.box.right(), block.box.top(), (captionVotesWidth - 0.4) * m_em, lineHeight),
+    painter.drawText(QRectF(block.box.right(), block.box.top(), (captionVotesWidth - 0.8) * m_em, lineHeight),
         Qt::AlignRight | Qt::AlignVCenter, QString::number(choice.votes));
 }
 

@@ -9,6 +9,7 @@
 #include "lab/action_wording.h"
 #include "lab/demo/note_keys.h"
 #include "lab/loading/loader.h"
+#include "lab/words/sentences.h"
 
 #include <QRegularExpression>
 
@@ -45,12 +46,8 @@ QString fillLessonPlaceholders(const std::string& text, const lab::Exercise& exe
 /// which marks a value that is only known during a run.
 QString toSendableText(const std::string& text, const lab::Exercise& exercise)
 {
-    QStringList sentences;
-    for (auto remaining = splitFirstSentence(stripLabMarkdown(fillLessonPlaceholders(text, exercise)));
-         !remaining.first.isEmpty(); remaining = splitFirstSentence(remaining.rest))
-        if (!remaining.first.contains(unknownValueMark))
-            sentences << remaining.first;
-    return sentences.join(u' ');
+    const auto plain = stripLabMarkdown(fillLessonPlaceholders(text, exercise)).toStdString();
+    return QString::fromStdString(lab::removeSentencesWith(plain, unknownValueMark.toStdString()));
 }
 
 QStringList choiceTextsOf(
@@ -98,17 +95,6 @@ void addNoteTitles(Lesson& lesson, const lab::Exercise& exercise)
 }
 
 } // namespace
-
-SentenceSplit splitFirstSentence(const QString& text)
-{
-    // The next sentence must start with a capital, a digit, markup or a quote, so "e.g. this" is not split.
-    static const QRegularExpression end(QStringLiteral("[.?!]\\s+(?=[\\p{Lu}\\d`*“\"])"));
-    const auto plain = text.simplified();
-    const auto found = end.match(plain);
-    if (!found.hasMatch())
-        return {.first = plain, .rest = {}};
-    return {.first = plain.left(found.capturedStart() + 1), .rest = plain.mid(found.capturedEnd())};
-}
 
 Lesson readLesson(const std::string& folder, const std::string& timing)
 {

@@ -38,12 +38,6 @@ struct Lesson {
     bool isEmpty() const { return id.isEmpty(); }
 };
 
-/// A text split into its first sentence and the rest.
-struct SentenceSplit {
-    QString first, rest;
-};
-SentenceSplit splitFirstSentence(const QString& text);
-
 /// Loads the lesson of the lab in `folder`. Returns an empty lesson on failure.
 Lesson readLesson(const std::string& folder, const std::string& timing);
 

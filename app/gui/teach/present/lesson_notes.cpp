@@ -1,6 +1,7 @@
 #include "gui/teach/present/lesson_notes.h"
 
 #include "base/hash.h"
+#include "common/plain_text.h"
 #include "gui/kit/platform/storage.h"
 #include "gui/kit/widgets/user_file.h"
 #include "host/world.h"
@@ -137,6 +138,18 @@ QString LessonNotes::noteFor(const QString& key) const
 {
     const bool isOwn = std::ranges::count(m_userNotes, key, &Section::key) > 0;
     return joinedNoteText(isOwn ? m_userNotes : m_labNotes, key);
+}
+
+QStringList LessonNotes::notesOf(const lab::Scene& scene) const
+{
+    QStringList notes;
+    for (const auto& key : scene.noteKeys)
+        notes << noteFor(QString::fromStdString(key));
+    if (notes.isEmpty() || notes.last().isEmpty())
+        notes << sanitizeText(scene.notes);
+    notes.removeAll(QString());
+    notes.removeDuplicates();
+    return notes;
 }
 
 LessonNotes::Sections LessonNotes::notesExcept(const QStringList& keys) const

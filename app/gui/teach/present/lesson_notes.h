@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/result.h"
+#include "exercise/scene.h"
 #include "gui/teach/present/lesson.h"
 
 #include <QList>
@@ -27,6 +28,8 @@ public:
     static LessonNotes load(const Lesson& lesson);
 
     QString noteFor(const QString& key) const;
+    /// Returns the notes of all keys of `scene`. A note under its own key replaces that of the storyboard.
+    QStringList notesOf(const lab::Scene& scene) const;
     /// Returns the notes that have none of `keys`, except those with the same text as a note that has.
     Sections notesExcept(const QStringList& keys) const;
     /// Saves `text` as the user's note. An empty `text` restores the note that comes with the lab. Returns an error,

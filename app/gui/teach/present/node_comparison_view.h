@@ -19,8 +19,6 @@ public:
     void showComparison(const ProjectorContent& content, const lab::SnapshotPtr& snapshot);
     void setFontPixels(int pixels);
     const SideBySideComparison& sides() const { return m_sides; }
-    /// Returns true if configurations are being compared and both nodes have the same files and flags.
-    bool hasIdenticalSettings() const { return m_hasIdenticalSettings; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -222,11 +222,7 @@ void NotesView::showNotes()
     if (ownNoteKeyOf(frame) != m_editedKey)
         finishEditing();
     m_edit->setEnabled(!ownNoteKeyOf(frame).isEmpty());
-    QStringList notes;
-    for (const auto& key : frame ? frame->scene.noteKeys : std::vector<std::string>())
-        notes << m_notes.noteFor(QString::fromStdString(key));
-    notes.removeAll(QString());
-    notes.removeDuplicates();
+    auto notes = frame ? m_notes.notesOf(frame->scene) : QStringList();
     if (notes.isEmpty())
         notes << defaultNotes();
     showLabText(m_notesLabel, (notes + unplacedNotes()).join(QStringLiteral("\n\n")).toStdString());
@@ -236,12 +232,16 @@ void NotesView::showNotes()
 QString NotesView::nextSceneText() const
 {
     const auto* frame = m_presenter.shown();
-    if (const int next = m_presenter.shownIndex() + 1; next < m_presenter.frames().size())
-        return labTextAsLine(m_presenter.frames()[next].scene.caption);
+    if (const auto* upcoming = m_presenter.upcomingScene())
+        return labTextAsLine(upcoming->caption);
     if (m_presenter.isOver())
         return tr("This is the last scene. Esc ends the presentation.");
     if (frame && frame->scene.kind == lab::Scene::Kind::Interruption)
         return labTextAsLine(frame->scene.details);
+    if (m_presenter.isImprovising())
+        return tr("Space skips to the next event. Home returns to the script.");
+    if (frame && !frame->scene.nextCaption.empty())
+        return labTextAsLine(frame->scene.nextCaption);
     return tr("The lab runs until something happens.");
 }
 
@@ -249,12 +249,15 @@ void NotesView::setEditing(bool on)
 {
     if (on) {
         m_editedKey = ownNoteKeyOf(m_presenter.shown());
-        m_editor->setPlainText(m_notes.noteFor(m_editedKey));
+        const auto note = m_notes.noteFor(m_editedKey);
+        m_storyboardNote = m_presenter.shown() ? sanitizeText(m_presenter.shown()->scene.notes) : QString();
+        m_editor->setPlainText(note.isEmpty() ? m_storyboardNote : note);
         m_pages->setCurrentWidget(m_editor);
         m_editor->setFocus();
     } else {
         m_pages->setCurrentIndex(0);
-        if (const auto written = m_notes.write(m_editedKey, m_editor->toPlainText()); !written)
+        const auto text = m_editor->toPlainText();
+        if (const auto written = m_notes.write(m_editedKey, text == m_storyboardNote ? QString() : text); !written)
             showMessageBox(this, tr("Could not save the notes: %1").arg(sanitizeText(written.error().toString())));
         m_editedKey.clear();
         m_next->setFocus();

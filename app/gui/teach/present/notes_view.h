@@ -109,6 +109,7 @@ private:
     QPushButton* m_edit = nullptr;
     /// Identifies the speaker notes that are being edited. This is one of lab::Scene::noteKeys.
     QString m_editedKey;
+    QString m_storyboardNote; ///< What the lab says about the scene whose note is being edited.
     WrapLabel* m_nextSceneLabel = nullptr;
     ElidedLabel* m_status = nullptr;
     qreal m_notesScale = 1.4;

@@ -1,5 +1,6 @@
 #include "gui/teach/present/presentation_windows.h"
 
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/screens.h"
 #include "gui/session/lab_controller.h"
 #include "gui/teach/present/notes_view.h"
@@ -16,7 +17,7 @@ namespace halab::app {
 PresentationWindows::PresentationWindows(
     LabController& controller, QWidget& window, const StateHistory& history, const std::vector<Event>& events)
     : m_presenter(std::make_unique<Presenter>(controller, history, events))
-    , m_projector(std::make_unique<ProjectorView>(controller, *m_presenter, events))
+    , m_projector(std::make_unique<ProjectorView>(controller, *m_presenter))
     , m_notes(std::make_unique<NotesView>(*m_presenter))
     , m_userTheme(Theme::instance().mode())
     , m_activeTheme(m_userTheme)
@@ -32,6 +33,10 @@ PresentationWindows::PresentationWindows(
     connect(m_presenter.get(), &Presenter::sceneChanged, this, &PresentationWindows::revealNewScene);
     connect(m_notes.get(), &NotesView::projectorContentSelected, this, &PresentationWindows::setPair);
     connect(m_notes.get(), &NotesView::stepRequested, this, &PresentationWindows::stepRequested);
+    if (!hasCapability(Capability::Windows)) { // both fill the browser's tab
+        m_projector->setWindowFlag(Qt::FramelessWindowHint);
+        m_notes->setWindowFlag(Qt::FramelessWindowHint);
+    }
     const auto* teacherScreen = window.screen();
     const auto* secondScreen = otherScreen(teacherScreen);
     m_hasTwoScreens = secondScreen != nullptr;
@@ -98,7 +103,8 @@ void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
 /// Closes the overview or node comparison when another scene is shown, because its caption is about its own picture.
 void PresentationWindows::revealNewScene()
 {
-    if (const int index = m_presenter->shownIndex(); std::exchange(m_shownIndex, index) != index && m_projector->pair())
+    const int index = m_presenter->talkPage() ? -1 : m_presenter->shownIndex();
+    if (std::exchange(m_shownIndex, index) != index && m_projector->pair())
         setPair(std::nullopt);
 }
 
@@ -106,7 +112,7 @@ void PresentationWindows::revealNewScene()
 /// returns to the scene's own subject.
 void PresentationWindows::showNextPair()
 {
-    const auto live = m_presenter->liveSnapshot();
+    const auto live = m_presenter->talkPage() ? nullptr : m_presenter->liveSnapshot();
     auto pairs = live ? projectorContentChoices(*live) : QList<ProjectorContent>();
     if (const auto* shown = m_presenter->shown(); !shown || shown->scene.subject == lab::SceneSubject::Picture)
         pairs.removeOne(ProjectorContent{.overview = ProjectorContent::Overview::Topology}); // already displayed

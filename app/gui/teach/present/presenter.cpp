@@ -4,6 +4,7 @@
 
 #include "common/plain_text.h"
 #include "gui/session/lab_controller.h"
+#include "gui/teach/present/talk_navigator.h"
 #include "gui/workspace/panes/time_buttons.h"
 
 #include <QKeyEvent>
@@ -26,13 +27,13 @@ Presenter::Presenter(LabController& controller, const StateHistory& history, con
     connect(&controller, &LabController::restarting, this, [this] { m_isRestarting = true; });
     connect(&controller, &LabController::rawSnapshotReceived, this, &Presenter::onRawSnapshot);
     connect(&controller, &LabController::snapshotChanged, this, &Presenter::onSnapshot);
-    connect(&controller, &LabController::eventsArrived, this,
-        [this](const lab::EventBatch& batch) { m_builder.addEvents(*batch); });
+    connect(
+        &controller, &LabController::eventsArrived, this, [this](const lab::EventBatch& batch) { addEvents(*batch); });
     connect(&controller, &LabController::messagesMoved, this, &Presenter::onMessagesMoved);
     connect(&controller, &LabController::pauseChanged, this, &Presenter::onPauseChanged);
     connect(&controller, &LabController::failed, this, &Presenter::endRequested); // the main window says why
     onOpened();
-    m_builder.addEvents(events);
+    addEvents(events);
     m_liveSnapshot = controller.snapshot();
 }
 
@@ -43,6 +44,7 @@ void Presenter::finish()
     if (std::exchange(m_isFinished, true))
         return;
     disconnect(&m_controller, nullptr, this, nullptr);
+    m_talk = nullptr;
     m_controller.setPresenting(false);
     m_controller.setLabPauses(TimeButtons::areExercisePausesEnabled());
     m_controller.setWaitsForReader(m_waitedForReader);
@@ -50,12 +52,45 @@ void Presenter::finish()
         m_controller.setSpeed(m_normalSpeed);
 }
 
+void Presenter::setTalk(TalkNavigator* talk)
+{
+    m_talk = talk;
+    emitAllChanged();
+}
+
+const SceneFrame* Presenter::talkPage() const { return m_talk ? m_talk->page() : nullptr; }
+
+const SceneFrame* Presenter::shown() const
+{
+    if (const auto* page = talkPage())
+        return page;
+    return m_shownIndex < 0 ? nullptr : &m_frames[m_shownIndex];
+}
+
+const lab::Scene* Presenter::upcomingScene() const
+{
+    if (m_talk && (talkPage() || isDemoOver()) && (m_talk->upcomingScene() || m_talk->isAtEnd()))
+        return m_talk->upcomingScene();
+    const int index = talkPage() ? m_shownIndex : m_shownIndex + 1;
+    return index >= 0 && index < m_frames.size() ? &m_frames[index].scene : nullptr;
+}
+
 SceneFrame Presenter::visibleFrame() const
 {
+    if (m_return) {
+        auto frame = m_frames.last();
+        frame.scene.lead = tr("The lab returns to this moment…").toStdString();
+        return frame;
+    }
     if (shown() && !isRunning())
         return *shown();
-    const lab::Scene running{
-        .step = m_liveSnapshot ? m_liveSnapshot->guide.currentStep : -1, .lead = runningText().toStdString()};
+    lab::Scene running{.step = m_liveSnapshot ? m_liveSnapshot->guide.currentStep : -1,
+        .lead = runningText().toStdString(),
+        .caption = m_latestEventCaption};
+    if (shown() && running.caption.empty()) {
+        running.lead = tr("%1 A moment ago:").arg(runningText()).toStdString();
+        running.caption = shown()->scene.caption;
+    }
     return m_liveSnapshot ? buildFrame(running) : SceneFrame{{.scene = running}};
 }
 
@@ -73,7 +108,12 @@ QString Presenter::runningText() const
     return m_normalSpeed > 0 ? tr("Time runs faster until something happens.") : tr("Time is running.");
 }
 
-bool Presenter::isOver() const { return shown() && isAtEnd() && shown()->scene.kind == lab::Scene::Kind::Summary; }
+bool Presenter::isDemoOver() const
+{
+    return m_shownIndex >= 0 && isAtEnd() && m_frames.last().scene.kind == lab::Scene::Kind::Summary;
+}
+
+bool Presenter::isOver() const { return (talkPage() || isDemoOver()) && (!m_talk || m_talk->isAtEnd()); }
 
 void Presenter::emitAllChanged()
 {
@@ -85,15 +125,31 @@ void Presenter::next()
 {
     if (m_isBlack)
         return toggleBlack();
-    if (!shown() || isOver() || revealVotes())
+    if (!shown() || m_return || isOver() || advanceTalk() || revealVotes())
         return;
     if (!isAtEnd())
         return goTo(m_shownIndex + 1);
     if (m_isAdvancing && !m_controller.isPaused()) // it may have been paused manually on the way
         return speedUp();
     m_isAdvancing = true;
+    m_latestEventCaption.clear();
     m_controller.continueDemo(m_lastSceneNumber);
     emitAllChanged();
+}
+
+/// Goes to the talk's next page. Returns false if the next scene is the lab's.
+bool Presenter::advanceTalk()
+{
+    if (!m_talk || (!talkPage() && !isDemoOver()))
+        return false;
+    if (talkPage())
+        m_talk->next();
+    else
+        m_talk->continueAfter(m_frames);
+    if (m_frames.isEmpty() || m_firstLiveFrame == 0) // a break before the demo does not count as its time
+        m_lessonTimer.start();
+    emitAllChanged();
+    return true;
 }
 
 /// Shows how the class has answered the current question, in a copy of its scene. Returns false if there is nothing
@@ -112,6 +168,7 @@ bool Presenter::revealVotes()
     for (auto& later : std::span(m_frames).subspan(std::size_t(m_shownIndex) + 1))
         if (later.scene.question.id == shown()->scene.question.id)
             later.votes = votes;
+    m_firstFrameOfPause += int(m_firstFrameOfPause > m_shownIndex);
     m_firstLiveFrame += int(m_firstLiveFrame > m_shownIndex);
     goTo(m_shownIndex + 1);
     return true;
@@ -128,11 +185,17 @@ void Presenter::speedUp()
     emitAllChanged();
 }
 
-void Presenter::back() { goTo(m_shownIndex - 1); }
+void Presenter::back()
+{
+    if (!m_talk || m_return || (!talkPage() && m_shownIndex > 0))
+        return goTo(m_shownIndex - 1);
+    m_talk->back();
+    emitAllChanged();
+}
 
 void Presenter::goTo(int index)
 {
-    if (index < 0 || index >= m_frames.size())
+    if (index < 0 || index >= m_frames.size() || talkPage() || m_return)
         return;
     // One pause can have several scenes. Each keeps its own picture.
     for (int live = m_firstLiveFrame; live <= index; ++live) {
@@ -178,6 +241,8 @@ bool Presenter::handleKey(const QKeyEvent& event)
     case Qt::Key_Up:
     case Qt::Key_Backspace:
         return back(), true;
+    case Qt::Key_Home:
+        return returnToScript(), true;
     case Qt::Key_R:
         return replayLastMessage(), true;
     case Qt::Key_B:

@@ -18,6 +18,7 @@ class QKeyEvent;
 namespace halab::app {
 
 class LabController;
+class TalkNavigator;
 
 class Presenter : public QObject {
     Q_OBJECT
@@ -34,10 +35,26 @@ public:
     using VoteProvider = std::function<QMap<QString, int>(const QString& question)>;
     void setVoteProvider(VoteProvider votes) { m_voteProvider = std::move(votes); }
 
+    /// Makes the demo a part of `talk`, which must exist until finish().
+    void setTalk(TalkNavigator* talk);
+    /// Forgets the scenes of the current lab, because another one is about to open.
+    void leaveLab();
+    /// Returns the page of the talk that covers the lab, or nullptr. frames() and shownIndex() do not include such
+    /// pages.
+    const SceneFrame* talkPage() const;
+    /// Returns the scene that next() will show, or nullptr if it is not known yet or there is none.
+    const lab::Scene* upcomingScene() const;
+
     /// Shows the next scene, and lets the lab run to it if necessary. If the screen is black, only turns it back on.
     void next();
     void back();
     void goTo(int index);
+    /// Calls `onReady` once the lab is in the state of the shown scene, so that a fault starts there. For an earlier
+    /// scene, the lab is played again. If that is impossible, the latest scene is shown instead.
+    void prepareForFault(std::function<void()> onReady);
+    /// Takes the lab back to the last scene before the presenter's own faults. Does nothing unless isImprovising().
+    void returnToScript();
+    bool isImprovising() const;
     void replayLastMessage(); ///< Replays the last message in slow motion.
     void toggleBlack();
     /// Makes everything on the projector larger (positive) or smaller (negative). 0 restores the default size.
@@ -49,15 +66,16 @@ public:
     const QList<SceneFrame>& frames() const { return m_frames; }
     int shownIndex() const { return m_shownIndex; }
     /// Returns the current scene, or nullptr before the first one.
-    const SceneFrame* shown() const { return m_shownIndex < 0 ? nullptr : &m_frames[m_shownIndex]; }
-    /// Returns what the audience sees. While the lab runs to the next scene, that is the live picture without the
-    /// previous caption, which may no longer be true.
+    const SceneFrame* shown() const;
+    /// Returns what the audience sees. While the lab runs to the next scene, that is the live picture with the
+    /// latest event. The previous caption may no longer be true, and is marked as past.
     SceneFrame visibleFrame() const;
     /// Returns the messages in flight of visibleFrame().
     std::vector<MovingGlyph> visibleMessages() const;
-    bool isRunning() const { return m_isAdvancing && isAtEnd(); }
-    /// Returns true if the demo's last scene is shown.
+    bool isRunning() const { return m_isAdvancing && isAtEnd() && !talkPage() && !m_return; }
+    /// Returns true if the last scene of the demo, or of its talk, is shown.
     bool isOver() const;
+    const lab::StoryBuilder& story() const { return m_story; }
     const Lesson& lesson() const { return m_lesson; }
     bool isBlack() const { return m_isBlack; }
     qreal zoomFactor() const { return m_zoom; }
@@ -79,8 +97,18 @@ Q_SIGNALS:
     void endRequested();
 
 private:
+    /// The lab is being played again up to the last frame, which stays on the projector meanwhile.
+    struct Return {
+        std::function<void()> onReady;
+    };
+
+    void beginReturn(std::function<void()> onReady);
+    void continueReturn();
     bool isAtEnd() const { return m_shownIndex + 1 >= m_frames.size(); }
+    bool isDemoOver() const;
+    bool advanceTalk();
     void onOpened();
+    void addEvents(const std::vector<Event>& events);
     void onRawSnapshot(const lab::SnapshotPtr& snapshot);
     void onSnapshot(const lab::SnapshotPtr& snapshot);
     void onMessagesMoved(const std::vector<MovingGlyph>& messages);
@@ -100,12 +128,17 @@ private:
     /// The value of LabController::waitsForReader() before the presentation, restored by finish().
     bool m_waitedForReader;
     VoteProvider m_voteProvider;
+    TalkNavigator* m_talk = nullptr;
     Lesson m_lesson;
     SceneFrameBuilder m_builder;
+    lab::StoryBuilder m_story;
     QList<SceneFrame> m_frames;
     int m_shownIndex = -1;
     /// The index of the first frame that still follows the paused lab while its messages settle.
     int m_firstLiveFrame = 0;
+    int m_firstFrameOfPause = 0; ///< The index of the first frame that the lab's latest pause has added.
+    std::optional<Return> m_return;
+    std::string m_latestEventCaption; ///< Empty if nothing has happened since the latest scene.
     std::uint64_t m_lastSceneNumber = 0; ///< In the current run.
     QMap<QString, QMap<QString, int>> m_votes; ///< The votes that have been shown, by question.
     lab::SnapshotPtr m_liveSnapshot;

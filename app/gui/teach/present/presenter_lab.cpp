@@ -3,6 +3,7 @@
 #include "common/plain_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/teach/present/presenter.h"
+#include "lab/words/event_captions.h"
 
 #include <algorithm>
 #include <limits>
@@ -14,6 +15,8 @@ namespace halab::app {
 void Presenter::onOpened()
 {
     m_builder = {};
+    m_story.clear();
+    m_latestEventCaption.clear();
     m_lastSceneNumber = 0;
     m_engineStep.reset();
     m_messages.clear();
@@ -22,13 +25,30 @@ void Presenter::onOpened()
         m_lesson = readLesson(m_controller.options().labFolder, m_controller.options().timing);
         m_frames.clear();
         m_votes.clear();
+        m_return.reset();
         m_shownIndex = -1;
-        m_isBlack = false;
+        m_isBlack = m_isBlack && talkPage();
         m_lessonTimer.start();
     }
     m_firstLiveFrame = int(m_frames.size());
     m_isAdvancing = true;
     emitAllChanged();
+}
+
+void Presenter::addEvents(const std::vector<Event>& events)
+{
+    m_builder.addEvents(events);
+    for (const auto& event : events) {
+        m_story.onEvent(event);
+        if (const auto caption = lab::findEventCaption(event); caption && m_lastSceneNumber > 0)
+            m_latestEventCaption = caption->text;
+    }
+}
+
+void Presenter::leaveLab()
+{
+    m_isRestarting = false;
+    onOpened();
 }
 
 bool Presenter::hasNewScenes(const lab::Snapshot& snapshot) const
@@ -64,7 +84,7 @@ void Presenter::onSnapshot(const lab::SnapshotPtr& snapshot)
 {
     m_liveSnapshot = snapshot;
     if (hasNewScenes(*snapshot))
-        return addNewScenes();
+        return m_return ? continueReturn() : addNewScenes();
     if (m_controller.isPaused()) {
         for (auto& frame : std::span(m_frames).subspan(std::size_t(m_firstLiveFrame))) {
             auto settled = buildFrame(frame.scene);
@@ -79,7 +99,7 @@ void Presenter::onSnapshot(const lab::SnapshotPtr& snapshot)
 
 SceneFrame Presenter::buildFrame(const lab::Scene& scene) const
 {
-    auto frame = m_builder.build(makePlayedScene(scene, m_liveSnapshot, m_history), m_history);
+    auto frame = m_builder.build(makePlayedScene(scene, m_liveSnapshot, m_history, m_story), m_history);
     frame.messages = m_messages;
     if (scene.kind != lab::Scene::Kind::Question)
         frame.votes = m_votes.value(sanitizeLine(scene.question.id));
@@ -93,7 +113,11 @@ void Presenter::addNewScenes()
     m_frames.remove(0, surplus);
     m_shownIndex = std::max(m_frames.isEmpty() ? -1 : 0, m_shownIndex - int(surplus));
     m_firstLiveFrame = std::max(0, m_firstLiveFrame - int(surplus));
-    const int firstNew = int(m_frames.size());
+    if (m_liveSnapshot->scenes->back().kind == lab::Scene::Kind::Event && m_shownIndex >= m_firstFrameOfPause)
+        m_frames = m_frames.mid(0, m_shownIndex + 1); // the presenter has acted before the rest of the pause
+    const int firstNew = m_firstFrameOfPause = int(m_frames.size());
+    m_firstLiveFrame = std::min(m_firstLiveFrame, firstNew);
+    m_latestEventCaption.clear();
     for (const auto& scene : *m_liveSnapshot->scenes) {
         if (scene.number <= m_lastSceneNumber)
             continue;

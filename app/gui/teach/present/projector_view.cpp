@@ -4,8 +4,7 @@
 #include "gui/teach/present/node_comparison_view.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/scene_view.h"
-#include "gui/views/sequence/step_story_panel.h"
-#include "gui/views/sequence/step_story_view.h"
+#include "gui/views/lanes/lane_view.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <QKeyEvent>
@@ -14,11 +13,11 @@
 
 namespace halab::app {
 
-ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, const std::vector<Event>& events)
+ProjectorView::ProjectorView(LabController& controller, Presenter& presenter)
     : m_presenter(presenter)
     , m_scene(new SceneView(this))
     , m_pairView(new NodeComparisonView(controller, m_scene))
-    , m_story(new StepStoryView(m_storyReader, m_scene))
+    , m_story(new LaneView(m_scene))
 {
     constexpr int cursorHideDelayMs = 2000;
     setObjectName(QStringLiteral("projector"));
@@ -40,12 +39,9 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, co
         setCursor(Qt::BlankCursor);
         topologyView()->unsetCursor();
     });
-    connect(
-        &controller, &LabController::eventsArrived, this, [this](const lab::EventBatch& batch) { addEvents(*batch); });
     connect(&presenter, &Presenter::frameChanged, this, &ProjectorView::showFrame);
     connect(&presenter, &Presenter::messagesChanged, this,
         [this] { topologyView()->showMessages(m_presenter.visibleMessages()); });
-    addEvents(events);
     showFrame();
     showCursorBriefly();
 }
@@ -59,21 +55,21 @@ void ProjectorView::connectTopology()
     connect(topology, &TopologyView::nodePressed, this, [topology](const QString& node) {
         Q_EMIT topology->nodeMenuRequested(node, topology->mapToGlobal(topology->cardRect(node).center().toPoint()));
     });
-    // A fault happens in the present, so its menu must not open over an earlier scene.
-    const auto showPresent = [this] { m_presenter.goTo(int(m_presenter.frames().size()) - 1); };
-    connect(topology, &TopologyView::nodeMenuRequested, this, showPresent);
-    connect(topology, &TopologyView::linkMenuRequested, this, showPresent);
-    connect(topology, &TopologyView::frameMenuRequested, this, showPresent);
+    connect(topology, &TopologyView::nodeMenuRequested, this, [this](const QString& node, const QPoint& at) {
+        m_presenter.prepareForFault([=, this] { Q_EMIT nodeMenuRequested(node, at); });
+    });
+    connect(topology, &TopologyView::linkMenuRequested, this,
+        [this](const QString& from, const QString& to, const QPoint& at) {
+            m_presenter.prepareForFault([=, this] { Q_EMIT linkMenuRequested(from, to, at); });
+        });
+    connect(
+        topology, &TopologyView::frameMenuRequested, this, [this](const QString& name, bool isZone, const QPoint& at) {
+            m_presenter.prepareForFault([=, this] { Q_EMIT frameMenuRequested(name, isZone, at); });
+        });
     for (auto* widget : findChildren<QWidget*>() + QWidgetList{this}) {
         widget->setMouseTracking(true);
         widget->installEventFilter(this);
     }
-}
-
-void ProjectorView::addEvents(const std::vector<Event>& events)
-{
-    for (const auto& event : events)
-        m_storyReader.onEvent(event);
 }
 
 void ProjectorView::setPair(const std::optional<ProjectorContent>& pair)
@@ -102,7 +98,8 @@ void ProjectorView::showFrame()
     if (m_pair->overview == ProjectorContent::Overview::None)
         m_pairView->showComparison(*m_pair, frame.snapshot);
     if (m_pair->overview == ProjectorContent::Overview::Story)
-        m_story->showPart(findStoryPart(m_storyReader, *frame.snapshot, frame.snapshot->now), *frame.snapshot);
+        m_story->setLanes(makeSceneStoryLanes(
+            selectSceneStory({.step = frame.scene.step}, *frame.snapshot, m_presenter.story()), *frame.snapshot));
 }
 
 void ProjectorView::paintEvent(QPaintEvent* /*event*/) { QPainter(this).fillRect(rect(), Qt::black); }

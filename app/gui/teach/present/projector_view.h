@@ -5,7 +5,6 @@
 // The mouse cursor is hidden while idle.
 
 #include "gui/teach/present/projector_content.h"
-#include "lab/words/step_story.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -15,18 +14,17 @@
 namespace halab::app {
 
 class LabController;
+class LaneView;
 class NodeComparisonView;
 class Presenter;
 class SceneView;
-class StepStoryView;
 class TopologyView;
 
 class ProjectorView : public QWidget {
     Q_OBJECT
 
 public:
-    /// `events` are those of the run so far.
-    ProjectorView(LabController& controller, Presenter& presenter, const std::vector<Event>& events = {});
+    ProjectorView(LabController& controller, Presenter& presenter);
 
     /// Overrides what the projector shows above the caption. `pair` selects two nodes side by side, the topology view
     /// or the step's timeline. Pass std::nullopt to return to the scene's own subject.
@@ -34,6 +32,12 @@ public:
     const std::optional<ProjectorContent>& pair() const { return m_pair; }
     TopologyView* topologyView() const;
     NodeComparisonView* pairView() const { return m_pairView; }
+
+Q_SIGNALS:
+    // These repeat the signals of the picture, once the lab is in the state that it shows.
+    void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
+    void linkMenuRequested(const QString& from, const QString& to, const QPoint& globalPosition);
+    void frameMenuRequested(const QString& machineOrZone, bool isZone, const QPoint& globalPosition);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -46,14 +50,12 @@ protected:
 private:
     void showFrame();
     void showCursorBriefly();
-    void addEvents(const std::vector<Event>& events);
     void connectTopology();
 
     Presenter& m_presenter;
-    lab::StoryBuilder m_storyReader;
     SceneView* m_scene;
     NodeComparisonView* m_pairView;
-    StepStoryView* m_story;
+    LaneView* m_story;
     std::optional<ProjectorContent> m_pair; ///< See setPair().
     QTimer m_hideCursorTimer;
 };

@@ -17,6 +17,7 @@ SceneChart::SceneChart(QWidget* parent)
     : QWidget(parent)
 {
     m_chart.setRenderer(std::make_unique<PaintedChart>());
+    m_chart.setLessonStyle();
 }
 
 void SceneChart::showScene(const PlayedScene& played)
@@ -57,7 +58,9 @@ qreal SceneChart::paintLegend(QPainter& painter, qreal top) const
         if (at.x() > 0 && at.x() + swatch + gap + textWidth > width())
             at = {0, at.y() + metrics.height()};
         const qreal middle = at.y() + metrics.height() / 2;
-        painter.setPen(m_chart.penOf(i, m_fontPixels / 6));
+        auto pen = m_chart.penOf(i, m_fontPixels / 6);
+        pen.setCapStyle(Qt::FlatCap);
+        painter.setPen(pen);
         painter.drawLine(QPointF(at.x() + 2, middle), QPointF(at.x() + swatch, middle));
         painter.setPen(Theme::instance().colors().text);
         painter.drawText(QRectF(at.x() + swatch + gap, at.y(), textWidth, metrics.height()), Qt::AlignLeft, name);

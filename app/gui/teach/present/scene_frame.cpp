@@ -1,15 +1,44 @@
 #include "gui/teach/present/scene_frame.h"
 
+#include "gui/views/sequence/story_rows.h"
+
+#include <algorithm>
 #include <utility>
 
 namespace halab::app {
+
+Lanes makeSceneStoryLanes(const SceneStory& story, const lab::Snapshot& snapshot)
+{
+    Lanes out{.labStart = snapshot.startedAt, .from = story.period.from, .to = story.period.to};
+    for (const auto& row : story.rows)
+        out.rows.push_back(makeStoryLane(row, out.from, snapshot.now));
+    return out;
+}
 
 void SceneFrameBuilder::addEvents(const std::vector<Event>& events)
 {
     for (const auto& event : events) {
         m_samples.add(event);
         m_pods.add(event);
+        if (event.at == events.back().at)
+            m_latestEvents.push_back(event);
     }
+    if (!events.empty())
+        std::erase_if(m_latestEvents, [&](const Event& event) { return event.at != events.back().at; });
+}
+
+std::vector<MovingGlyph> SceneFrameBuilder::freezeMessagesOf(const Event& event) const
+{
+    std::vector<MovingGlyph> out;
+    for (const auto& sent : m_latestEvents) {
+        auto message = MessageAnimator::glyphOf(sent);
+        if (!message || sent.id < event.id || sent.kind != event.kind || sent.node != event.node)
+            continue;
+        message->progress = 0.5;
+        message->isNews = message->isHeld = true;
+        out.push_back(*message);
+    }
+    return out;
 }
 
 SceneFrame SceneFrameBuilder::build(PlayedScene played, const StateHistory& history) const
@@ -21,6 +50,14 @@ SceneFrame SceneFrameBuilder::build(PlayedScene played, const StateHistory& hist
         const auto target = history.at(*frame.snapshot, {.samples = true}).sampleTarget;
         frame.lanes = m_samples.lanes(*frame.snapshot, history.scrapes(), target);
     }
+    if (const auto range = frame.scene.focus.range; range.count() > 0)
+        frame.lanes.from = std::max<Time>(frame.lanes.from, frame.snapshot->now - range);
+    else if (frame.scene.subject == lab::SceneSubject::Pods)
+        frame.lanes.from = std::max(frame.lanes.from, frame.state.stepStart); // earlier outages are not this step's
+    if (std::ranges::all_of(frame.lanes.rows, [](const Lane& row) { return row.samples.empty(); }))
+        frame.lanes.legend.clear();
+    if (frame.scene.subject == lab::SceneSubject::Story)
+        frame.lanes = makeSceneStoryLanes(frame.story, *frame.snapshot);
     return frame;
 }
 

@@ -14,18 +14,24 @@ namespace halab::app {
 /// Everything that a SceneView needs to draw one scene. It stays valid when the lab moves on or ends.
 struct SceneFrame : PlayedScene {
     std::vector<MovingGlyph> messages = {}; ///< Messages that are frozen in flight.
-    Lanes lanes = {}; ///< For a scene that shows samples or pods.
+    Lanes lanes = {}; ///< For a scene that shows the story, samples or pods.
     /// How many students gave each answer, by a choice's ID or text, or by a number. Empty if no votes are shown.
     QMap<QString, int> votes = {};
 };
+
+/// Returns the timeline of `story`, which ends at the time of `snapshot`.
+Lanes makeSceneStoryLanes(const SceneStory& story, const lab::Snapshot& snapshot);
 
 /// Follows a run's events, to add the samples and pods to its scenes.
 class SceneFrameBuilder {
 public:
     void addEvents(const std::vector<Event>& events);
     SceneFrame build(PlayedScene played, const StateHistory& history) const;
+    /// Returns the message of `event`, and the copies that its node sent at the same time, frozen halfway.
+    std::vector<MovingGlyph> freezeMessagesOf(const Event& event) const;
 
 private:
+    std::vector<Event> m_latestEvents; ///< The events with the time of the latest one.
     SampleHistory m_samples;
     PodHistory m_pods;
 };

@@ -1,11 +1,11 @@
 #include "gui/teach/present/scene_view.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/text/display_text.h"
 #include "gui/teach/present/caption_panel.h"
 #include "gui/teach/present/scene_chart.h"
+#include "gui/teach/present/scene_pointer.h"
+#include "gui/teach/present/scene_text.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/topology/topology_view.h"
 
@@ -26,6 +26,8 @@ constexpr qreal sceneCaptionShareMax = 0.62;
 SceneView::SceneView(QWidget* parent)
     : QWidget(parent)
     , m_topology(new TopologyView(this))
+    , m_pointer(new ScenePointer(m_topology))
+    , m_text(new SceneText(this))
     , m_lanes(new LaneView(this))
     , m_chart(new SceneChart(this))
     , m_caption(new CaptionPanel(this))
@@ -47,14 +49,14 @@ void SceneView::showFrame(const SceneFrame& frame)
     const auto& scene = frame.scene;
     m_subject = scene.subject;
     m_caption->setTexts(sceneTextsOf(frame));
-    m_lessons.clear();
-    for (const auto& lesson : scene.lessons)
-        m_lessons << keepFlagsAndUnitsIntact(labTextAsLine(lesson));
+    m_text->showScene(frame);
+    m_pointer->pointAt(scene.focus);
     if (const auto& snapshot = frame.snapshot) {
         m_topology->showSnapshot(snapshot, frame.state);
         m_topology->showMessages(frame.messages);
         m_caption->setProgress(scene.step, int(snapshot->guide.steps.size()));
-        setCornerText(labTime(snapshot->now, snapshot->startedAt).section(u'.', 0, 0));
+        setCornerText(
+            snapshot->nodes.empty() ? QString() : labTime(snapshot->now, snapshot->startedAt).section(u'.', 0, 0));
     } else {
         m_topology->clear();
         setCornerText({});
@@ -86,35 +88,47 @@ qreal SceneView::fontPixels() const
         std::min(qreal(width()) / referenceSize.width(), qreal(height()) / referenceSize.height());
 }
 
-void SceneView::updateLayout()
+QWidget* SceneView::subjectWidget() const
 {
     using enum lab::SceneSubject;
+    switch (m_subject) {
+    case Picture:
+        return m_topology;
+    case Chart:
+        return m_chart;
+    case Story:
+    case Samples:
+    case Pods:
+        return m_lanes;
+    default:
+        return m_text;
+    }
+}
+
+void SceneView::updateLayout()
+{
     const qreal em = fontPixels();
     const int captionHeight = m_caption->layOut(width(), em, int(sceneCaptionShareMax * height()));
     m_caption->setGeometry(0, height() - captionHeight, width(), captionHeight);
     m_caption->raise();
     const QRect above(0, 0, width(), height() - captionHeight);
     const int side = int(1.5 * em / m_zoom), top = int(0.6 * em / m_zoom);
-    m_subjectArea = above.adjusted(side, top, -side, -top);
-    QWidget* shown = m_replacement ? m_replacement
-        : m_subject == Picture     ? static_cast<QWidget*>(m_topology)
-        : m_subject == Chart       ? static_cast<QWidget*>(m_chart)
-        : m_subject == Lessons     ? nullptr
-                                   : m_lanes;
+    const QRect subjectArea = above.adjusted(side, top, -side, -top);
+    QWidget* shown = m_replacement ? m_replacement : subjectWidget();
     m_topology->setScale(em * scenePictureFontPixels / sceneFontPixels / Theme::letter());
     m_lanes->setFontPixels(qRound(em));
     m_chart->setFontPixels(em);
-    for (auto* part : std::initializer_list<QWidget*>{m_topology, m_lanes, m_chart})
+    m_text->setFontPixels(em);
+    for (auto* part : std::initializer_list<QWidget*>{m_topology, m_lanes, m_chart, m_text})
         if (part != shown)
             part->hide();
-    if (shown) {
-        shown->setGeometry(shown == m_topology ? above : m_subjectArea);
-        shown->show();
-    }
+    shown->setGeometry(shown == m_topology ? above : subjectArea);
+    shown->show();
+    m_pointer->setGeometry(m_topology->rect());
     if (shown == m_lanes) { // a few rows do not fill the area
         const auto& lanes = m_lanes->laneLayout();
         const qreal used = 2 * m_lanes->sizes().axisHeight + lanes.visibleLineCount * lanes.lineHeight;
-        m_lanes->move(m_lanes->x(), m_lanes->y() + std::max(0, int(m_subjectArea.height() - used) / 2));
+        m_lanes->move(m_lanes->x(), m_lanes->y() + std::max(0, int(subjectArea.height() - used) / 2));
     }
     update();
 }
@@ -125,41 +139,6 @@ void SceneView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
     painter.fillRect(rect(), Theme::instance().colors().panel);
-    if (m_subject == lab::SceneSubject::Lessons && !m_replacement)
-        paintLessons(painter);
-}
-
-/// Paints the takeaways of all steps as a list, in the largest font at which they fit.
-void SceneView::paintLessons(QPainter& painter) const
-{
-    constexpr int flags = int(Qt::AlignLeft | Qt::AlignTop) | Qt::TextWordWrap | Qt::TextDontClip;
-    constexpr qreal largestScale = 1.34, indentEm = 1.6, gapEm = 0.4;
-    auto font = Theme::font();
-    QList<QRectF> boxes;
-    for (int pixels = std::max(1, int(largestScale * fontPixels())); pixels > 0; --pixels) {
-        font.setPixelSize(pixels);
-        boxes.clear();
-        QRectF area = QRectF(m_subjectArea).adjusted(indentEm * pixels, 0, 0, 0);
-        for (const auto& lesson : m_lessons) {
-            area.setHeight(QFontMetricsF(font).boundingRect({0, 0, area.width(), 1e6}, flags, lesson).height());
-            boxes << area;
-            area.moveTop(area.bottom() + gapEm * pixels);
-        }
-        if (boxes.isEmpty() || boxes.last().bottom() <= m_subjectArea.bottom())
-            break;
-    }
-    if (boxes.isEmpty())
-        return;
-    const auto& colors = Theme::instance().colors();
-    const qreal side = QFontMetricsF(font).height();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.translate(0, (m_subjectArea.bottom() - boxes.last().bottom()) / 2);
-    for (qsizetype i = 0; i < boxes.size(); ++i) {
-        drawSymbol(painter, {qreal(m_subjectArea.left()), boxes[i].top(), side, side}, Symbol::Check, colors.ok);
-        painter.setFont(font);
-        painter.setPen(colors.text);
-        painter.drawText(boxes[i], flags, m_lessons[i]);
-    }
 }
 
 } // namespace halab::app

@@ -13,6 +13,8 @@ namespace halab::app {
 class CaptionPanel;
 class LaneView;
 class SceneChart;
+class ScenePointer;
+class SceneText;
 class TopologyView;
 
 class SceneView : public QWidget {
@@ -43,16 +45,16 @@ protected:
 
 private:
     void updateLayout();
-    void paintLessons(QPainter& painter) const;
+    QWidget* subjectWidget() const;
 
     TopologyView* m_topology;
+    ScenePointer* m_pointer;
+    SceneText* m_text;
     LaneView* m_lanes;
     SceneChart* m_chart;
     CaptionPanel* m_caption;
     QWidget* m_replacement = nullptr;
     lab::SceneSubject m_subject = lab::SceneSubject::Picture;
-    QStringList m_lessons;
-    QRect m_subjectArea;
     qreal m_zoom = 1;
 };
 

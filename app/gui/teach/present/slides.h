@@ -1,6 +1,6 @@
 #pragma once
 
-// Writes the demo of an exercise as a PDF, with one page for each scene.
+// Records the scenes of one demo, for its slides.
 
 #include "common/demo/demo_player.h"
 #include "gui/teach/present/scene_frame.h"
@@ -18,6 +18,7 @@ public:
     double progress() const;
     /// Returns all frames once the demo has ended, or why it has failed.
     Result<QList<SceneFrame>> frames() const;
+    std::vector<std::string> findMissedScenes() const { return m_player.findMissedScenes(); }
 
 private:
     void addScene(const PlayedScene& played);
@@ -27,8 +28,5 @@ private:
     DemoPlayer m_player{{.onScene = [this](const PlayedScene& played) { addScene(played); },
         .onEvents = [this](const std::vector<Event>& events) { m_builder.addEvents(events); }}};
 };
-
-/// Returns the PDF of `frames`, in the projector's light colours. Call it on the GUI thread.
-QByteArray renderSlides(const QList<SceneFrame>& frames);
 
 } // namespace halab::app

@@ -4,6 +4,7 @@
 #include "common/node_state/scrape_history.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "host/vocabulary.h"
+#include "tsdb/replicas.h"
 
 #include <algorithm>
 
@@ -102,7 +103,7 @@ SampleHistory::Delivery SampleHistory::deliveryOf(
 }
 
 Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& server,
-    const std::string& target, int serverIndex, std::map<std::string, Lane>& stores) const
+    const std::string& target, int serverIndex, std::map<std::string, StoredSamples>& stores) const
 {
     using enum LaneSample::Style;
     Lane lane{.cells = {sanitizeLine(server)}, .node = server};
@@ -125,10 +126,12 @@ Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistor
                 continue;
             auto& store = stores[link.to];
             const auto delivery = deliveryOf(server, link.to, scrape->at, scrape->timestampMs, snapshot.now);
-            if (delivery == Delivery::Stored)
-                store.samples.push_back(sample);
-            else if (scrape->isUp)
+            if (delivery == Delivery::Stored) {
+                store.series[server].push_back({.t = scrape->timestampMs, .v = double(store.marks.size())});
+                store.marks.push_back(sample);
+            } else if (scrape->isUp) {
                 mark.style = delivery == Delivery::Waiting ? Hollow : Struck;
+            }
         }
         if (scrape->at > wipedAt)
             lane.samples.push_back(mark);
@@ -136,12 +139,29 @@ Lane SampleHistory::serverLane(const lab::Snapshot& snapshot, const ScrapeHistor
     return lane;
 }
 
+std::vector<LaneSample> SampleHistory::mergeMarks(const StoredSamples& stored, bool isTruncated)
+{
+    std::vector<model::Sample> merged;
+    for (const auto& entry : stored.series) {
+        auto samples = entry.second;
+        // A merge begins with the replica that has the oldest sample, which would alternate with each scrape.
+        if (isTruncated && !merged.empty())
+            std::erase_if(samples, [&](const model::Sample& sample) { return sample.t < merged.front().t; });
+        merged = tsdb::mergeReplicas(merged, samples, false);
+    }
+    std::vector<LaneSample> out;
+    out.reserve(merged.size());
+    for (const auto& sample : merged)
+        out.push_back(stored.marks[std::size_t(sample.v)]);
+    return out;
+}
+
 Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& scrapes, const std::string& target) const
 {
     using enum LaneSample::Style;
     constexpr std::chrono::seconds batchDelayMax{5}; // the default batch_send_deadline
     Lanes out{.labStart = snapshot.startedAt, .headings = {tr("samples of %1").arg(sanitizeLine(target))}};
-    std::map<std::string, Lane> stores;
+    std::map<std::string, StoredSamples> stores;
     Duration interval{};
     for (const auto& node : snapshot.nodes) {
         if (node.kind != lab::NodeKind::Prometheus)
@@ -154,11 +174,18 @@ Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& s
     for (auto& lane : out.rows)
         addSampleGaps(lane, interval, knownUntil, interval / 2); // a scrape may be running into its timeout
 
-    for (auto& [name, lane] : stores) {
-        lane.cells = QStringList{sanitizeLine(name)};
-        std::ranges::sort(lane.samples, {}, &LaneSample::at);
-        addSampleGaps(lane, interval, knownUntil, batchDelayMax);
-        out.rows.push_back(std::move(lane));
+    const auto addStoreRow = [&](const QString& title, std::vector<LaneSample> marks) {
+        std::ranges::sort(marks, {}, &LaneSample::at);
+        out.rows.push_back({.cells = {title}, .samples = std::move(marks)});
+        addSampleGaps(out.rows.back(), interval, knownUntil, batchDelayMax);
+    };
+    const bool isTruncated =
+        std::ranges::any_of(out.rows, [](const Lane& lane) { return std::ssize(lane.samples) > sampleAxisMax; });
+    for (const auto& [name, stored] : stores) {
+        addStoreRow(sanitizeLine(name), stored.marks);
+        const auto store = std::ranges::find(snapshot.nodes, name, &lab::NodeView::name);
+        if (store != snapshot.nodes.end() && store->mergesReplicas)
+            addStoreRow(tr("merged series"), mergeMarks(stored, isTruncated));
     }
 
     interval = std::max<Duration>(std::chrono::round<std::chrono::seconds>(interval), std::chrono::seconds{1});

@@ -10,6 +10,24 @@ namespace halab::app {
 
 namespace {
 
+/// Returns the possible labels of `placed`, best first. Merged marks name all of their items, or else the last one.
+QStringList laneLabelsOf(const PlacedLaneItem& placed)
+{
+    if (placed.shape != LaneItem::Shape::Mark || placed.items.size() == 1 || placed.item().isDecisive)
+        return placed.item().labels;
+    QStringList names;
+    for (const auto* item : placed.items)
+        if (!item->labels.isEmpty())
+            names << item->labels.first();
+    names.removeDuplicates();
+    QStringList labels{names.join(QStringLiteral(", "))};
+    for (const auto& label : placed.items.back()->labels)
+        labels << QStringLiteral("…, ") + label;
+    for (auto& label : labels) // after the mark's count, "stopped" would read as "2 stopped"
+        label = u'(' + label + u')';
+    return names.isEmpty() ? names : labels;
+}
+
 class LaneLabelPlacer {
 public:
     LaneLabelPlacer(
@@ -37,10 +55,23 @@ public:
             placeAligned(placed, Qt::AlignRight);
     }
 
+    /// Labels only the last tick of each kind, because ticks repeat.
+    void placeTicks(std::vector<PlacedLaneItem>& line)
+    {
+        QSet<QString> labelled;
+        for (auto i = line.size(); i-- > 0;) {
+            auto& placed = line[i];
+            if (placed.shape != LaneItem::Shape::Tick || labelled.contains(placed.item().labels.value(0)))
+                continue;
+            labelled.insert(placed.item().labels.value(0));
+            place(placed);
+        }
+    }
+
 private:
     void placeAligned(PlacedLaneItem& placed, Qt::AlignmentFlag alignment)
     {
-        for (auto text : placed.item().labels) {
+        for (auto text : laneLabelsOf(placed)) {
             if (placed.shape == LaneItem::Shape::Bar && placed.items.size() > 1)
                 text += QStringLiteral(" +%1").arg(placed.items.size() - 1);
             const qreal width = std::ceil(cachedTextWidth(m_sizes.boldFont, text));
@@ -132,14 +163,10 @@ void placeLaneLabels(
     for (auto& placed : line) // after the marks, because a bar has more positions to choose from
         if (placed.shape == Bar)
             placer.place(placed);
-    QSet<QString> labelledTicks; // ticks repeat, so only the last of each kind is labelled
-    for (auto i = line.size(); i-- > 0;) {
-        auto& placed = line[i];
-        if (placed.shape != Tick || labelledTicks.contains(placed.item().labels.value(0)))
-            continue;
-        labelledTicks.insert(placed.item().labels.value(0));
-        placer.place(placed);
-    }
+    for (auto& placed : line)
+        if (placed.shape == Mark && placed.items.size() > 1 && !placed.item().isDecisive)
+            placer.place(placed);
+    placer.placeTicks(line);
 }
 
 } // namespace halab::app

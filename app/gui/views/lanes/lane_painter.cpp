@@ -111,6 +111,20 @@ private:
             box.adjusted(0, 0, 0, -m_sizes.tickHeight), lane.isOptional ? colors.muted : colors.text);
     }
 
+    /// Paints a line through all rows. It leaves out their cells if those stand above the axis.
+    void paintVerticalLine(qreal x)
+    {
+        qreal top = m_sizes.axisHeight - 2;
+        for (std::size_t row = 0; m_layout.hasCellsAbove && row < m_lanes.rows.size(); ++row) {
+            const auto cells = m_view.cellsBoxOf(row);
+            if (cells.isEmpty())
+                continue;
+            m_painter.drawLine(QLineF(x, top, x, cells.top()));
+            top = cells.bottom();
+        }
+        m_painter.drawLine(QLineF(x, top, x, linesBottom()));
+    }
+
     /// Paints the column headings, the playhead and the dividers, and then the times that still fit.
     void paintAxis()
     {
@@ -125,7 +139,7 @@ private:
             if (x < scale.left - 1 || x > scale.right + 1)
                 return;
             m_painter.setPen(pen);
-            m_painter.drawLine(QLineF(std::round(x), m_sizes.axisHeight - 2, std::round(x), linesBottom()));
+            paintVerticalLine(std::round(x));
             const qreal width = cachedTextWidth(m_sizes.plainFont, text) + 2 * m_sizes.padding;
             const QRectF box(x - width / 2, 0, width, m_sizes.axisHeight - 1);
             if (!m_bounds.contains(box) ||
@@ -171,7 +185,12 @@ private:
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(colorOf(item));
         if (item.icon == RunMark::Icon()) { // the triangle stays visible below a bar
-            m_painter.drawRect(QRectF(middle.x() - 1, box.top() - m_sizes.textHeight, 2, m_sizes.textHeight + 1));
+            const QRectF stem(middle.x() - 1, box.top() - m_sizes.textHeight, 2, m_sizes.textHeight + 1);
+            const auto isCrossed = [&](const PlacedLaneItem& other) {
+                return other.line == placed.line && other.labelBox.translated(0, m_view.linesTop()).intersects(stem);
+            };
+            if (std::ranges::none_of(m_layout.items, isCrossed))
+                m_painter.drawRect(stem);
             m_painter.drawPolygon(QPolygonF{{middle.x(), box.top() - 1}, box.bottomRight(), box.bottomLeft()});
         } else if (item.icon == RunMark::Icon(Symbol::Cross)) {
             m_painter.setPen(QPen(colorOf(item), radius / 2));

@@ -44,6 +44,7 @@ struct SequenceItem {
     /// What this diagram item is about: the group and status of a notification, the type of a gossip message, or the
     /// name of a pending alert.
     std::string topic;
+    std::string fingerprint; ///< Of the alert, if this item is its pending period.
     /// When the receiver got the previous notification with the same group and status, or zeroTime if there was none.
     Time previousArrival = zeroTime;
     std::int64_t bytes = 0; ///< Message size; 0 if unknown.

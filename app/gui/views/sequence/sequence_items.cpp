@@ -1,10 +1,12 @@
 #include "gui/views/sequence/sequence_items.h"
 
 #include "explain/evidence.h"
+#include "explain/reload_survivors.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "lab/words/story_block.h"
 
 #include <QCoreApplication>
 
@@ -42,12 +44,12 @@ bool isProbe(const std::string& message)
 
 /// Returns the sequence diagram's label for an Alertmanager's decision whether to notify. The label is "sent: no log
 /// entry found" if the Alertmanager waited for its peers and then sent the group's first notification. Otherwise it is
-/// the event's brief text.
-QString decisionText(const Event& event)
+/// the label of the step's story.
+QString decisionText(const Event& event, const std::optional<Event>& flush)
 {
     const bool isAfterWait = event.fieldInteger("position") > 0 && event.reason == reason::firstNotification;
     return isAfterWait && event.fieldText("outcome") == "sent" ? LaneText::tr("sent: no log entry found")
-                                                               : briefEventText(event);
+                                                               : sanitizeLine(lab::decisionLabel(event, flush));
 }
 
 } // namespace
@@ -85,6 +87,7 @@ const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handler
         {kind::nodeStarted, &S::endDowntime},
         {kind::nodeResumed, &S::endDowntime},
         {kind::linkChanged, &S::addLinkChange},
+        {kind::configReloaded, &S::addReload},
         // These events duplicate what an arrow or a decision already shows.
         {kind::alertPostOk, &S::ignore},
         {kind::alertMerged, &S::ignore},
@@ -357,6 +360,7 @@ void SequenceItems::addPendingAlert(const Event& event)
     item.colorName = QStringLiteral("pending");
     item.text = LaneText::tr("pending");
     item.topic = event.fieldText("alertname");
+    item.fingerprint = event.fieldText("fingerprint");
     markLastItemOpen(pendingKey(event));
 }
 
@@ -398,7 +402,7 @@ void SequenceItems::addDecision(const Event& event)
     item.icon = item.isEmphasized                ? Symbol::Check
         : event.fieldText("outcome") == "failed" ? Symbol::Cross
                                                  : Symbol::Minus;
-    item.text = decisionText(event);
+    item.text = decisionText(event, m_deliveryContext.group->flush);
 }
 
 void SequenceItems::addDowntime(const Event& event)
@@ -420,6 +424,21 @@ void SequenceItems::endDowntime(const Event& event)
 {
     closeOpenItem("node\n" + event.node, event);
     addPoint(event);
+}
+
+/// Ends the waits that a reload ends: those of an Alertmanager's groups, and of pending alerts whose rule is gone.
+void SequenceItems::addReload(const Event& event)
+{
+    addPoint(event);
+    if (!event.fieldBool("ok"))
+        return;
+    for (auto& wait : m_items) {
+        if (wait.kind != Kind::Wait || !isZero(wait.to) || wait.node != event.node)
+            continue;
+        if (wait.fingerprint.empty() ||
+            (explain::listsReloadSurvivors(event) && !explain::survivesReload(event, wait.fingerprint)))
+            wait.to = event.at;
+    }
 }
 
 void SequenceItems::addLinkChange(const Event& event)

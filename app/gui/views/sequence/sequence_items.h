@@ -81,6 +81,7 @@ private:
     void addDecision(const Event& event);
     void addDowntime(const Event& event);
     void endDowntime(const Event& event);
+    void addReload(const Event& event);
     void addLinkChange(const Event& event);
     void addPoint(const Event& event);
     void ignore(const Event&) { }

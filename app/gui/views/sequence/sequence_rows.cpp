@@ -2,6 +2,7 @@
 
 #include "cluster/picture/plan.h"
 #include "common/lab_time.h"
+#include "common/node_state/story_part.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/sequence/story_rows.h"

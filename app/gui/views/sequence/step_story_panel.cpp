@@ -21,18 +21,6 @@ namespace {
 /// Time between updates of the panel. Ten updates per second are enough for text.
 constexpr int storyRefreshIntervalMs = 100;
 
-const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::string& id)
-{
-    const auto found = std::ranges::find(guide.steps, id, &lab::StepView::id);
-    return found == guide.steps.end() ? nullptr : &*found;
-}
-
-bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
-{
-    const auto* step = findGuideStep(guide, id);
-    return step && onlyAsksQuestions(*step);
-}
-
 /// Returns true if all that remains of the step is to answer questions about past events. Returns false for a
 /// prediction step.
 bool asksAboutStory(const lab::StepView& step)
@@ -47,43 +35,7 @@ bool asksAboutStory(const lab::StepView& step)
     return hasOpenQuestion && !step.kind.isPrediction;
 }
 
-bool anyBlockStartsBetween(const lab::StoryBuilder& reader, Time from, Time until)
-{
-    return std::ranges::any_of(
-        reader.blocks(from, until), [&](const lab::StoryBlock& block) { return block.from > from; });
-}
-
 } // namespace
-
-StoryPart findStoryPart(
-    const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId)
-{
-    std::vector<const lab::StoryBuilder::Step*> storySteps;
-    Time until = now;
-    bool hasReachedStep = false;
-    for (const auto& step : reader.steps()) {
-        if (step.from > now)
-            break;
-        if (hasReachedStep) { // later events count as effects of this step until the step after the next begins
-            if (&step != &reader.steps().back())
-                until = step.from;
-            break;
-        }
-        hasReachedStep = step.id == stepId;
-        if (storySteps.empty() || !isQuestionOnlyStep(snapshot.guide, step.id))
-            storySteps.push_back(&step);
-    }
-    if (storySteps.empty())
-        return {.from = snapshot.startedAt, .until = now};
-    const bool isOver = snapshot.guide.finished || !stepId.empty();
-    while (isOver && storySteps.size() > 1 && !anyBlockStartsBetween(reader, storySteps.back()->from, until))
-        storySteps.pop_back(); // the step's task was already done during the previous step
-    const auto* shownStep = findGuideStep(snapshot.guide, storySteps.back()->id);
-    return {.from = storySteps.back()->from,
-        .passedAt = storySteps.back()->passedAt,
-        .until = until,
-        .display = shownStep ? shownStep->topologyOptions : lab::TopologyDisplayOptions()};
-}
 
 StepStoryPanel::StepStoryPanel(QWidget* parent)
     : QWidget(parent)
@@ -142,6 +94,13 @@ void StepStoryPanel::setReviewedStep(int step)
     refresh();
 }
 
+void StepStoryPanel::setHeldTime(Time time)
+{
+    m_heldTime = time;
+    m_shownTime = zeroTime;
+    refresh();
+}
+
 void StepStoryPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const bool isFirst = !m_snapshot;
@@ -186,7 +145,8 @@ void StepStoryPanel::refreshView()
     if (!m_snapshot)
         return m_view->clear();
     // Redraw only after new events, or once per second to extend the blocks in progress.
-    const auto now = isFrozen() ? m_frozenAt : std::min(m_snapshot->now, m_snapshot->eventsKnownUntil);
+    const auto latest = isFrozen() ? m_frozenAt : std::min(m_snapshot->now, m_snapshot->eventsKnownUntil);
+    const auto now = isZero(m_heldTime) ? latest : m_heldTime;
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
     if (m_shownRevision == m_reader.revision() && m_shownTime == second)
         return;
@@ -211,7 +171,7 @@ void StepStoryPanel::refreshHeader()
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();
     const bool isPaused = m_snapshot && m_snapshot->speed <= 0;
     const auto presentText = isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
-    const bool endsInPast = isFrozen() || m_view->shownUntil() < m_shownTime;
+    const bool endsInPast = isFrozen() || !isZero(m_heldTime) || m_view->shownUntil() < m_shownTime;
     const auto shownTimeText = endsInPast ? tr("until %1").arg(timeOf(m_view->shownUntil())) : presentText;
     const bool isOver = !m_snapshot || (m_snapshot->guide.finished && !isPaused); // the story ends with the last step
     const auto text = isOver ? QString() : shownTimeText;

@@ -29,6 +29,8 @@ public:
     /// Shows the timeline of a finished step that the user is reviewing. `step` is 0-based; -1 switches back to the
     /// current step.
     void setReviewedStep(int step);
+    /// Ends the timeline at the deciding moment that the picture holds. zeroTime lets it advance again.
+    void setHeldTime(Time time);
 
     /// Returns true while the step's timeline stops advancing, because the student has yet to answer a question about
     /// what it shows.
@@ -60,7 +62,7 @@ private:
     QLabel* m_clock;
     StepStoryView* m_view;
     QTimer m_refreshTimer;
-    Time m_frozenAt = zeroTime;
+    Time m_frozenAt = zeroTime, m_heldTime = zeroTime;
     /// The ID of the exercise step for which the timeline is frozen. The timeline freezes when the step's question
     /// becomes visible.
     std::string m_frozenStepId;
@@ -70,11 +72,5 @@ private:
     std::uint64_t m_shownRevision = 0;
     Time m_shownTime = zeroTime;
 };
-
-/// Returns the time range of the events to show for a step, as of `now`. An empty `stepId` selects the current step.
-/// The range reaches back to an earlier step in two cases: the step only asks questions, or the step has finished
-/// without any new event.
-StoryPart findStoryPart(
-    const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId = {});
 
 } // namespace halab::app

@@ -14,25 +14,6 @@ namespace {
 /// Lab time per unit of the horizontal scroll bar.
 constexpr std::chrono::milliseconds scrollUnit{100};
 
-/// Returns true if `block` is about another alert or silence than the one that the step names as its evidence.
-bool isOffTopic(const lab::StoryBlock& block, const lab::TopologyDisplayOptions& display)
-{
-    const auto subject =
-        block.kind == lab::StoryBlock::Kind::Silence ? lab::StepEvidence::Silence : lab::StepEvidence::Alert;
-    return display.evidence == subject && !block.labels.empty() &&
-        block.labels.find(display.evidenceSubject) == std::string::npos;
-}
-
-/// Labels a reminder like any other notification. Its name would tell a student the cause that they are looking for.
-void hideReminder(lab::StoryBlock& block)
-{
-    if (!block.isReminder)
-        return;
-    if (block.kind == lab::StoryBlock::Kind::Received)
-        block.brief = explain::notificationKindText(explain::NotificationKind::Firing);
-    block.text = block.brief;
-}
-
 } // namespace
 
 StepStoryView::StepStoryView(const lab::StoryBuilder& reader, QWidget* parent)

@@ -1,20 +1,12 @@
 #pragma once
 
-#include "exercise/step_display.h"
+#include "common/node_state/story_part.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/sequence/story_rows.h"
 
 #include <algorithm>
 
 namespace halab::app {
-
-/// The time range of a run that the story of one step shows.
-struct StoryPart {
-    Time from = zeroTime;
-    Time passedAt = zeroTime; ///< When the step was passed; zeroTime while it is in progress.
-    Time until = zeroTime; ///< The end of the displayed time range. Later events are not shown.
-    lab::TopologyDisplayOptions display = {}; ///< Its evidence may name the only alert or silence to show.
-};
 
 /// Shows the story of one step in a LaneView, with one row per node. Item IDs are event IDs. Earlier steps are reached
 /// by scrolling left or with Page Up, and End returns to the present.

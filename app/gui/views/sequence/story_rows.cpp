@@ -124,16 +124,6 @@ LaneItem makeStoryItem(const lab::StoryBlock& block, Time now)
 
 } // namespace
 
-std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
-{
-    std::vector<std::string> out;
-    for (std::size_t column = 0; column < lab::columnCount; ++column)
-        for (const auto& node : snapshot.nodes)
-            if (lab::columnOf(actsAsScrapeTarget(snapshot, node) ? lab::NodeKind::Target : node.kind) == column)
-                out.push_back(node.name);
-    return out;
-}
-
 Lane makeStoryLane(const lab::StoryRow& row, Time from, Time now)
 {
     const auto isUnchanged = [&](const lab::StoryBlock& block) { return block.from < from && block.isOpen(); };

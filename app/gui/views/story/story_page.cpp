@@ -386,7 +386,7 @@ void StoryPage::showExplanation()
     const bool namesExercise = !isFromLab() && !diagnosis.advice.empty();
     const auto exercise = namesExercise ? explain::formatExerciseReference(explanation.cause) : std::string();
     showSideCard(
-        0, tr("How to prevent this"), sanitizeText(diagnosis.advice + "\n" + exercise).trimmed(), {}, replayActions);
+        0, tr("How to prevent this"), sanitizeText(diagnosis.advice + " " + exercise).trimmed(), {}, replayActions);
     showSideCard(1, tr("Ruled out"), {}, makeRows(explanation.ruledOut, CardRow::Mark::Done));
     showSideCard(2, tr("Not known"), {}, makeRows(explanation.unknowns, CardRow::Mark::Todo));
     std::vector<std::string> problems;

@@ -36,9 +36,11 @@ AudienceCard::AudienceCard(const lab::NodeView& node, const TopologyState& state
     if (!m_card.topics.isEmpty()) {
         const auto fits = [&](const QString& topic) { return widthOf(topic, style.pillFont()) <= widthMax; };
         const auto topic = std::ranges::find_if(m_card.topics, fits);
-        m_lines = wrap(topic == m_card.topics.end() ? m_card.topics.last() : *topic, widthMax);
+        m_lines = topic != m_card.topics.end() ? QStringList{*topic}
+                                               : wrap(QString(m_card.topics.last()).remove(u'·'), widthMax);
     }
     m_lines << wrap(m_card.state.text, widthMax);
+    m_secondLines = wrap(m_card.secondTopic, widthMax) + wrap(m_card.secondState.text, widthMax);
     m_card.notifications = m_card.notifications.mid(0, audienceNotificationsMin + 1);
 }
 
@@ -78,18 +80,28 @@ qreal AudienceCard::lineHeight() const { return 1.22 * m_style.em(); }
 qreal AudienceCard::stateHeight() const
 {
     const bool isServer = m_node.kind == lab::NodeKind::Prometheus || m_node.kind == lab::NodeKind::Alertmanager;
-    return qreal(std::max<qsizetype>(isServer ? 2 : 1, m_lines.size())) * lineHeight() +
-        audienceLabelPadding * m_style.em();
+    return labelHeight(std::max<qsizetype>(isServer ? 2 : 1, m_lines.size())) + labelHeight(m_secondLines.size());
+}
+
+qreal AudienceCard::labelHeight(qsizetype lineCount) const
+{
+    return lineCount == 0 ? 0 : qreal(lineCount) * lineHeight() + audienceLabelPadding * m_style.em();
+}
+
+QStringList AudienceCard::wrapNotification(const SceneCard::Label& label) const
+{
+    return wrap(label.text, audienceTextWidthMax * m_style.em());
 }
 
 QSizeF AudienceCard::size() const
 {
     const qreal em = m_style.em();
     qreal width = widthOf(m_name, m_style.nameFont());
-    for (const auto& line : m_lines)
-        width = std::max(width, widthOf(line, m_style.pillFont()) + 2 * audienceLabelPadding * em);
+    QStringList notificationLines;
     for (const auto& label : m_card.notifications)
-        width = std::max(width, widthOf(label.text, m_style.pillFont()) + 2 * audienceLabelPadding * em);
+        notificationLines << wrapNotification(label);
+    for (const auto& line : m_lines + m_secondLines + notificationLines)
+        width = std::max(width, widthOf(line, m_style.pillFont()) + 2 * audienceLabelPadding * em);
     width += 2 * audiencePadding * em;
     const qreal frame = (audienceNameHeight + 1.5 * audiencePadding) * em;
     if (m_card.count < 0)
@@ -97,7 +109,7 @@ QSizeF AudienceCard::size() const
             frame + stateHeight()};
     return {std::max(width, audienceServerWidthMin * em),
         frame + (audienceNumberHeight + audiencePadding) * em + qreal(m_lines.size()) * lineHeight() +
-            qreal(std::max<qsizetype>(audienceNotificationsMin, m_card.notifications.size())) *
+            qreal(std::max<qsizetype>(audienceNotificationsMin, notificationLines.size())) *
                 (lineHeight() + (audienceLabelPadding + audienceNotificationGap) * em)};
 }
 
@@ -118,9 +130,12 @@ void AudienceCard::paint(QPainter& painter, const QRectF& box) const
         QRectF(inside.topLeft(), QSizeF(inside.width(), audienceNameHeight * em)), Qt::AlignCenter, m_name);
     const QRectF rest = inside.adjusted(0, audienceNameHeight * em, 0, 0);
     if (isPhone)
-        paintCount(painter, rest);
-    else
-        paintLabel(painter, rest, m_lines, m_card.state.colorName);
+        return paintCount(painter, rest);
+    const QRectF first = rest.adjusted(0, 0, 0, -labelHeight(m_secondLines.size()));
+    paintLabel(painter, first, m_lines, m_card.state.colorName);
+    if (!m_secondLines.isEmpty())
+        paintLabel(
+            painter, rest.adjusted(0, first.height() + em / 8, 0, em / 8), m_secondLines, m_card.secondState.colorName);
 }
 
 void AudienceCard::paintLabel(
@@ -156,9 +171,9 @@ void AudienceCard::paintCount(QPainter& painter, const QRectF& area) const
         painter.drawText(line, int(Qt::AlignCenter) | Qt::TextDontClip, text);
     }
     for (const auto& label : m_card.notifications) {
-        line = {line.left(), line.bottom() + audienceNotificationGap * em, line.width(),
-            lineHeight() + audienceLabelPadding * em};
-        paintLabel(painter, line, {label.text}, label.colorName);
+        const auto lines = wrapNotification(label);
+        line = {line.left(), line.bottom() + audienceNotificationGap * em, line.width(), labelHeight(lines.size())};
+        paintLabel(painter, line, lines, label.colorName);
     }
 }
 

@@ -23,6 +23,8 @@ private:
     QStringList wrap(const QString& text, qreal width) const;
     qreal lineHeight() const;
     qreal stateHeight() const;
+    qreal labelHeight(qsizetype lineCount) const;
+    QStringList wrapNotification(const SceneCard::Label& label) const;
     void paintLabel(QPainter& painter, const QRectF& box, const QStringList& lines, const QString& colorName) const;
     void paintCount(QPainter& painter, const QRectF& area) const;
 
@@ -31,6 +33,7 @@ private:
     SceneCard m_card;
     QString m_name;
     QStringList m_lines; ///< The topic and the state, wrapped.
+    QStringList m_secondLines; ///< The same for a second alert. May be empty.
 };
 
 /// Returns the card sizes, title widths and gaps with which the engine lays out `plan` for an audience.

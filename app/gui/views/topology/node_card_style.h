@@ -55,7 +55,7 @@ struct NodeCardStyle {
     qreal em() const; ///< Returns the scaled font height in pixels, the unit for all spacing.
     qreal padding() const { return em() * 0.9; }
     qreal pillHeight() const;
-    qreal tokenHeight() const { return em() * 2.6; } ///< Includes the gap to the next token.
+    qreal tokenHeight() const { return em() * 2.85; } ///< Includes the gap to the next token.
     qreal footerHeight() const { return hasFooters ? em() * 2 : 0; }
     /// Returns the side length of the icon for Kind::Icon.
     qreal iconSize() const { return em() * 3.4; }

@@ -97,6 +97,14 @@ NodePainter::Shape NodePainter::shapeOf(const lab::NodeView& view) const
 
 void NodePainter::paintNode(QPainter& painter, const lab::NodeView& view) const
 {
+    if (m_state.highlightedNodes.contains(view.name)) {
+        constexpr qreal outset = 4;
+        const qreal radius =
+            outset + (shapeOf(view) == Shape::Phone ? StatePainter::phoneRadius(m_cardStyle) : cardRadius);
+        painter.setPen(QPen(Theme::instance().colors().pending, 3));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(m_topology.boxOf(view).adjusted(-outset, -outset, outset, outset), radius, radius);
+    }
     switch (shapeOf(view)) {
     case Shape::Card:
         paintCard(painter, view);
@@ -200,7 +208,11 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
     const QFontMetricsF nameMetrics(m_cardStyle.nameFont()), roleMetrics(m_cardStyle.roleFont());
     const qreal roleHeight = hasRole ? roleMetrics.height() + 2 : 0,
                 gap = m_cardStyle.em() * (m_cardStyle.kind == NodeCardStyle::Kind::Compact ? 0.15 : 0.45);
-    const qreal contentHeight = nameMetrics.height() + roleHeight + (hasPill ? gap + pillHeight : 0);
+    // The room for tokens counts even while it is empty, so that the title stays in place.
+    const qreal contentHeight = nameMetrics.height() +
+        (tokens != m_state.tokens.end() && m_cardStyle.tokenSlots > 0
+                ? (isFull ? roleHeight : 0) + gap + m_cardStyle.tokenSlots * m_cardStyle.tokenHeight()
+                : roleHeight + (hasPill || (isFull && view.alerts) ? gap + pillHeight : 0));
     const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
     const QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
     paintNameLine(painter, line, gap, view);

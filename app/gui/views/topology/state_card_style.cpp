@@ -181,7 +181,7 @@ std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan&
                                 stateCardHeight(node, *card, style, notificationCount) + style.footerHeight()}};
             if (state.tokens.contains(node.name)) // tokens extend into the padding
                 measured.size.height += tokenSlots * style.tokenHeight() - style.pillHeight() -
-                    style.padding() * (style.kind == fullCard ? 0.9 : 0) * (style.hasFooters ? 0.4 : 1);
+                    style.padding() * (style.kind == fullCard ? 0.9 : 0) * (style.hasFooters ? 0.8 : 1);
         }
         if (const auto spare = spareWidth(plan, out.measures, available)) {
             distributeSpareWidth(plan, state, *spare, out);
@@ -189,6 +189,12 @@ std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan&
         }
     }
     return std::nullopt;
+}
+
+bool hasTwoNewAlerts(const std::vector<CardToken>& tokens, Time stepStart)
+{
+    return std::ranges::count_if(
+               tokens, [&](const CardToken& token) { return token.isFiring && token.changedAt > stepStart; }) > 1;
 }
 
 } // namespace
@@ -230,6 +236,16 @@ std::optional<StateCardStyle> chooseStateCardStyle(
     };
     if (std::ranges::none_of(plan.nodes, hasState) || !plan.bundles.empty())
         return std::nullopt;
+    // If a node got two alerts in this step, both matter more than the line with its role.
+    if (std::ranges::any_of(
+            state.tokens, [&](const auto& entry) { return hasTwoNewAlerts(entry.second, state.stepStart); }))
+        for (const auto kind : {fullCard, compactCard})
+            for (const auto& candidate : stateStyleCandidates)
+                if (candidate.gap >= comfortableLinkLength &&
+                    candidate.fontScale * Theme::letter() >= stateFontPixelsMin)
+                    if (auto style = tryStateCardStyle(
+                            plan, state, available, {kind, candidate.fontScale, candidate.gap}, 2, use))
+                        return style;
     // Long links matter more than a second token, and a second token more than a large font.
     for (const bool hasLongLinks : {true, false})
         for (int tokenSlots = state.tokenSlotsWanted(); tokenSlots > 0; --tokenSlots)

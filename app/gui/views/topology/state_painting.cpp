@@ -167,7 +167,7 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
         paintRecords(takeRow(recordsHeight), *card.log, true);
     }
     if (card.copies)
-        paintTwoRows(takeRow(recordsHeight), StateText::copiesHeading(), StateText::silenceCopies(*card.copies),
+        paintTwoRows(takeRow(recordsHeight), StateText::copiesHeading(card), StateText::silenceCopies(*card.copies),
             {card.copies->inMemory > 0, card.copies->onDisk > 0});
     else if (card.silences && !isProcessDown(node))
         paintRecords(takeRow(recordsHeight), *card.silences, false);
@@ -224,8 +224,8 @@ void StatePainter::paintToken(const QRectF& box, const CardToken& token, bool ha
     m_painter.fillPath(shape, background);
     if (token.isFiring)
         m_painter.fillPath(shape.intersected(upperHalf), theme.colors().alert);
-    const QRectF title = box.adjusted(m.spacing, box.height() / 2 - m.lineHeight, -m.spacing / 2, 0);
-    QRectF status = withTopInset(title, m.lineHeight);
+    const QRectF title = box.adjusted(m.spacing, (box.height() / 2 - m.lineHeight) / 2, -m.spacing / 2, 0);
+    QRectF status = withTopInset(title, box.height() / 2);
     if (token.waitFraction >= 0)
         m_painter.fillRect(QRectF(title.left(), box.bottom() - 1, title.width() * token.waitFraction, 2), color);
     if (token.hasLogEntry) {

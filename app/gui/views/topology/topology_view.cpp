@@ -3,6 +3,7 @@
 #include "gui/views/topology/topology_view.h"
 
 #include "cluster/picture/link_routing.h"
+#include "common/demo/scene_card.h"
 #include "common/node_state/state_texts.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -88,7 +89,8 @@ void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState 
 void TopologyView::invalidateChanges(const TopologyState& before)
 {
     if (before.lostGossip != m_state.lostGossip || before.actions != m_state.actions ||
-        before.linkNotes != m_state.linkNotes)
+        before.linkNotes != m_state.linkNotes || before.highlightedNodes != m_state.highlightedNodes ||
+        before.senders() != m_state.senders())
         return invalidate();
     if (!m_showsState && !m_showsBands)
         return;
@@ -205,6 +207,10 @@ lab::picture::DiagramFocus TopologyView::focus() const
 {
     lab::picture::DiagramFocus out{
         .hovered = m_hoveredCard, .selected = cardName(m_selectedNode), .hiddenLayers = m_hiddenLayers};
+    if (m_isProjector && m_snapshot)
+        out.senders = findAudienceSenders(*m_snapshot, m_state);
+    else if (m_showsState)
+        out.senders = m_state.senders();
     if (m_selectedLink)
         out.selectedLink = lineOf(*m_selectedLink);
     for (const auto& frame : plan().frames)

@@ -1,5 +1,6 @@
 #include "gui/views/topology/topology_viewport.h"
 
+#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/touch_gestures.h"
 
 #include <QFrame>
@@ -19,6 +20,9 @@ constexpr qreal zoomMin = 0.1, zoomMax = 4, zoomStep = 1.2;
 /// The smallest zoom at which text is legible. A larger diagram scrolls, unless the view is told to fit all of it.
 constexpr qreal readableZoom = 0.8;
 constexpr qreal overviewZoom = 0.5; ///< The smallest zoom at which cards can be told apart.
+/// A view that is lower than this, and several times as wide, is the strip above an open file. It shows all cards of an
+/// exercise, and has no room for the zoom buttons.
+constexpr qreal stripHeightMaxEm = 14, stripAspectMin = 4, stripZoomMin = 0.35;
 constexpr qreal wheelAnglePerNotch = 120, pixelsPerNotch = 60;
 
 } // namespace
@@ -86,7 +90,10 @@ void TopologyViewport::updateZoomAndControls()
     };
     const qreal widthFitZoom = fitRatio(m_layoutArea.width(), scaledSize.width()),
                 fitZoom = std::min(widthFitZoom, fitRatio(m_layoutArea.height(), scaledSize.height()));
-    const bool isFitted = m_isFitted || m_isAlwaysFitted || fitZoom >= (m_showsCluster ? overviewZoom : readableZoom);
+    const bool isStrip = !m_showsCluster && m_view.height() < stripHeightMaxEm * Theme::letter() &&
+        m_view.width() > stripAspectMin * m_view.height() && fitZoom >= stripZoomMin;
+    const bool isFitted =
+        isStrip || m_isFitted || m_isAlwaysFitted || fitZoom >= (m_showsCluster ? overviewZoom : readableZoom);
     m_zoom = m_userZoom.value_or(isFitted ? fitZoom : std::max(widthFitZoom, readableZoom));
     m_zoomButtons->adjustSize();
     const auto overflow = [](qreal needed, qreal available) { return std::max(0, int(needed - available)); };
@@ -105,7 +112,8 @@ void TopologyViewport::updateZoomAndControls()
     m_verticalBar->setVisible(overflowY > 0);
     m_zoomButtons->move(
         viewWidth - barThickness - m_zoomButtons->width() - 2, viewHeight - barThickness - m_zoomButtons->height());
-    m_zoomButtons->setVisible(!m_isAlwaysFitted && (m_showsCluster || m_userZoom || fitZoom < readableZoom));
+    m_zoomButtons->setVisible(
+        !m_isAlwaysFitted && (m_showsCluster || m_userZoom || (fitZoom < readableZoom && !isStrip)));
     Q_EMIT transformChanged();
 }
 

@@ -1,5 +1,6 @@
 #include "gui/workspace/panes/caption_strip.h"
 
+#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/session/lab_controller.h"
@@ -31,6 +32,7 @@ CaptionStrip::CaptionStrip(LabController& controller, QWidget* parent)
     , m_sentence(new QLabel(this))
     , m_continueButton(new QPushButton(tr("Continue"), this))
     , m_skipButton(new QPushButton(tr("Skip the wait"), this))
+    , m_presentButton(new QPushButton(tr("Show the present"), this))
 {
     setObjectName(QStringLiteral("captionStrip"));
     m_sentence->setObjectName(QStringLiteral("sentence"));
@@ -40,9 +42,11 @@ CaptionStrip::CaptionStrip(LabController& controller, QWidget* parent)
     m_continueButton->setToolTip(tr("Resume the lab (Ctrl+Space)"));
     m_skipButton->setObjectName(QStringLiteral("skipWait"));
     m_skipButton->setToolTip(tr("Lab time runs faster until the step's checks are decided."));
-    for (auto* child : std::initializer_list<QWidget*>{m_sentence, m_continueButton, m_skipButton})
+    m_presentButton->setObjectName(QStringLiteral("showPresent"));
+    for (auto* child : std::initializer_list<QWidget*>{m_sentence, m_continueButton, m_skipButton, m_presentButton})
         child->hide();
     connect(m_continueButton, &QPushButton::clicked, &controller, [this] { m_controller.setPaused(false); });
+    connect(m_presentButton, &QPushButton::clicked, this, &CaptionStrip::presentRequested);
     connect(m_skipButton, &QPushButton::clicked, &controller, &LabController::skipWait);
     connect(&controller, &LabController::snapshotChanged, this, [this](const lab::SnapshotPtr& snapshot) {
         if (std::exchange(m_wasCatchingUp, snapshot->guide.isCatchingUp()))
@@ -64,6 +68,19 @@ void CaptionStrip::setLive(bool live)
         refresh();
 }
 
+void CaptionStrip::setHeldTime(Time time)
+{
+    m_heldTime = time;
+    refresh();
+}
+
+QPushButton* CaptionStrip::offeredButton() const
+{
+    if (m_offer == Offer::Present)
+        return m_presentButton;
+    return m_offer == Offer::SkipWait ? m_skipButton : m_continueButton;
+}
+
 void CaptionStrip::refresh()
 {
     const auto snapshot = m_controller.snapshot();
@@ -72,6 +89,10 @@ void CaptionStrip::refresh()
         return setContent({}, Offer::Nothing);
     if (!snapshot)
         return showProgress(0); // the run has not been restored yet
+    if (!isZero(m_heldTime))
+        return setContent(
+            tr("You see the deciding moment, at %1.").arg(labTime(m_heldTime, snapshot->startedAt)).toStdString(),
+            Offer::Present);
     if (reason.text.empty()) {
         const auto& guide = snapshot->guide;
         const bool isReplayed = guide.isCatchingUp() || guide.narrationNumber == m_replayedCaption;
@@ -99,8 +120,10 @@ void CaptionStrip::setContent(const std::string& text, Offer offer)
     if (text == m_text && offer == m_offer)
         return;
     m_text = text;
-    if (std::exchange(m_offer, offer) != offer && (m_continueButton->hasFocus() || m_skipButton->hasFocus()))
+    if (m_offer != offer && offeredButton()->hasFocus())
         Q_EMIT focusedButtonRemoved();
+    m_offer = offer;
+    m_presentButton->setVisible(offer == Offer::Present);
     m_continueButton->setVisible(offer == Offer::Continue);
     m_skipButton->setVisible(offer == Offer::SkipWait);
     showLabText(m_sentence, text);
@@ -112,7 +135,7 @@ void CaptionStrip::setContent(const std::string& text, Offer offer)
 
 void CaptionStrip::updateLayout()
 {
-    auto* button = m_offer == Offer::SkipWait ? m_skipButton : m_continueButton;
+    auto* button = offeredButton();
     const auto widthBeside = [this](const QPushButton* other) {
         return std::max(1, width() - 3 * captionSideMargin - other->sizeHint().width());
     };
@@ -143,7 +166,8 @@ void CaptionStrip::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto& tint = m_offer == Offer::Continue ? theme.soft(colors.pending) : colors.accentSoft;
+    const auto& tint =
+        m_offer == Offer::Continue || m_offer == Offer::Present ? theme.soft(colors.pending) : colors.accentSoft;
     QPainter(this).fillRect(rect(), m_text.empty() ? colors.canvas : tint);
 }
 

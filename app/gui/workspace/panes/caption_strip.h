@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/time.h"
+
 #include <QWidget>
 
 #include <string>
@@ -21,10 +23,13 @@ public:
 
     /// Empties the strip while the past is shown, because its text describes the present.
     void setLive(bool live);
+    /// Says that the picture holds the deciding moment at this time. zeroTime ends that.
+    void setHeldTime(Time time);
     /// Returns the displayed text, or an empty string.
     QString sentence() const { return accessibleName(); }
 
 Q_SIGNALS:
+    void presentRequested();
     /// Emitted with the reason for a pause, for screen readers.
     void pauseAnnounced(const QString& text);
     /// Emitted before the button that has the keyboard focus disappears.
@@ -35,8 +40,10 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    enum class Offer { Nothing, Continue, SkipWait };
+    enum class Offer { Nothing, Continue, SkipWait, Present };
 
+    /// Returns the button of the current offer. Without an offer, returns the hidden button "Continue".
+    QPushButton* offeredButton() const;
     void refresh();
     void showProgress(double fraction);
     void setContent(const std::string& text, Offer offer);
@@ -44,7 +51,8 @@ private:
 
     LabController& m_controller;
     QLabel* m_sentence;
-    QPushButton *m_continueButton, *m_skipButton;
+    QPushButton *m_continueButton, *m_skipButton, *m_presentButton;
+    Time m_heldTime = zeroTime;
     std::string m_text;
     Offer m_offer = Offer::Nothing;
     /// The number of the last caption that began while the lab was catching up. The student did not see its event.

@@ -45,6 +45,10 @@ void EvidencePane::setCharts(const std::vector<lab::StepChart>& charts)
     qDeleteAll(std::exchange(m_charts, {}));
     for (const auto& chart : charts) {
         m_charts << new LiveChart(m_lab, chart, m_chartRow);
+        connect(m_charts.last(), &LiveChart::valuesChanged, this, [this] {
+            for (auto* shown : std::as_const(m_charts))
+                shown->shareAxisWith(m_charts);
+        });
         static_cast<QHBoxLayout*>(m_chartRow->layout())->addWidget(m_charts.last(), 1);
     }
 }

@@ -25,12 +25,18 @@ public:
 
     /// Extends the chart to the snapshot's time. The axis starts a little before `stepStart`.
     void showSnapshot(const lab::SnapshotPtr& snapshot, Time stepStart);
+    /// Uses one value axis with those of `charts` that show the same quantity.
+    void shareAxisWith(const QList<LiveChart*>& charts);
+
+Q_SIGNALS:
+    void valuesChanged();
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
     void query();
+    void keepEarlierLine();
     void updateLegend();
 
     LabAccess& m_lab;
@@ -39,6 +45,8 @@ private:
     RangeChart* m_chart;
     QWidget* m_legend;
     QList<LegendLabel*> m_legendEntries;
+    LegendLabel* m_earlierEntry;
+    QueryAnswerPtr m_lastAnswer; ///< The latest answer of this step that had a series.
     lab::SnapshotPtr m_snapshot;
     Time m_stepStart = zeroTime, m_queriedUntil = zeroTime;
     bool m_isQuerying = false;

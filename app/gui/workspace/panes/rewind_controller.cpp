@@ -79,9 +79,28 @@ void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
     m_panes.inspector.showSnapshot(snapshot);
     if (!isLive())
         return;
-    showTopology(snapshot);
-    m_panes.table.showSnapshot(snapshot);
+    showLivePicture();
     m_sequence->view()->showSnapshot(snapshot);
+}
+
+void RewindController::holdMoment(const std::shared_ptr<const lab::DecidingMoment>& moment)
+{
+    m_heldMoment = m_latestSnapshot ? moment : nullptr;
+    if (m_heldMoment)
+        m_heldState = m_stateHistory.forMoment(*moment, m_latestSnapshot->guide);
+    if (!m_latestSnapshot || !isLive())
+        return;
+    m_panes.topology.showMessages({});
+    showLivePicture();
+}
+
+void RewindController::showLivePicture()
+{
+    m_panes.table.showSnapshot(m_heldMoment ? m_heldMoment->snapshot : m_latestSnapshot);
+    if (!m_heldMoment)
+        return showTopology(m_latestSnapshot);
+    m_panes.topology.showSnapshot(m_heldMoment->snapshot, m_heldState);
+    m_evidence->showSnapshot(m_heldMoment->snapshot, m_heldState, {});
 }
 
 void RewindController::showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past)
@@ -106,7 +125,7 @@ void RewindController::replayLastAction()
 void RewindController::setReviewedStep(int step)
 {
     if (std::exchange(m_reviewedStep, step) != step && m_latestSnapshot && isLive())
-        showTopology(m_latestSnapshot);
+        showLivePicture();
 }
 
 void RewindController::addEvents(const lab::EventBatch& events)
@@ -124,7 +143,7 @@ void RewindController::addEvents(const lab::EventBatch& events)
 
 void RewindController::showMessages(const std::vector<MovingGlyph>& messages)
 {
-    if (isLive())
+    if (isLive() && !m_heldMoment)
         m_panes.topology.showMessages(messages);
 }
 

@@ -65,6 +65,8 @@ public:
     /// Sets the finished step that the user is reviewing. The topology then uses that step's options for displaying
     /// node state. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
+    /// Shows `moment` in the picture and the evidence instead of the present, or the present again if it is nullptr.
+    void holdMoment(const std::shared_ptr<const lab::DecidingMoment>& moment);
     void replayLastAction();
     InstantReplay& replay() { return m_replay; }
     /// Sets what the cards display in a run without steps.
@@ -81,6 +83,8 @@ Q_SIGNALS:
 
 private:
     void showPlayheadMoment();
+    /// Shows what the picture has while the playhead is live: the present or the held moment.
+    void showLivePicture();
     void showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past = {});
 
     Panes m_panes;
@@ -90,6 +94,8 @@ private:
     ViewHistory m_history;
     StateHistory m_stateHistory;
     int m_reviewedStep = -1;
+    std::shared_ptr<const lab::DecidingMoment> m_heldMoment;
+    TopologyState m_heldState;
     lab::TopologyDisplayOptions m_defaultDisplay;
     lab::SnapshotPtr m_latestSnapshot;
     TimeLine* m_timeLine;

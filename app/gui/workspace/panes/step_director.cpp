@@ -3,6 +3,7 @@
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/learn/guide/guide_panel.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
@@ -19,6 +20,7 @@ StepDirector::StepDirector(RunPanes& run)
     : QObject(&run)
     , m_run(run)
 {
+    connect(run.panes()->findChild<GuidePanel*>(), &GuidePanel::playRequested, this, &StepDirector::closeLoadedEditor);
 }
 
 bool StepDirector::isDirecting() const { return m_step >= 0 && !m_run.bottomPane()->hasDetails(); }
@@ -43,6 +45,8 @@ void StepDirector::showStep(const lab::GuideView& guide, int step)
     if (step < 0 || step >= std::ssize(guide.steps) || std::exchange(m_step, step) == step)
         return;
     const auto& stage = guide.steps[std::size_t(step)].stage;
+    m_needsEditor = stage.page == "config" && step == guide.currentStep;
+    m_hasLoadedEdit = false;
     m_run.panes()->setPaneHeight(stage.paneHeight);
     const auto* editor = m_run.inspector()->configurationPage();
     const bool isEditing = editor->isVisible() && !editor->unsentCommands().empty();
@@ -57,7 +61,16 @@ void StepDirector::addEvents(const lab::EventBatch& events)
         return event.node == node &&
             (event.kind == kind::nodeReady || (event.kind == kind::configReloaded && event.fieldBool("ok")));
     };
-    if (!isDirecting() || std::ranges::none_of(*events, hasLoaded))
+    m_hasLoadedEdit = m_hasLoadedEdit || std::ranges::any_of(*events, hasLoaded);
+    m_needsEditor = m_needsEditor &&
+        std::ranges::none_of(*events, [](const Event& event) { return event.kind == kind::stepPassed; });
+    if (!m_needsEditor)
+        closeLoadedEditor();
+}
+
+void StepDirector::closeLoadedEditor()
+{
+    if (!std::exchange(m_hasLoadedEdit, false) || !isDirecting())
         return;
     if (const auto* editor = m_run.inspector()->configurationPage(); editor->isVisible() && editor->isApplied())
         showPicture();

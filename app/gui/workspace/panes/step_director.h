@@ -9,8 +9,8 @@ namespace halab::app {
 class RunPanes;
 
 /// Arranges the panes for the step that the guide shows: the tab, the pane's height, and the page that a click on a
-/// node opens. Also brings the picture back after an edit has been loaded. With *Details*, users choose the tab
-/// themselves.
+/// node opens. Also brings the picture back after an edit has been loaded, unless the step still needs the editor. With
+/// *Details*, users choose the tab themselves.
 class StepDirector : public QObject {
     Q_OBJECT
 
@@ -26,9 +26,13 @@ private:
     bool isDirecting() const;
     bool showsPageOf(const lab::StepStage& stage) const;
     void showPicture();
+    /// Closes the editor if its node has loaded an edit in this step, and nothing has been typed since.
+    void closeLoadedEditor();
 
     RunPanes& m_run;
     int m_step = -1;
+    bool m_needsEditor = false; ///< The step is solved in the editor, and has not passed yet.
+    bool m_hasLoadedEdit = false;
 };
 
 } // namespace halab::app

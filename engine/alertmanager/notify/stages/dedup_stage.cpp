@@ -8,12 +8,16 @@
 #include "host/vocabulary.h"
 
 #include <algorithm>
+#include <chrono>
 #include <set>
 #include <vector>
 
 namespace halab::alertmanager {
 
 namespace {
+
+/// Clocks always differ a little. An entry that is less far ahead is in the past by the next flush.
+constexpr Duration clockOffsetTolerance = std::chrono::seconds{1};
 
 /// Why it is sent, as the message itself says it since 0.32.
 std::string_view messageReason(std::string_view why, const std::optional<LogEntry>& entry)
@@ -67,6 +71,7 @@ std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts a
         notification.flush.repeatInterval, m_traits.measuresRepeatAtTick ? notification.flush.now : now);
     if (verdict.notify) {
         notification.reason = verdict.reason;
+        notification.isEntryAhead = entry && entry->timestamp > now + clockOffsetTolerance;
         notification.explanation = reasonSentence(verdict.reason);
         if (entry && verdict.reason == std::string_view(reason::repeatInterval))
             notification.explanation = formatText(I18n::tr("a reminder, because repeat_interval (%1) has passed"),

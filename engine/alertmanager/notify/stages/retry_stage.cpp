@@ -144,6 +144,8 @@ void RetryRun::answered(Notifier::Answer result)
         m_notification.receiverData = *result.noted;
     if (!result.error) {
         auto sent = fields();
+        if (m_notification.isEntryAhead)
+            sent.emplace_back("entry_ahead", true);
         for (const bool isResolved : {false, true})
             sent.emplace_back(isResolved ? "resolved_names" : "firing_names", namesSent(isResolved));
         trace.record(kind::notificationSent, std::move(sent), m_notification.reason);
@@ -161,6 +163,7 @@ void RetryRun::answered(Notifier::Answer result)
     }
     auto failed = fields();
     failed.emplace_back("error", result.error->message);
+    m_notification.hasFailedAttempt = true;
     trace.record(kind::notificationFailed, std::move(failed));
     if (!result.retry) {
         m_lastError = result.error->message;

@@ -45,7 +45,10 @@ struct Notification {
     std::string explanation; ///< the same in words
     std::string messageReason = "unknown"; ///< the same as the message says it
     std::map<std::string, std::string> receiverData; ///< what the integration notes of its message for the next one
+    bool isEntryAhead = false; ///< The log entry is dated in the future, so this notification cannot replace it.
     int attempts = 0;
+    bool hasFailedAttempt = false;
+    Duration waitStart{}, waitEnd{}; ///< The wait for the peers, on the steady clock.
     bool isSent = false; ///< false: swallowed, because only resolved alerts were left
     std::vector<std::string> notes; ///< about alerts that earlier stages took out
     std::string advice; ///< a sentence about what the original does here without a word

@@ -51,6 +51,8 @@ std::unique_ptr<StageRun> WaitStage::start(Notification& notification, Alerts al
 {
     notification.position = m_peer ? m_peer->position() : -1;
     const auto wait = m_peer ? m_peer->ownWait() : Duration{};
+    notification.waitStart = m_host.clock().elapsed();
+    notification.waitEnd = notification.waitStart + wait;
     if (wait <= Duration{}) {
         next(goOn(std::move(alerts)));
         return nullptr;

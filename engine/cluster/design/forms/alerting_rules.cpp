@@ -76,11 +76,20 @@ Status appendAlertingRule(NodeSpec& prometheus, const std::string& block)
     for (const auto& [path, text] : prometheus.files)
         if (const auto root = yaml::load(text, path, yaml::Dialect::GoV3); root && root->find("groups"))
             return appendTo(path);
-    const std::string name = "alerts.yml", path = resolveNodePath(mainConfigPathOf(prometheus), name);
-    HALAB_TRY(editNodeConfig(
-        prometheus, [&](edit::YamlEditor& file) { return appendListItem(file, {"rule_files"}, "- " + name + "\n"); }));
-    prometheus.files[path] = "groups:\n- name: alerts\n";
-    prometheus.sources[path] = "conf/" + name;
+    const auto pathOf = [&](const std::string& name) { return resolveNodePath(mainConfigPathOf(prometheus), name); };
+    std::string name = "alerts.yml";
+    HALAB_TRY(editNodeConfig(prometheus, [&](edit::YamlEditor& file) -> Status {
+        for (const yaml::Node& entry : itemsAtKey(file.root(), "rule_files"))
+            if (prometheus.files.contains(pathOf(entry.scalar)) || pathOf(entry.scalar) == pathOf(name)) {
+                name = entry.scalar; // a rule file that is still empty
+                return {};
+            }
+        return appendListItem(file, {"rule_files"}, "- " + name + "\n");
+    }));
+    const std::string path = pathOf(name);
+    std::string& text = prometheus.files[path];
+    text += (text.empty() || text.ends_with('\n') ? "" : "\n") + std::string("groups:\n- name: alerts\n");
+    prometheus.sources.try_emplace(path, "conf/alerts.yml");
     return appendTo(path);
 }
 

@@ -185,7 +185,7 @@ Result<std::string> simulateTestAlert(const ClusterDesign& design, const std::st
         return fail(ErrorKind::NotFound, I18n::tr("No message arrived within 4 minutes."));
     const auto inbox = json::parse(cluster.fetch(arrival->node, "/api/notifications").value_or("[]"));
     const std::string body = inbox ? std::string(inbox->at(0)["body"].text()) : std::string();
-    const std::string heading = formatText(I18n::tr("After %1, it gets this message:"),
+    const std::string heading = formatText(I18n::tr("After %1 in a separate simulation, it got this message:"),
         {formatHumanDuration(std::chrono::round<std::chrono::seconds>(arrival->at - start))});
     return redact::redactMessage(
         heading + "\n" + arrival->fieldText("title") + "\n\n" + body, redact::findSecretsInFiles(server->files));

@@ -94,7 +94,7 @@ FormValues readReceiver(const FormContext& context)
     if (!file || !index || context.name.empty())
         return {{nameField, ""}, {"service", "slack"},
             {"routing", !file || dropsUnroutedAlerts(*file) ? "rest" : "instead"},
-            {"matchers", R"(severity="critical")"}};
+            {"matchers", R"(severity=~"critical|page")"}}; // HA Lab's own rules have the severity "page"
     const auto routing = readReceiverRouting(*file, context.name);
     FormValues out{{nameField, context.name}, {"service", "other"},
         {"routing", std::string(routingKeywords.at(std::size_t(routing.mode)))}};
@@ -193,10 +193,9 @@ std::vector<FormField> listReceiverFields(const FormContext& context, const Form
         {.key = "service",
             .label = I18n::tr("Service"),
             .input = FormField::Input::Choice,
-            .hint = isHeartbeat
-                ? I18n::tr(
-                      "It gets an alert that always fires, about every 5 minutes. Let it call you when that stops.")
-                : I18n::tr("In the lab, a stand-in answers. Nothing leaves this machine.")}};
+            .hint = isHeartbeat ? I18n::tr("It gets an alert that always fires, every 5 to 10 minutes. Let it call you "
+                                           "after 15 minutes without one.")
+                                : I18n::tr("In the lab, a stand-in answers. Nothing leaves this machine.")}};
     for (const ReceiverService& entry : receiverServices())
         out.back().choices.push_back({std::string(entry.keyword), I18n::tr(entry.label)});
     const FormValues stored = readReceiver(context);
@@ -240,8 +239,8 @@ std::string formatIntegration(const ReceiverService& service, const FormValues& 
         if (const std::string value = settingValue(setting, values); !value.empty())
             lines.push_back(setting.key +
                 (": " + (setting.type == ServiceSetting::Type::Number ? value : yaml::quoteScalar(value))));
-    if (service.sendsResolved)
-        lines.push_back(std::string("send_resolved: ") + service.sendsResolved);
+    if (service.initialLines)
+        std::ranges::copy(splitAt(service.initialLines, '\n'), std::back_inserter(lines));
     return indent + "- " + joined(lines, "\n" + indent + "  ") + "\n";
 }
 

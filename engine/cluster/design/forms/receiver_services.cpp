@@ -36,14 +36,20 @@ constexpr std::array<ServiceSetting, 2> webhookSettings{{
     {"url_file", SettingType::SecretFile, I18n::trNoop("URL, read from this file"), "url"},
 }};
 
+// By default, a Slack message has no text, and every PagerDuty event has the severity "error".
+constexpr char slackLines[] = R"(send_resolved: true
+text: "{{ range .Alerts }}{{ .Labels.instance }} {{ .Annotations.summary }}\n{{ end }}")";
+constexpr char pagerDutyLines[] = R"(severity: '{{ if eq .CommonLabels.severity "critical" "warning" "info" }})"
+                                  "{{ .CommonLabels.severity }}{{ else }}error{{ end }}'";
+
 constexpr std::array<ReceiverService, 7> serviceTable{{
-    {"slack", "Slack", "slack_configs", slackSettings, "true"},
-    {"pagerduty", "PagerDuty", "pagerduty_configs", pagerDutySettings, nullptr},
-    {"email", I18n::trNoop("E-mail"), "email_configs", mailSettings, "true"},
+    {"slack", "Slack", "slack_configs", slackSettings, slackLines},
+    {"pagerduty", "PagerDuty", "pagerduty_configs", pagerDutySettings, pagerDutyLines},
+    {"email", I18n::trNoop("E-mail"), "email_configs", mailSettings, "send_resolved: true"},
     {"teams", "Microsoft Teams", "msteamsv2_configs", teamsSettings, nullptr},
     {"telegram", "Telegram", "telegram_configs", telegramSettings, nullptr},
     {"webhook", "Webhook", "webhook_configs", webhookSettings, nullptr},
-    {heartbeatService, I18n::trNoop("Heartbeat service"), "webhook_configs", webhookSettings, "false"},
+    {heartbeatService, I18n::trNoop("Heartbeat service"), "webhook_configs", webhookSettings, "send_resolved: false"},
 }};
 
 } // namespace

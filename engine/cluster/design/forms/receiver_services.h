@@ -27,7 +27,7 @@ struct ReceiverService {
     const char* label; ///< Marked for translation.
     const char* section; ///< Such as "slack_configs".
     std::span<const ServiceSetting> settings;
-    const char* sendsResolved; ///< The value of send_resolved in a new receiver, or nullptr for the default.
+    const char* initialLines; ///< Further settings of a new receiver, one on each line. May be nullptr.
 };
 
 inline constexpr std::string_view heartbeatService = "heartbeat";

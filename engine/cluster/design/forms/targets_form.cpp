@@ -65,7 +65,7 @@ std::string findAddressesProblem(const FormContext& context, const std::vector<s
             return I18n::tr("Write each address as host:port. The scheme and the path have fields of their own.");
         const auto alias = parseHostAlias(address);
         if (!alias || alias->inside != 0)
-            return formatText(I18n::tr("“%1” is no address. Write host:port."), {address});
+            return formatText(I18n::tr("“%1” is not an address. Write host:port, with a port up to 65535."), {address});
         if (alias->port == 0)
             return formatText(I18n::tr("“%1” has no port. Write host:port, as in web1:9100."), {address});
     }

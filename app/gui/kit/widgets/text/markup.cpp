@@ -79,9 +79,9 @@ QString documentToHtml(const QTextDocument& document, QStringList codeBlocks)
     return html;
 }
 
-/// Wraps each <pre> block in a shaded box, at the editor's font size. The grey is translucent so that it suits every
-/// theme.
-QString wrapCodeBlocksInBoxes(QString html)
+/// Wraps each <pre> block in a shaded box, at the editor's font size, and shades inline code. The grey is translucent
+/// so that it suits every theme.
+QString shadeCode(QString html)
 {
     const auto mono = Theme::mono();
     const auto openingTags =
@@ -89,6 +89,8 @@ QString wrapCodeBlocksInBoxes(QString html)
                        "style=\"margin-top:6px\"><tr><td><pre style=\"margin:0; white-space:pre-wrap; "
                        "font-size:") +
         QString::number(mono.pointSizeF()) + QStringLiteral("pt\">");
+    static const QRegularExpression inlineCode(QStringLiteral("(?<!<pre>)<code>"));
+    html.replace(inlineCode, QStringLiteral("<code style=\"background-color:#30808080\">"));
     return html.replace(QStringLiteral("<pre>"), openingTags)
         .replace(QStringLiteral("</pre>"), QStringLiteral("</pre></td></tr></table>"));
 }
@@ -125,7 +127,7 @@ void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int c
     const auto wrappedHtml = replaceMatches(html, code,
         [codeCharsPerLine](const QString& snippet) { return addCodeBreakHints(snippet, codeCharsPerLine); });
     label->setTextFormat(Qt::RichText);
-    label->setText(wrapCodeBlocksInBoxes(wrappedHtml));
+    label->setText(shadeCode(wrappedHtml));
 }
 
 QString plainLabText(std::string_view markdown)

@@ -77,8 +77,11 @@ void DayPlan::remove(int index)
 
 void DayPlan::beginNext(const QDateTime& now)
 {
-    if (hasNext())
-        m_items[next()].begunAt = now;
+    if (!hasNext())
+        return;
+    if (current() == 0) // the teacher may go on before the planned start
+        m_items[0].begunAt = std::min(m_items[0].begunAt, now);
+    m_items[next()].begunAt = now;
 }
 
 void DayPlan::begin(const QString& lab, int minutes, const QDateTime& now)
@@ -92,11 +95,12 @@ void DayPlan::begin(const QString& lab, int minutes, const QDateTime& now)
         return;
     }
     const auto planned = std::ranges::find(m_items.begin() + index, m_items.end(), lab, &PlanItem::lab);
+    const bool opensPlannedDay = index == 0 && planned != m_items.end();
     if (planned != m_items.end())
         m_items.move(planned - m_items.begin(), index);
     else
         m_items.insert(index, {.lab = lab, .minutes = std::clamp(minutes, 1, minutesMax)});
-    beginNext(now);
+    beginNext(opensPlannedDay ? std::max(now, QDateTime(now.date(), start)) : now);
 }
 
 bool DayPlan::hasSavedPlan() { return QSettings().contains(dayPlanKey + QStringLiteral("/start")); }

@@ -50,6 +50,7 @@ public:
     /// Marks the exercise `lab` as started at `now`, making it the plan's current item. If `lab` was planned for later,
     /// it moves to the current position. If it was not planned, it is inserted with a duration of `minutes`. If
     /// `lab` is already the current item, it starts again only if its planned end is more than 30 minutes ago.
+    /// If the day opens with a planned exercise, that exercise's time does not run before `start`.
     void begin(const QString& lab, int minutes, const QDateTime& now);
 
     /// Loads the saved plan. Start times from days other than `today` are dropped.

@@ -36,7 +36,8 @@ NowAndNext nowAndNext(const ClassHost& classHost, const QDateTime& now)
         day.title = planItemTitle(classHost, item);
         day.isBreak = item.isBreak();
         day.isLate = overrunSeconds >= secondsPerMinute;
-        day.until = DayText::tr("until %1").arg(formatTimeOfDay(plan.currentEnd()));
+        day.until = item.begunAt > now ? DayText::tr("starts at %1").arg(formatTimeOfDay(item.begunAt))
+                                       : DayText::tr("until %1").arg(formatTimeOfDay(plan.currentEnd()));
         day.elapsedFraction = std::clamp(1 + double(overrunSeconds) / (secondsPerMinute * item.minutes), 0.0, 1.0);
     }
     day.now = day.isLate ? DayText::tr("%1, %2 min over time")

@@ -32,7 +32,12 @@ PlanStrip::PlanStrip(ClassHost& classHost, QWidget* parent)
     m_startNextButton->setObjectName(QStringLiteral("planNext"));
     setLook(m_startNextButton, "kind", QStringLiteral("primary"));
     m_editPlanButton->setObjectName(QStringLiteral("planEdit"));
+    auto* present = new QPushButton(tr("Present"), this);
+    present->setObjectName(QStringLiteral("presentExercise"));
+    present->setToolTip(tr("Show the demo of this exercise on the projector"));
+    connect(present, &QPushButton::clicked, this, &PlanStrip::presentRequested);
     row->addLayout(texts, 1);
+    row->addWidget(present);
     row->addWidget(m_editPlanButton);
     row->addWidget(m_startNextButton);
     connect(m_startNextButton, &QPushButton::clicked, this, &PlanStrip::nextPlanItemRequested);

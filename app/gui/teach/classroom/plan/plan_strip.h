@@ -18,6 +18,7 @@ public:
     explicit PlanStrip(ClassHost& classHost, QWidget* parent = nullptr);
 
 Q_SIGNALS:
+    void presentRequested();
     void nextPlanItemRequested();
     void editPlanRequested();
 

@@ -159,8 +159,10 @@ void StudentSession::reportProgress(const lab::GuideView& guide)
         return;
     auto progress = progressOf(guide);
     progress.lab = m_openLabName;
-    if (!progress.isDone())
-        progress.step = std::min(progress.step, m_controller.openedStep());
+    if (const int opened = m_controller.openedStep(); !progress.isDone() && opened < progress.step) {
+        progress.stepsAhead = progress.step - opened;
+        progress.step = opened;
+    }
     if (guide.isCatchingUp() && m_progress.lab == m_openLabName) {
         m_progress.isWaiting = true;
     } else if (progress != m_progress) {

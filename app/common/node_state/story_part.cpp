@@ -1,0 +1,89 @@
+#include "common/node_state/story_part.h"
+
+#include "cluster/picture/columns.h"
+#include "common/node_state/state_history.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::string& id)
+{
+    const auto found = std::ranges::find(guide.steps, id, &lab::StepView::id);
+    return found == guide.steps.end() ? nullptr : &*found;
+}
+
+bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
+{
+    const auto* step = findGuideStep(guide, id);
+    return step && onlyAsksQuestions(*step);
+}
+
+bool anyBlockStartsBetween(const lab::StoryBuilder& reader, Time from, Time until)
+{
+    return std::ranges::any_of(
+        reader.blocks(from, until), [&](const lab::StoryBlock& block) { return block.from > from; });
+}
+
+} // namespace
+
+StoryPart findStoryPart(
+    const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId)
+{
+    std::vector<const lab::StoryBuilder::Step*> storySteps;
+    Time until = now;
+    bool hasReachedStep = false;
+    for (const auto& step : reader.steps()) {
+        if (step.from > now)
+            break;
+        if (hasReachedStep) { // later events count as effects of this step until the step after the next begins
+            if (&step != &reader.steps().back())
+                until = step.from;
+            break;
+        }
+        hasReachedStep = step.id == stepId;
+        if (storySteps.empty() || !isQuestionOnlyStep(snapshot.guide, step.id))
+            storySteps.push_back(&step);
+    }
+    if (storySteps.empty())
+        return {.from = snapshot.startedAt, .until = now};
+    const bool isOver = snapshot.guide.finished || !stepId.empty();
+    while (isOver && storySteps.size() > 1 && !anyBlockStartsBetween(reader, storySteps.back()->from, until))
+        storySteps.pop_back(); // the step's task was already done during the previous step
+    const auto* shownStep = findGuideStep(snapshot.guide, storySteps.back()->id);
+    return {.from = storySteps.back()->from,
+        .passedAt = storySteps.back()->passedAt,
+        .until = until,
+        .display = shownStep ? shownStep->topologyOptions : lab::TopologyDisplayOptions()};
+}
+
+std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
+{
+    std::vector<std::string> out;
+    for (std::size_t column = 0; column < lab::columnCount; ++column)
+        for (const auto& node : snapshot.nodes)
+            if (lab::columnOf(actsAsScrapeTarget(snapshot, node) ? lab::NodeKind::Target : node.kind) == column)
+                out.push_back(node.name);
+    return out;
+}
+
+bool isOffTopic(const lab::StoryBlock& block, const lab::TopologyDisplayOptions& display)
+{
+    const auto subject =
+        block.kind == lab::StoryBlock::Kind::Silence ? lab::StepEvidence::Silence : lab::StepEvidence::Alert;
+    return display.evidence == subject && !block.labels.empty() &&
+        block.labels.find(display.evidenceSubject) == std::string::npos;
+}
+
+void hideReminder(lab::StoryBlock& block)
+{
+    if (!block.isReminder)
+        return;
+    if (block.kind == lab::StoryBlock::Kind::Received)
+        block.brief = explain::notificationKindText(explain::NotificationKind::Firing);
+    block.text = block.brief;
+}
+
+} // namespace halab::app

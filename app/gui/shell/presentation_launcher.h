@@ -1,0 +1,61 @@
+#pragma once
+
+#include <QObject>
+#include <QString>
+
+#include <memory>
+#include <optional>
+
+namespace halab::app {
+
+class LabController;
+class LabOpener;
+class PresentationWindows;
+class TalkNavigator;
+class WindowPages;
+struct Talk;
+
+/// Starts and ends the window's presentations, and opens the labs that a talk needs. It also starts the saving of
+/// slides.
+class PresentationLauncher : public QObject {
+    Q_OBJECT
+
+public:
+    PresentationLauncher(LabController& controller, WindowPages& pages, LabOpener& labs, QObject* parent);
+    ~PresentationLauncher() override;
+
+    /// Presents the open lab from its current step, and continues the talk that it belongs to. On the start page,
+    /// presents what is selected there.
+    void presentCurrentPage();
+    /// Opens the first lab of `talk`, which may need the user's consent, and presents the talk from its beginning.
+    void present(const Talk& talk);
+    /// Ends the presentation, and deletes its windows immediately.
+    void end();
+    /// Saves the open exercise, or the track or exercise that is selected on the start page, as a PDF.
+    void saveSlides();
+    /// Returns the windows of the running presentation, or nullptr.
+    PresentationWindows* stage() const { return m_stage; }
+
+Q_SIGNALS:
+    void started();
+    void endedByUser();
+
+private:
+    std::optional<Talk> planTrack(const QString& trackId) const;
+    void presentLab(const QString& labId);
+    void presentTrack(const QString& trackId, const QString& firstLabId);
+    void saveTrackSlides(const QString& trackId);
+    void openTalkLab();
+    void onDemoOpening(const QString& folder);
+    void onNavigated();
+    void openStage();
+
+    LabController& m_controller;
+    WindowPages& m_pages;
+    LabOpener& m_labs;
+    PresentationWindows* m_stage = nullptr;
+    std::unique_ptr<TalkNavigator> m_talk; ///< Outlasts Esc for as long as its lab stays open.
+    QString m_talkLabFolder; ///< The lab that the talk has opened last.
+};
+
+} // namespace halab::app

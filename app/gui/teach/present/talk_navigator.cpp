@@ -1,0 +1,55 @@
+#include "gui/teach/present/talk_navigator.h"
+
+#include "gui/teach/present/card_frame.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+TalkNavigator::TalkNavigator(Talk talk)
+    : m_talk(std::move(talk))
+{
+}
+
+void TalkNavigator::continueAfter(const QList<SceneFrame>& finishedDemo)
+{
+    if (m_nextPart == m_talk.parts.size())
+        return;
+    for (const auto& frame : finishedDemo)
+        m_pages.emplace_back(frame).scene.noteKeys.clear(); // they would select the notes of the next lab
+    m_index = m_pages.size();
+    m_labPart = nullptr;
+    m_isLabOpen = false;
+    while (!m_labPart && m_nextPart < m_talk.parts.size()) {
+        const auto& part = m_talk.parts[m_nextPart++];
+        for (const auto& card : part.cards)
+            m_pages << makeCardFrame(card);
+        if (!part.labFolder.empty())
+            m_labPart = &part;
+    }
+    if (m_labPart)
+        Q_EMIT labRequested();
+}
+
+void TalkNavigator::next()
+{
+    if (m_index + 1 < m_pages.size() || m_isLabOpen)
+        ++m_index;
+    else if (m_labPart) // the user has not yet agreed to open it
+        Q_EMIT labRequested();
+}
+
+void TalkNavigator::back() { m_index = std::max<qsizetype>(0, m_index - 1); }
+
+const lab::Scene* TalkNavigator::upcomingScene() const
+{
+    if (page())
+        return m_index + 1 < m_pages.size() ? &m_pages[m_index + 1].scene : nullptr;
+    for (auto part = m_nextPart; part < m_talk.parts.size(); ++part)
+        if (!m_talk.parts[part].cards.empty())
+            return &m_talk.parts[part].cards.front();
+    return nullptr;
+}
+
+} // namespace halab::app

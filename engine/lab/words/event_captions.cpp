@@ -1,0 +1,91 @@
+#include "lab/words/event_captions.h"
+
+#include "base/i18n.h"
+#include "exercise/vocabulary.h"
+#include "host/vocabulary.h"
+#include "lab/words/event_text.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace halab::lab {
+
+namespace {
+
+struct CaptionRule {
+    std::string_view kind;
+    /// The sentence, with %1 for the node, %2 for the value of `field`, and %3 for the alert. If it is nullptr,
+    /// the event's ordinary text is used.
+    const char* sentence = nullptr;
+    std::string_view field = {};
+    std::string_view variant = {}; ///< If not empty, the reason, status or state that the event must have.
+    bool isPerNode = true; ///< False if a second node that reports the same is no news.
+};
+
+constexpr bool onAnyNode = false;
+
+constexpr auto captionRules = std::to_array<CaptionRule>({
+    {kind::targetDown, I18n::trNoop("%1 could not scrape %2."), "to", {}, onAnyNode},
+    {kind::alertPending, I18n::trNoop("The alert %3 is pending on %1."), "instance", {}, onAnyNode},
+    {kind::alertFiring, I18n::trNoop("The alert %3 is firing on %1."), "instance", {}, onAnyNode},
+    {kind::alertResolved, I18n::trNoop("The alert %3 has ended on %1."), "instance", {}, onAnyNode},
+    {kind::alertLost, I18n::trNoop("No Alertmanager has accepted the alerts of %1.")},
+    {kind::notificationReceived, I18n::trNoop("%2 has notified %1 that %3 is firing."), "from", "firing"},
+    {kind::notificationReceived, I18n::trNoop("%2 has notified %1 that %3 is resolved."), "from", "resolved"},
+    {kind::notificationFailed, I18n::trNoop("%1 could not deliver a notification to %2."), "to"},
+    {kind::decision, I18n::trNoop("%1 does not repeat the notification that its peer has sent."), "group",
+        reason::deduplicated},
+    {kind::decision, I18n::trNoop("A silence has kept %1 from notifying."), "group", reason::silenced},
+    {kind::decision, I18n::trNoop("An inhibition has kept %1 from notifying."), "group", reason::inhibited},
+    {kind::silenceMerged, I18n::trNoop("%1 has received a silence by gossip."), "id", "active"},
+    {kind::silenceMerged, I18n::trNoop("%1 has learned by gossip that a silence has ended."), "id", "expired"},
+    {kind::memberFailed, I18n::trNoop("%1 has given up on its peer %2."), "member"},
+    {kind::memberLeft, I18n::trNoop("%1 knows that its peer %2 has left."), "member"},
+    {kind::memberJoined, I18n::trNoop("%1 has found its peer %2."), "member", {}, onAnyNode},
+    {kind::remoteWriteStuck, I18n::trNoop("%1 could not send its samples to %2."), "to"},
+    {kind::remoteWriteResumed, I18n::trNoop("%1 sends its samples to %2 again."), "to"},
+    {kind::replicaElected},
+    {kind::nodeFailed},
+    {kind::containerKilling},
+    {kind::containerBackOff},
+    {kind::podEvicted},
+    {kind::evictionRefused},
+    {kind::podPending},
+    {kind::podScheduled},
+    {kind::podReady},
+    {kind::podUnready},
+});
+
+bool appliesTo(const CaptionRule& rule, const Event& event)
+{
+    return rule.kind == event.kind &&
+        (rule.variant.empty() || rule.variant == event.reason || rule.variant == event.fieldText("status") ||
+            rule.variant == event.fieldText("state"));
+}
+
+/// Returns the name of the event's alert with its instances, such as "AppDown (app-1:8080)".
+std::string alertWithInstance(const Event& event)
+{
+    constexpr std::size_t instancesBytesMax = 60;
+    const auto name = event.fieldText("alertname"),
+               instances = event.fieldText(event.field("instances") ? "instances" : "instance");
+    return instances.empty() || instances.size() > instancesBytesMax ? name : name + " (" + instances + ')';
+}
+
+} // namespace
+
+std::optional<EventCaption> findEventCaption(const Event& event)
+{
+    const auto* rule = std::ranges::find_if(captionRules, [&](const auto& row) { return appliesTo(row, event); });
+    const bool joinsItself = event.kind == kind::memberJoined && event.fieldText("member") == event.node;
+    if (rule == captionRules.end() || joinsItself)
+        return std::nullopt;
+    const auto value = event.fieldText(rule->field), alert = alertWithInstance(event);
+    return EventCaption{.text = rule->sentence ? formatText(I18n::tr(rule->sentence), {event.node, value, alert})
+                                               : describeEvent(event) + '.',
+        .topic = std::to_string(rule - captionRules.begin()) + '\n' + (rule->isPerNode ? event.node : "") + '\n' +
+            value + '\n' + alert + '\n' + event.fieldText("instances")};
+}
+
+} // namespace halab::lab

@@ -1,0 +1,116 @@
+// Tests in the real window that a finished step holds its deciding moment, and how the student leaves it.
+// HALAB_ALL_SCREENSHOTS=1 plays every lab, and saves each held picture.
+
+#include "app/lab_window.h"
+#include "gui/views/sequence/step_story_panel.h"
+#include "gui/workspace/panes/caption_strip.h"
+#include "support/registry.h"
+
+#include <QDir>
+
+#include <map>
+#include <utility>
+
+using namespace halab;
+using namespace halab::app;
+using namespace std::chrono_literals;
+
+class MomentHoldTest : public QObject {
+    Q_OBJECT
+
+    /// Leaves the finished step, and has the lab solve the next one.
+    static bool solveNextStep(test::Student& student)
+    {
+        while (auto* next = student.find("nextStep"))
+            student.click(next);
+        return student.getsStepSolved();
+    }
+
+    static bool waitFiveLabMinutes(test::LabWindow& lab, test::Student& student)
+    {
+        const Time end = student.snapshot()->now + 5min;
+        lab.window().controller().setSpeed(50);
+        const bool hasWaited = student.waitFor([&] { return student.snapshot()->now > end; });
+        lab.window().controller().setSpeed(1);
+        return hasWaited;
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        test::LabWindow::useOwnSettings();
+        QSettings().setValue("details", false);
+    }
+
+    void pictureStaysWhileTheLabRunsOn()
+    {
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("tell-every-one");
+        QVERIFY(solveNextStep(student));
+        QVERIFY(!student.find("showPresent")); // a prediction has no moment
+        QVERIFY(solveNextStep(student));
+        const auto& view = *lab.page().topology();
+        const auto countHolders = [&] {
+            return view.state().tokens.at("alertmanager-1").size() + view.state().tokens.at("alertmanager-2").size();
+        };
+        const Time held = view.snapshot()->now, passed = student.snapshot()->now;
+        QVERIFY(waitFiveLabMinutes(lab, student));
+        QCOMPARE(view.snapshot()->now, held);
+        QCOMPARE(countHolders(), 1U);
+        QVERIFY(view.state().highlightedNodes.contains("balancer"));
+        QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= held);
+        QVERIFY(lab.page().findChild<CaptionStrip*>()->sentence().contains("deciding moment"));
+        lab.pictures("moment-held");
+
+        student.click(student.find("showPresent"));
+        QVERIFY(view.snapshot()->now > passed + 5min && view.state().highlightedNodes.empty());
+        QCOMPARE(countHolders(), 2U);
+
+        QVERIFY(solveNextStep(student)); // a question about the same moment
+        QCOMPARE(view.snapshot()->now, held);
+        lab.window().controller().perform({.fault = "stop", .node = "webhook", .otherNode = {}});
+        QVERIFY(student.waitFor([&] { return view.snapshot()->now > held; }));
+    }
+
+    void eachFinishedStepIsHeld_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const auto& name : QDir(test::LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            if (name == "silence-sync" || qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
+                QTest::newRow(qPrintable(name)) << name;
+    }
+    void eachFinishedStepIsHeld()
+    {
+        QFETCH(const QString, name);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open(name);
+        const auto& view = *lab.page().topology();
+        std::map<int, std::pair<lab::SnapshotPtr, TopologyState>> heldPictures; // by step
+        while (student.snapshot()->guide.currentStep >= 0) {
+            const auto index = std::size_t(student.snapshot()->guide.currentStep);
+            QVERIFY2(solveNextStep(student), student.story());
+            const auto step = student.snapshot()->guide.steps[index];
+            if (!step.moment || step.moves)
+                continue;
+            QCOMPARE(view.snapshot(), step.moment->snapshot);
+            heldPictures[int(index)] = {view.snapshot(), view.state()};
+            lab.picture(QString("moment-%1-%2").arg(name).arg(index + 1));
+        }
+        // One wait serves all steps. picture_truth does the same for every lab, without a window.
+        QVERIFY(waitFiveLabMinutes(lab, student));
+        for (const auto& [index, picture] : heldPictures) {
+            lab.page().guide()->reviewStep(index);
+            QCOMPARE(view.snapshot(), picture.first);
+            const auto &shown = view.state(), &held = picture.second;
+            QVERIFY2(shown.cards == held.cards && shown.tokens == held.tokens && shown.linkNotes == held.linkNotes &&
+                    shown.highlightedNodes == held.highlightedNodes,
+                qPrintable(QString("step %1").arg(index + 1)));
+            QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= picture.first->now);
+        }
+    }
+};
+
+HALAB_TEST(MomentHoldTest, "moment_hold")
+#include "moment_hold_test.moc"
