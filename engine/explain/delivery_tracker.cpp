@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <string_view>
 #include <utility>
 
@@ -94,9 +93,7 @@ bool DeliveryAttempt::isFailed() const { return outcome && outcome->kind == kind
 const Event* MemberDeliveryState::peerEntry(const GroupDeliveryState& group) const
 {
     const auto entry = notificationLog.find(group.group + "\n" + group.receiver);
-    const bool isFresh = entry != notificationLog.end() && group.flush && entry->second.kind == kind::nflogMerged &&
-        entry->second.at >= group.flush->at - std::chrono::seconds{1};
-    return isFresh ? &entry->second : nullptr;
+    return entry != notificationLog.end() && entry->second.kind == kind::nflogMerged ? &entry->second : nullptr;
 }
 
 void DeliveryTracker::clear()

@@ -63,9 +63,8 @@ struct MemberDeliveryState {
     /// sending a request.
     std::deque<AttemptPtr> requests;
 
-    /// Returns the group's notification log entry if it recently came from a peer, and otherwise nullptr. Recently
-    /// means during the current flush or up to a second before it. This Alertmanager will find the entry when its peer
-    /// wait ends.
+    /// Returns the group's notification log entry if it came from a peer, and otherwise nullptr. The entry need not
+    /// cover the alerts of the current flush.
     const Event* peerEntry(const GroupDeliveryState& group) const;
 };
 

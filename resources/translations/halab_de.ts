@@ -2051,8 +2051,8 @@
         <translation>Position %1: wartet %2</translation>
     </message>
     <message>
-        <source>The log entry of %2 arrived at %3. So this Alertmanager will not send when its wait ends at %1.</source>
-        <translation>Der Protokolleintrag von %2 kam um %3 an. Darum sendet dieser Alertmanager nicht, wenn seine Wartezeit um %1 endet.</translation>
+        <source>The log entry of %2 arrived at %3. At %1, this Alertmanager sends only if its alerts differ or a reminder is due.</source>
+        <translation>Der Protokolleintrag von %2 kam um %3 an. Um %1 sendet dieser Alertmanager nur, wenn seine Alarme davon abweichen oder eine Erinnerung fällig ist.</translation>
     </message>
     <message>
         <source>At %1 it checks its notification log. It sends if no peer has logged this notification by then.</source>

@@ -2051,8 +2051,8 @@
         <translation>Position %1 : attend %2</translation>
     </message>
     <message>
-        <source>The log entry of %2 arrived at %3. So this Alertmanager will not send when its wait ends at %1.</source>
-        <translation>L&apos;entrée de journal de %2 est arrivée à %3. Cet Alertmanager n&apos;enverra donc rien quand son attente se terminera à %1.</translation>
+        <source>The log entry of %2 arrived at %3. At %1, this Alertmanager sends only if its alerts differ or a reminder is due.</source>
+        <translation>L&apos;entrée de journal de %2 est arrivée à %3. À %1, cet Alertmanager n&apos;envoie que si ses alertes en diffèrent ou si un rappel est dû.</translation>
     </message>
     <message>
         <source>At %1 it checks its notification log. It sends if no peer has logged this notification by then.</source>

@@ -71,6 +71,29 @@ private Q_SLOTS:
         QCOMPARE(rows.back().text, QStringLiteral("Send"));
     }
 
+    void peerEntryPromisesNoOutcome_data()
+    {
+        QTest::addColumn<int>("secondsBeforeFlush");
+        QTest::newRow("during the wait") << -1;
+        QTest::newRow("long before the flush") << 60;
+    }
+
+    /// Only the node knows whether the entry covers the alerts of its flush.
+    void peerEntryPromisesNoOutcome()
+    {
+        QFETCH(const int, secondsBeforeFlush);
+        explain::DeliveryTracker told;
+        const auto flush = sampleEvent("am-2", kind::groupFlush, groupFields({{"firing", std::int64_t{2}}}));
+        auto entry =
+            sampleEvent("am-2", kind::nflogMerged, groupFields({{"from", "am-1"}, {"firing", std::int64_t{1}}}));
+        entry.at = flush.at - std::chrono::seconds{secondsBeforeFlush};
+        for (const auto& event : {flush, sampleEvent("am-2", kind::notifyWait, groupFields({{"wait", 15.0}})), entry})
+            told.onEvent(event);
+        const auto note = groupCards(told, "am-2", flush.at + std::chrono::seconds{2}, firstMoment()).front().note;
+        QVERIFY2(note.startsWith("The log entry of am-1 arrived") && note.contains("sends only if its alerts differ"),
+            qPrintable(note));
+    }
+
     void everyOutcomeIsNamed_data()
     {
         QTest::addColumn<QString>("outcome");

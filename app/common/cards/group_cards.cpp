@@ -149,12 +149,12 @@ QString predictWaitOutcome(const FlushContext& context)
     const auto& wait = *context.delivery->wait;
     const auto end =
         labTime(wait.at + std::chrono::milliseconds(std::int64_t(wait.fieldNumber("wait") * 1000)), context.start);
-    if (const auto* entry = context.member.peerEntry(context.group))
-        return GroupText::tr(
-            "The log entry of %2 arrived at %3. So this Alertmanager will not send when its wait ends at %1.")
-            .arg(end, eventField(*entry, "from"), context.formatTime(*entry));
     if (!context.delivery->attempts.empty())
         return {};
+    if (const auto* entry = context.member.peerEntry(context.group))
+        return GroupText::tr("The log entry of %2 arrived at %3. At %1, this Alertmanager sends only if its alerts "
+                             "differ or a reminder is due.")
+            .arg(end, eventField(*entry, "from"), context.formatTime(*entry));
     return GroupText::tr(
         "At %1 it checks its notification log. It sends if no peer has logged this notification by then.")
         .arg(end);

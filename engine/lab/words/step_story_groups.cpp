@@ -116,10 +116,14 @@ void StoryBuilder::onNotificationAttempt(const Event& event)
     block.subjectKey = about;
     block.isResolved = event.fieldText("status") == "resolved";
     block.brief = I18n::tr("notifies");
+    // Older recordings and the real programs lack the field, so their log is reconstructed.
     const auto& log = m_deliveries.member(event.node)->notificationLog;
+    const bool hasNoEntry = event.field("no_entry")
+        ? event.fieldBool("no_entry")
+        : !log.contains(m_eventContext.group->group + "\n" + m_eventContext.group->receiver);
     if (block.isResolved) {
         block.text = formatText(I18n::tr("%1: resolved", "notifies webhook"), {block.text});
-    } else if (wait && !log.contains(m_eventContext.group->group + "\n" + m_eventContext.group->receiver)) {
+    } else if (wait && hasNoEntry) {
         block.brief = I18n::tr("no log entry");
         block.text = formatText(I18n::tr("%1: no entry in its log", "notifies webhook"), {block.text});
     }

@@ -76,7 +76,9 @@ void RetryRun::attempt()
             attempt();
     });
     m_attemptStart = host.clock().elapsed();
-    const auto because = host.trace().because(host.trace().record(kind::notificationSend, fields()));
+    auto attemptFields = fields();
+    attemptFields.emplace_back("no_entry", m_notification.reason == std::string_view(reason::firstNotification));
+    const auto because = host.trace().because(host.trace().record(kind::notificationSend, std::move(attemptFields)));
     const auto& flush = m_notification.flush;
     // A little more than is left: the end of the flush is the pipeline's to say.
     const auto limit = std::max(m_notification.deadline - m_attemptStart, Duration{}) + std::chrono::seconds{1};
