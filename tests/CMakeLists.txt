@@ -36,6 +36,9 @@ halab_use_shared_pch(class_student pch_core)
 target_compile_definitions(test_app_objects PUBLIC HALAB_GUI_TESTS)
 add_dependencies(test_app class_student)
 halab_tests(terminal PCH pch_lab_tests DEPENDS halab_commands)
+foreach(target test_lab_objects test_terminal)
+    target_sources(${target} PRIVATE support/shared_drill_runs.cpp)
+endforeach()
 halab_tests(oracle PCH pch_lab_tests DEPENDS halab::engine)
 # The same comparisons with the Alertmanagers of Debian 13 and of Debian's next release.
 halab_test_like(oracle RELEASES 0.28 0.33

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/ranges.h"
+#include "drill/caching_run_simulator.h"
 #include "drill/failure_effects.h"
 #include "drill/findings.h"
 #include "drill/plan.h"
@@ -98,7 +99,8 @@ struct Drill::State {
     std::size_t skippedPairs = 0;
     std::vector<std::string> failedRuns = {}; ///< Descriptions of failures that could not be run or gave no result.
     /// The simulator of the drill run in progress, `trials[nextTrial]`. nullptr between runs.
-    std::unique_ptr<RunSimulator> player = {};
+    std::unique_ptr<CachingRunSimulator> player = {};
+    std::string inputDigest = {}; ///< The start of the keys in `options.cache`.
 
     RequestedPromises requestedPromises() const;
     /// Returns true if the drill is done or cancelled. Cancels it if the time budget is used up.
@@ -156,6 +158,8 @@ void Drill::State::prepare()
         return;
     }
     scenario = std::make_shared<const Scenario>(std::move(*built));
+    if (options.cache)
+        inputDigest = digestDrillInputs(cluster, options);
     rows.push_back({.failures = {}, .promisesToCheck = requestedPromises()});
     trials.push_back({.run = planBaselineRun(*scenario), .promisesToCheck = requestedPromises()});
     phase = Phase::Baseline;
@@ -281,15 +285,17 @@ void Drill::State::playStep()
         return prepare();
     assert(nextTrial < trials.size());
     if (!player)
-        player = std::make_unique<RunSimulator>(*scenario);
-    if (!player->startStatus()) {
-        error = player->startStatus().error().toString();
+        player = std::make_unique<CachingRunSimulator>(
+            *scenario, options.cache.get(), inputDigest + '-' + std::to_string(nextTrial));
+    if (const auto started = player->startStatus(); !started) {
+        error = started.error().toString();
         phase = Phase::Done;
         return;
     }
-    if (!player->advance(trials[nextTrial].run, makeExtendCallback(trials[nextTrial])))
+    const auto result = player->advance(trials[nextTrial].run, makeExtendCallback(trials[nextTrial]));
+    if (!result)
         return;
-    recordResult(trials[nextTrial++], player->result());
+    recordResult(trials[nextTrial++], *result);
     player.reset();
     advancePhase();
 }

@@ -23,6 +23,8 @@
 
 namespace halab::drill {
 
+class RunCache;
+
 struct DrillOptions {
     /// Maximum number of failures injected in one run: 0, 1 or 2. With 0, the drill performs only the baseline run.
     int simultaneousFailures = 1;
@@ -45,6 +47,8 @@ struct DrillOptions {
     std::size_t shard = 1, shards = 1;
     Duration timeBudget{}; ///< Wall-clock limit; zero means unlimited.
     std::size_t cores = 0; ///< Number of cores that finish() uses; 0 means all.
+    /// Supplies the runs that advance() has simulated for an equal drill, and stores new ones. May be nullptr.
+    std::shared_ptr<RunCache> cache = {};
 };
 
 /// A failure drill, which injects failures into a simulated cluster and checks that alerting still works. This class

@@ -30,6 +30,10 @@ run_tests() {
     mkdir -p "$folder/Testing"
     : >"$folder/Testing/results.xml"
     : >"$folder/Testing/results.log"
+    # The classes share the drills of labs (shared_drill_runs.h). Those of an earlier build could be wrong.
+    local -x HALAB_DRILL_RUNS
+    HALAB_DRILL_RUNS=$(realpath "$folder/Testing")/drill-runs
+    rm -rf "$HALAB_DRILL_RUNS" && mkdir "$HALAB_DRILL_RUNS"
     run_phase "$folder" "that compute" "$cpu_jobs" -LE '^real-time$' "$@" || code=$?
     run_phase "$folder" "on real time" "$real_time_jobs" -L '^real-time$' -LE '^web$' "$@" || code=$?
     run_phase "$folder" "in a browser" "$cpu_jobs" -L '^real-time$' -L '^web$' "$@" || code=$?

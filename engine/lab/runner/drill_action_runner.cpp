@@ -9,6 +9,7 @@
 #include "exercise/vocabulary.h"
 #include "host/address.h"
 #include "host/network.h"
+#include "lab/runner/lab_drill_cache.h"
 
 #include <algorithm>
 #include <utility>
@@ -27,6 +28,7 @@ drill::DrillOptions drillOptionsOf(const DrillWish& request)
 {
     drill::DrillOptions out;
     out.isBrief = true;
+    out.cache = labDrillCache();
     for (const auto& name : request.failures)
         if (const auto kind = drill::parseFailureKind(name))
             out.kinds.push_back(*kind);

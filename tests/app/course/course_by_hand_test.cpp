@@ -5,6 +5,7 @@
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 
 #include <QPushButton>
 #include <QScrollBar>
@@ -18,7 +19,11 @@ class CourseInteractionTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { test::LabWindow::useOwnSettings(); }
+    void initTestCase()
+    {
+        test::shareDrillRuns();
+        test::LabWindow::useOwnSettings();
+    }
     void init()
     {
         QSettings().clear();

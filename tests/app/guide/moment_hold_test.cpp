@@ -5,6 +5,7 @@
 #include "gui/views/sequence/step_story_panel.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 
 #include <QDir>
 
@@ -38,6 +39,7 @@ class MomentHoldTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        test::shareDrillRuns();
         test::LabWindow::useOwnSettings();
         QSettings().setValue("details", false);
     }

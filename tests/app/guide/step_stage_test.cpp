@@ -11,6 +11,7 @@
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 
 #include <QDir>
 
@@ -177,6 +178,7 @@ class StepStageTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        test::shareDrillRuns();
         test::LabWindow::useOwnSettings();
         QSettings().setValue("details", false);
     }

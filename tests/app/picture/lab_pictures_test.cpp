@@ -16,6 +16,7 @@
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 
 #include <QPushButton>
 
@@ -60,7 +61,11 @@ class LabScreenshotsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase() { LabWindow::useOwnSettings(); }
+    void initTestCase()
+    {
+        test::shareDrillRuns();
+        LabWindow::useOwnSettings();
+    }
 
     void capturesLabSteps_data()
     {

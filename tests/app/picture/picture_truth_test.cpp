@@ -14,6 +14,7 @@
 #include "host/vocabulary.h"
 #include "lab/words/step_story.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 
 #include <QDir>
 
@@ -61,6 +62,29 @@ class PictureTruthTest : public QObject {
         lab::StoryBuilder story;
         std::map<std::string, std::vector<Time>> starts;
 
+        /// Compares the running waits and notifications in an Alertmanager's row with the status of its alerts.
+        QStringList findStoryContradictions(const std::string& node, const model::HeldAlerts& alerts, Time at) const
+        {
+            using Kind = lab::StoryBlock::Kind;
+            using enum model::AlertPhase;
+            std::set<Kind> running;
+            for (const auto& block : story.blocks(zeroTime, at))
+                if (block.node == node && block.isOpen())
+                    running.insert(block.kind);
+            const auto holds = [&](const std::set<model::AlertPhase>& phases) {
+                return std::ranges::any_of(alerts, [&](const auto& alert) { return phases.contains(alert.phase); });
+            };
+            QStringList out;
+            // A muted alert waits in its group, too, and a flush may begin with alerts that have changed since.
+            if (running.contains(Kind::GroupWait) ? alerts.empty() : holds({StartDelay, GroupWait}))
+                out << "but the story differs about the group wait";
+            if (running.contains(Kind::Notification) && !holds({Sending, Failing}))
+                out << "but it notifies in the story";
+            if (holds({Sending}) && !running.contains(Kind::Notification))
+                out << "but it does not notify in the story";
+            return out;
+        }
+
         QString shownFor(const lab::NodeView& node, const lab::Snapshot& snapshot) const
         {
             const Time at = snapshot.now;
@@ -93,6 +117,8 @@ class PictureTruthTest : public QObject {
                     (block.kind == Received || (block.isOpen() && (block.kind == Pending || block.kind == Firing)));
             });
             out.sort();
+            if (node.kind == lab::NodeKind::Alertmanager && alerts)
+                out << findStoryContradictions(node.name, *alerts, at);
             if (node.kind != lab::NodeKind::Alertmanager && inStory != out.size())
                 out << QString("but %1 in the story").arg(inStory);
             return out.join(", ");
@@ -187,6 +213,7 @@ class PictureTruthTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        test::shareDrillRuns();
         test::LabWindow::useOwnSettings();
         m_space.emplace();
         for (const auto& name : m_expectedCardTexts.uniqueKeys())

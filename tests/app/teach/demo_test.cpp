@@ -12,6 +12,7 @@
 #include "lab/runner/runner.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 #include "support/small_lab.h"
 #include "support/teachers_lab.h"
 
@@ -127,6 +128,7 @@ class DemoTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        test::shareDrillRuns();
         test::LabWindow::useOwnSettings();
         Theme::instance().apply(Theme::Mode::Projector);
     }

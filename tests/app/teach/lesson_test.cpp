@@ -11,6 +11,7 @@
 #include "gui/teach/present/projector_view.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -113,6 +114,7 @@ class LessonTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        test::shareDrillRuns();
         QStandardPaths::setTestModeEnabled(true);
         test::LabWindow::useOwnSettings();
         Theme::instance().apply(Theme::Mode::Projector);

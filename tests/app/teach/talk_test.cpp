@@ -12,6 +12,7 @@
 #include "gui/teach/present/scene_view.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
+#include "support/shared_drill_runs.h"
 #include "support/teachers_lab.h"
 
 #include <QDialog>
@@ -65,6 +66,7 @@ class TalkTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        test::shareDrillRuns();
         QStandardPaths::setTestModeEnabled(true);
         test::LabWindow::useOwnSettings();
     }

@@ -1,8 +1,9 @@
 // Tests that in each lab the same seed gives the same trace. The solution must also pass with each tested seed, by
 // default 5 and 6. The first run is recorded, which must not change its trace, and its recording is regraded.
-// The second run has nonsense for every translated text, which must not change its trace either.
+// The second run has nonsense for every translated text and no cached drills, which must not change its trace either.
 
 #include "lab/recording/recording_helpers.h"
+#include "lab/runner/lab_drill_cache.h"
 #include "lab/solved_labs.h"
 #include "support/nonsense_language.h"
 #include "support/registry.h"
@@ -13,8 +14,16 @@ namespace lt = halab::test::lab;
 class SameSeedTest : public QObject {
     Q_OBJECT
 
+    void useOtherConditions(bool isOn)
+    {
+        halab::test::useNonsenseLanguage(isOn);
+        halab::lab::setLabDrillCache(isOn ? nullptr : m_drillCache);
+    }
+
+    std::shared_ptr<halab::drill::RunCache> m_drillCache = halab::lab::labDrillCache();
+
 private Q_SLOTS:
-    static void cleanup() { halab::test::useNonsenseLanguage(false); }
+    void cleanup() { useOtherConditions(false); }
 
     void sameSeedGivesSameTrace_data() { lt::addLabAndTimingRows(); }
 
@@ -30,7 +39,7 @@ private Q_SLOTS:
         for (int extraSeed = 7; extraSeed < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++extraSeed)
             seeds.push_back(std::uint64_t(extraSeed));
         for (const auto seed : seeds) {
-            halab::test::useNonsenseLanguage(digests.size() == 1);
+            useOtherConditions(digests.size() == 1);
             const auto session = lt::openSimulated(lab, timing, seed, digests.empty());
             QVERIFY(session);
             QVERIFY2(lt::playSolved(*session, 60min), lt::describe(*session).constData());
