@@ -104,7 +104,8 @@ private Q_SLOTS:
         QVERIFY(waitFiveLabMinutes(lab, student));
         for (const auto& [index, picture] : heldPictures) {
             lab.page().guide()->reviewStep(index);
-            QCOMPARE(view.snapshot(), picture.first);
+            // "Solve it" replays the run if a step's pause was missed, so the snapshot may be another object.
+            QCOMPARE(view.snapshot()->now, picture.first->now);
             const auto &shown = view.state(), &held = picture.second;
             QVERIFY2(shown.cards == held.cards && shown.tokens == held.tokens && shown.linkNotes == held.linkNotes &&
                     shown.highlightedNodes == held.highlightedNodes,
