@@ -2,6 +2,7 @@
 // HALAB_ALL_SCREENSHOTS=1 plays every lab, and saves each held picture.
 
 #include "app/lab_window.h"
+#include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/step_story_panel.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
@@ -10,7 +11,6 @@
 #include <QDir>
 
 #include <map>
-#include <utility>
 
 using namespace halab;
 using namespace halab::app;
@@ -79,7 +79,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         for (const auto& name : QDir(test::LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
-            if (name == "silence-sync" || qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
+            if (name == "silence-sync" || name == "drained-together" ||
+                qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
                 QTest::newRow(qPrintable(name)) << name;
     }
     void eachFinishedStepIsHeld()
@@ -89,7 +90,14 @@ private Q_SLOTS:
         test::Student student(lab.window());
         lab.open(name);
         const auto& view = *lab.page().topology();
-        std::map<int, std::pair<lab::SnapshotPtr, TopologyState>> heldPictures; // by step
+        const auto* lanes = lab.page().findChild<EvidenceView*>();
+        const auto describeLanes = [&] { return lanes->isVisible() ? lanes->accessibleDescription() : QString(); };
+        struct HeldPicture {
+            lab::SnapshotPtr snapshot;
+            TopologyState state;
+            QString lanes;
+        };
+        std::map<int, HeldPicture> heldPictures; // by step
         while (student.snapshot()->guide.currentStep >= 0) {
             const auto index = std::size_t(student.snapshot()->guide.currentStep);
             QVERIFY2(solveNextStep(student), student.story());
@@ -97,7 +105,7 @@ private Q_SLOTS:
             if (!step.moment || step.moves)
                 continue;
             QCOMPARE(view.snapshot(), step.moment->snapshot);
-            heldPictures[int(index)] = {view.snapshot(), view.state()};
+            heldPictures[int(index)] = {view.snapshot(), view.state(), describeLanes()};
             lab.picture(QString("moment-%1-%2").arg(name).arg(index + 1));
         }
         // One wait serves all steps. picture_truth does the same for every lab, without a window.
@@ -105,12 +113,13 @@ private Q_SLOTS:
         for (const auto& [index, picture] : heldPictures) {
             lab.page().guide()->reviewStep(index);
             // "Solve it" replays the run if a step's pause was missed, so the snapshot may be another object.
-            QCOMPARE(view.snapshot()->now, picture.first->now);
-            const auto &shown = view.state(), &held = picture.second;
+            QCOMPARE(view.snapshot()->now, picture.snapshot->now);
+            const auto &shown = view.state(), &held = picture.state;
             QVERIFY2(shown.cards == held.cards && shown.tokens == held.tokens && shown.linkNotes == held.linkNotes &&
                     shown.highlightedNodes == held.highlightedNodes,
                 qPrintable(QString("step %1").arg(index + 1)));
-            QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= picture.first->now);
+            QCOMPARE(describeLanes(), picture.lanes);
+            QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= picture.snapshot->now);
         }
     }
 };

@@ -23,14 +23,14 @@ public:
     /// Updates the view to the time of `snapshot`. `state` selects the kind of chart, and the scrape target whose
     /// samples are shown. That target is the same as on the topology view's cards.
     void showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state);
+    /// Shows the latest snapshot now. showSnapshot() alone redraws at most five times a second.
+    void refresh();
     void clear();
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void refresh();
-
     const ScrapeHistory& m_scrapes;
     SampleHistory m_samples;
     PodHistory m_pods;

@@ -29,6 +29,12 @@ void EvidencePane::addEvents(const lab::EventBatch& events)
     m_log->addEvents(events);
 }
 
+void EvidencePane::refreshLanes()
+{
+    if (m_lanes->isVisible())
+        m_lanes->refresh();
+}
+
 void EvidencePane::clear()
 {
     m_lanes->clear();

@@ -24,6 +24,8 @@ public:
     void addEvents(const lab::EventBatch& events);
     /// `past` is the displayed moment, or nullptr in the live view.
     void showSnapshot(const lab::SnapshotPtr& snapshot, const TopologyState& state, const PastMomentPtr& past = {});
+    /// Redraws the lanes now. Call it when the time jumps, or they contradict the picture until their next update.
+    void refreshLanes();
     void clear();
     /// Returns the name of the evidence, or an empty string if the step's evidence is its story.
     const QString& title() const { return m_title; }

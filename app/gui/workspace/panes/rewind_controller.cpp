@@ -92,6 +92,7 @@ void RewindController::holdMoment(const std::shared_ptr<const lab::DecidingMomen
         return;
     m_panes.topology.showMessages({});
     showLivePicture();
+    m_evidence->refreshLanes();
 }
 
 void RewindController::showLivePicture()
