@@ -25,11 +25,11 @@ if $headless; then
         "$halab" run "$lab" --timing classroom --slides "build/slides/$lab.pdf" "$@" >/dev/null
         echo
     done
-    echo "Slides of both demos: build/slides/silence-sync.pdf, build/slides/lose-one-prometheus.pdf"
+    echo "The slides of both demos are in build/slides."
     echo "Three commands to try:"
-    echo "  $halab run split-brain --timing classroom --demo   # a duplicate, and its cause"
-    echo "  $halab check docs/examples/monitoring              # the risks in these files"
-    echo "  $halab drill docs/examples/monitoring              # try every failure on them"
+    echo "  $halab run split-brain --timing classroom --demo  # a duplicate"
+    echo "  $halab check docs/examples/monitoring  # its risks"
+    echo "  $halab drill docs/examples/monitoring  # try every failure"
     echo "Now do the first exercise yourself, here in the terminal:"
     echo "  $halab run 1"
     exit
