@@ -108,6 +108,7 @@ deploy::AnnotatedLines embeddableLines(deploy::AnnotatedLines lines, yaml::Node 
 Status addMissingMembers(deploy::YamlEditor& file, const yaml::Node& defaults, const deploy::EditReason& reason,
     const deploy::YamlPath& path)
 {
+    using edit::operator/;
     for (const auto& [key, value] : defaults.members) {
         const deploy::YamlPath member = path / key.scalar;
         if (file.at(member) != nullptr || (file.has(member) && !value.members.empty())) {
