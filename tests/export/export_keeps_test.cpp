@@ -103,6 +103,43 @@ private Q_SLOTS:
         QVERIFY2(routes.find("[alertname=Watchdog], repeat_interval: 5m}") != std::string::npos, routes.c_str());
     }
 
+    static void addsEqualRulesToServersWithDifferentJobs_data()
+    {
+        QTest::addColumn<QString>("job"); // %1 is the other Prometheus
+        QTest::addColumn<bool>("labelsDiffer");
+        QTest::newRow("plain") << "{job_name: partner, static_configs: [{targets: ['%1:9090']}]}" << false;
+        QTest::newRow("own name") << "{job_name: %1, static_configs: [{targets: ['%1:9090']}]}" << true;
+        QTest::newRow("fixed instance") << "{job_name: partner, static_configs: [{targets: ['%1:9090']}], "
+                                           "relabel_configs: [{target_label: instance, replacement: %1}]}"
+                                        << true;
+    }
+    static void addsEqualRulesToServersWithDifferentJobs()
+    {
+        QFETCH(const QString, job);
+        QFETCH(const bool, labelsDiffer);
+        FileTextsByPath files{{"compose.yaml", "services:\n  am:\n    image: prom/alertmanager:v0.28.1\n"}};
+        files["compose.yaml"] += "    volumes: [./am.yml:/etc/alertmanager/alertmanager.yml]\n";
+        files["am.yml"] = "route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: 'http://a/'}]}]\n";
+        for (const auto& [name, other] : {std::pair<std::string, QString>("north", "south"), {"south", "north"}}) {
+            files["compose.yaml"] += "  " + name + ":\n    image: prom/prometheus:v2.53.0\n";
+            files["compose.yaml"] += "    volumes: [./" + name + ".yml:/etc/prometheus/prometheus.yml]\n";
+            files[name + ".yml"] = "alerting:\n  alertmanagers:\n  - static_configs: [{targets: ['am:9093']}]\n"
+                                   "scrape_configs:\n- " +
+                job.arg(other).toStdString() + "\n";
+        }
+        for (const char* target : {"debian", "compose"}) {
+            const auto exported = exportFiles(files, target).value();
+            std::vector<std::string> rules;
+            for (const auto& [path, text] : textsOf(exported))
+                if (path.ends_with("/ha.yml"))
+                    rules.push_back(text);
+            QCOMPARE(rules.size(), 2U);
+            QCOMPARE(firstDifference(rules[0], rules[1]), "");
+            QCOMPARE(joined(exported.newErrors), std::string());
+            QCOMPARE(joined(exported.omissionNotes).find("can notify twice") != std::string::npos, labelsDiffer);
+        }
+    }
+
     static void reloadStoresSecretsAgain()
     {
         const QString readme = exportedText(composePairFiles({}), "operator", "README.md");

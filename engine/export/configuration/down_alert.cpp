@@ -1,9 +1,9 @@
 // Determines whether the user's rules alert anybody when a Prometheus stops. The rules are evaluated against synthetic
 // `up` series in which that server's value drops to 0.
 
-#include "base/text.h"
 #include "deploy/yaml_values.h"
 #include "export/configuration/static_targets.h"
+#include "export/configuration/target_selector.h"
 #include "export/plan.h"
 #include "promql/engine.h"
 #include "tsdb/head.h"
@@ -114,18 +114,6 @@ std::string firstNotifyingAlert(const ExportPlan& plan, const OutageSimulation& 
     return {};
 }
 
-/// Returns a PromQL matcher for any of the values. Dots stay unescaped, so that addresses remain readable.
-std::string matcherForAny(const std::string& label, const std::set<std::string>& values)
-{
-    using Type = model::Matcher::Type;
-    static const Regex special = *Regex::compile(R"([\\+*?()\[\]{}^$|])");
-    const auto pattern =
-        joined(values, "|", [](const std::string& value) { return special.replaceAll(value, "\\$0"); });
-    const auto matcher = values.size() == 1 ? model::Matcher::make(Type::Equal, label, *values.begin())
-                                            : model::Matcher::make(Type::Regex, label, pattern);
-    return matcher ? matcher->toString() : label + "!=\"\""; // only an oversized pattern fails
-}
-
 } // namespace
 
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files)
@@ -153,16 +141,12 @@ ServerSeries findServerSeries(const ExportPlan& plan, const ServerGroup& group, 
         return out;
     }
     const auto targets = listStaticTargets(configuration);
-    std::set<std::string> jobs, instances;
     for (const PlannedServer& member : group.members) {
         const auto found = std::ranges::find(targets, group.addressOf(member), &StaticTarget::address);
-        const model::Labels& labels = out.labels.emplace_back(
+        out.labels.push_back(
             found == targets.end() ? model::Labels{{"instance", group.addressOf(member)}} : found->labels);
-        instances.emplace(labels.get("instance"));
-        if (labels.has("job"))
-            jobs.emplace(labels.get("job"));
     }
-    out.matchers = (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances);
+    out.matchers = matchersForTargets(out.labels);
     return out;
 }
 

@@ -6,6 +6,7 @@
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/configuration/rule_migrations.h"
+#include "export/configuration/target_selector.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
@@ -13,6 +14,7 @@
 #include "prometheus/traits.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -73,16 +75,24 @@ std::size_t countConfiguredAlertmanagers(const deploy::YamlEditor& file, const E
     return out;
 }
 
-/// Returns all exported files of one server, with prometheus.yml last.
-Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& plan,
-    const deploy::DeployedServer& server, const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
+/// One server's files before the export adds its rules, which depend on the scrape jobs of all servers.
+struct PrometheusDraft {
+    PrometheusConfigEditor editor;
+    ConfigFiles referencedFiles;
+    std::string ownFolder; ///< Empty if the servers share their files.
+    std::string haRulesFile;
+    HaRuleOptions ruleOptions;
+};
+
+Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& plan,
+    const deploy::DeployedServer& server, const DistinguishingLabels& labels, bool hasUniqueSiteLabels,
+    const std::string& ownFolder)
 {
     const deploy::ServerFile* main = mainConfigFile(server);
     auto opened = deploy::YamlEditor::open(replaceDnsDiscovery(plan, main->document.text), main->path);
     HALAB_TRY(opened);
     if (plan.isLab && !plan.options->keepLabTimings)
         HALAB_TRY(applyProductionScrapeTimings(*opened, server, plan));
-    const std::string ownFolder = isShared ? "" : plan.prometheus.members[plan.prometheus.files.size()].name;
     const Duration minForDuration = 2 * scrapeInterval(*opened);
     ConfigFiles out;
     std::string haRulesFile = "ha.yml";
@@ -124,7 +134,7 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
     HALAB_TRY(editor.addEvaluationInterval());
     HALAB_TRY(editor.resolveLabelVariables());
     if (plan.prometheus.size() > 1)
-        HALAB_TRY(editor.ensureReplicaLabel(isShared));
+        HALAB_TRY(editor.ensureReplicaLabel(ownFolder.empty()));
     // the operator drops the pod name label even for a single server
     if (plan.prometheus.size() > 1 || server.isOperatorManaged)
         HALAB_TRY(editor.dropReplicaLabelsFromAlerts());
@@ -140,6 +150,29 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
     ruleOptions.prometheus = findServerSeries(plan, plan.prometheus, editor.file.root());
     ruleOptions.alertmanager = findServerSeries(plan, plan.alertmanager, editor.file.root());
     ruleOptions.hasRemoteWrite = !deploy::itemsOf(editor.file.at({"remote_write"})).empty();
+    return PrometheusDraft{std::move(editor), std::move(out), ownFolder, haRulesFile, std::move(ruleOptions)};
+}
+
+/// Gives all drafts one selector for the servers in `series`, so that their added rules are equal. The selectors differ
+/// if the user's jobs label a server differently on each Prometheus. Returns whether they do.
+bool unifySelectors(std::vector<PrometheusDraft>& drafts, ServerSeries HaRuleOptions::*series)
+{
+    const auto seriesOf = [&](PrometheusDraft& draft) -> ServerSeries& { return draft.ruleOptions.*series; };
+    if (std::ranges::all_of(
+            drafts, [&](PrometheusDraft& draft) { return seriesOf(draft).labels == seriesOf(drafts.front()).labels; }))
+        return false;
+    std::vector<model::Labels> targets;
+    for (PrometheusDraft& draft : drafts)
+        std::ranges::copy(seriesOf(draft).labels, std::back_inserter(targets));
+    for (PrometheusDraft& draft : drafts)
+        seriesOf(draft).matchers = matchersForTargets(targets);
+    return true;
+}
+
+/// Returns all exported files of one server, with prometheus.yml last.
+Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft draft)
+{
+    auto& [editor, out, ownFolder, haRulesFile, ruleOptions] = draft;
     if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
         plan.prometheusDownAlert =
             ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1 ? "PrometheusDown" : "";
@@ -158,16 +191,16 @@ Result<ConfigFiles> buildPrometheusFiles(const deploy::Deployment& deployment, E
         added.path = haRulesFile;
         out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(added.text)});
     }
-    HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
-    HALAB_TRY(moveSecretsToFiles(editor.file, plan, server.kind, ownFolder));
-    if (isShared && plan.prometheus.size() > 1)
+    HALAB_TRY(addSecurityFiles(plan, editor.server, ownFolder, out));
+    HALAB_TRY(moveSecretsToFiles(editor.file, plan, editor.server.kind, ownFolder));
+    if (ownFolder.empty() && plan.prometheus.size() > 1)
         editor.file.addHeaderComment("Use the same file on " + bothOrAll(plan.prometheus.size()) +
                 " Prometheus servers. Only the variable REPLICA differs.",
             reasons::sharedFile);
     out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
     redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
     commentOutUnknownSettings(out.back().lines, plan, plan.prometheus.release, "prometheus.yml");
-    return out;
+    return std::move(out);
 }
 
 /// Serializes a prometheus.yml without its external labels, for comparison.
@@ -226,8 +259,20 @@ Status planPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& pla
     const bool isShared = areEquivalent || plan.platform.isKubernetes;
     if (isShared)
         servers.resize(1);
+    std::vector<PrometheusDraft> drafts;
     for (const deploy::DeployedServer* server : servers) {
-        auto files = buildPrometheusFiles(deployment, plan, *server, labels, hasUniqueSiteLabels, isShared);
+        const std::string ownFolder = isShared ? "" : plan.prometheus.members[drafts.size()].name;
+        auto draft = draftPrometheusFiles(deployment, plan, *server, labels, hasUniqueSiteLabels, ownFolder);
+        HALAB_TRY(draft);
+        drafts.push_back(std::move(*draft));
+    }
+    for (const auto series : {&HaRuleOptions::prometheus, &HaRuleOptions::alertmanager})
+        if (unifySelectors(drafts, series))
+            addNoteOnce(plan.omissionNotes,
+                "Equal labels for the servers: your scrape jobs label a server differently on each Prometheus, so an "
+                "alert about it can notify twice. Scrape the servers with the same job on each.");
+    for (PrometheusDraft& draft : drafts) {
+        auto files = finishPrometheusFiles(plan, std::move(draft));
         HALAB_TRY(files);
         plan.prometheus.files.push_back(std::move(*files));
     }
