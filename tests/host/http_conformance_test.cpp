@@ -433,16 +433,17 @@ private Q_SLOTS:
             QCOMPARE(gzipped ? *gunzip(body, 10000) : body, std::string(5000, 'x'));
     }
 
-    void gzipOnlyStoresBetweenLoopbackHosts_data() { bothWorlds(); }
-    void gzipOnlyStoresBetweenLoopbackHosts()
+    void sendsPlainBodyBetweenLoopbackHosts_data() { bothWorlds(); }
+    void sendsPlainBodyBetweenLoopbackHosts()
     {
         const QString kind = QTest::currentDataTag();
         Lab lab(kind);
         lab.talk("GET /big HTTP/1.1\r\nHost: x\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n");
         QVERIFY(lab.world->runUntil([&] { return lab.ended; }, patience));
         const auto body = lab.text.substr(lab.text.find("\r\n\r\n") + 4);
-        QCOMPARE(gunzip(body, 10000).value_or(""), std::string(5000, 'x'));
-        QCOMPARE(body.size() > 5000, kind == "loopback");
+        const bool isCompressed = lab.text.find("Content-Encoding: gzip") != std::string::npos;
+        QCOMPARE(isCompressed, kind != "loopback");
+        QCOMPARE(isCompressed ? gunzip(body, 10000).value_or("") : body, std::string(5000, 'x'));
     }
 
     void theHandlerRunsUnderTheCauseOfTheRequest_data() { bothWorlds(); }

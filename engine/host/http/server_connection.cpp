@@ -168,8 +168,11 @@ bool ServerConnection::processOne()
     auto request = m_parser->take();
     const auto codings = request.headers.value("Accept-Encoding");
     slot.takesGzip = takesGzip(codings);
-    // The originals know no preference. In virtual time nobody can tell, since bytes take no time.
-    slot.prefersPlain = codings.starts_with("identity") && m_shared->host.clock().isVirtual();
+    // The real programs always compress. That gains nothing in virtual time, where bytes take no time, or between the
+    // hosts of a loopback lab, where it would take a tenth of an idle lesson's processor time.
+    slot.prefersPlain = m_shared->host.clock().isVirtual()
+        ? codings.starts_with("identity")
+        : slot.takesGzip && m_shared->host.network().nameOf(m_peer) != m_peer.toString();
     m_parser.reset();
     m_continueDue = false;
     request.peer = m_peer;
@@ -296,15 +299,11 @@ void ServerConnection::reportLeft()
 
 ResponseForm ServerConnection::formOf(const Slot& slot, bool close) const
 {
-    // Between the hosts of a loopback lab, compression would gain nothing, and take a tenth of an idle lesson's time.
-    const bool onlyStores = slot.takesGzip && !m_shared->host.clock().isVirtual() &&
-        m_shared->host.network().nameOf(m_peer) != m_peer.toString();
     return {.toHead = slot.method == "HEAD",
         .close = close,
         .http10 = slot.http10,
         .takesGzip = slot.takesGzip,
         .prefersPlain = slot.prefersPlain,
-        .gzipLevel = onlyStores ? 0 : 1,
         .inPieces = false,
         .now = m_shared->host.clock().now()};
 }

@@ -81,7 +81,7 @@ std::vector<std::string> serializeResponse(Response response, const ResponseForm
     const bool hasBody = response.status / 100 != 1 && response.status != 204 && response.status != 304;
     if (hasBody && isWorthGzip(response)) {
         if (form.takesGzip && !(form.prefersPlain && response.body.size() <= joinedBodyMax)) {
-            response.body = gzip(response.body, response.body.size() <= joinedBodyMax ? form.gzipLevel : 1);
+            response.body = gzip(response.body);
             response.headers.set("Content-Encoding", "gzip");
         }
         const auto vary = response.headers.value("Vary");

@@ -16,7 +16,6 @@ struct ResponseForm {
     bool http10 = false;
     bool takesGzip = false;
     bool prefersPlain = false; ///< then only a body that would go in two pieces is compressed
-    int gzipLevel = 1;     ///< for a body that is sent in one piece
     bool inPieces = false; ///< the head only: the body follows in chunks, or as it is in HTTP/1.0
     Time now = zeroTime;
 };
