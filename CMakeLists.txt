@@ -15,6 +15,7 @@ include(HalabDefaults)
 
 option(HALAB_WARNINGS_AS_ERRORS "Stop at the first compiler warning" OFF)
 option(HALAB_QUICK_BUILD "Shorten the build: ccache, mold, thin archives, and with Clang precompiled headers" OFF)
+option(HALAB_INSTALL_BUILD "Let HALAB_QUICK_BUILD optimise all that users wait for, with -O2: install.sh" OFF)
 option(HALAB_QUICK_PAGE "Let HALAB_QUICK_BUILD shorten the web build, too: web/build.sh --quick" OFF)
 option(HALAB_FUZZ "Build the fuzz targets for libFuzzer, and nothing else" OFF)
 option(HALAB_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)

@@ -43,19 +43,19 @@ fi
 
 if [ -n "$prefix" ]; then
     conda_environment=$prefix/lib/halab/environment
-    provide_dependencies release
-    build_preset release product
+    provide_dependencies install
+    build_preset install product
     [ ! -e build/web/page/index.html ] || rm -f "$prefix"/share/halab/web/{halab.*,qtloader.js} # stale web build
-    cmake --install build/release --strip --prefix "$prefix" >/dev/null
+    cmake --install build/install --strip --prefix "$prefix" >/dev/null
     echo "Installed: $prefix/bin/halab"
     exit
 fi
 
-install_packages "${build_packages[@]}" dpkg-dev file # cpack needs the last two to detect library dependencies
-build_preset release product
+install_build_packages install dpkg-dev file # cpack needs the last two to detect library dependencies
+build_preset install product
 output=$(mktemp -d)
 trap 'rm -rf "$output"' EXIT
 chmod 755 "$output" # apt reads the package as the user _apt
-cpack --config build/release/CPackConfig.cmake -G DEB -B "$output" >/dev/null
+cpack --config build/install/CPackConfig.cmake -G DEB -B "$output" >/dev/null
 as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y --reinstall --allow-downgrades "$output"/halab_*.deb
 echo "Installed: type halab, or find HA Lab among your programs."

@@ -3,6 +3,10 @@ file(GLOB_RECURSE command_sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.h
     ${CMAKE_CURRENT_SOURCE_DIR}/common/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/common/*.h)
 halab_choose_sources(command_sources)
+if(HALAB_INSTALL_BUILD) # what runs for each event and each state of a lab
+    halab_match_sources(hot_command_sources command_sources ${CMAKE_CURRENT_SOURCE_DIR} common/node_state/.*_history)
+    list(REMOVE_ITEM command_sources ${hot_command_sources})
+endif()
 add_library(halab_commands STATIC ${command_sources})
 set_target_properties(halab_commands PROPERTIES LINKER_LANGUAGE CXX)
 target_include_directories(halab_commands PUBLIC ${CMAKE_SOURCE_DIR}/app)
@@ -13,11 +17,19 @@ set_source_files_properties(cli/lesson/line_editor.cpp PROPERTIES SKIP_UNITY_BUI
 halab_use_shared_pch(halab_commands pch_labs)
 halab_add_translations(halab_commands)
 halab_embed(halab_commands resources/glossary.yaml)
+if(hot_command_sources)
+    halab_add_hot_sources(halab_commands ${hot_command_sources})
+    halab_use_shared_pch(halab_commands_hot pch_labs_hot)
+endif()
 
 # The window as a library, so that tests can link it.
-file(GLOB_RECURSE app_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-list(REMOVE_ITEM app_sources ${command_sources} ${CMAKE_CURRENT_SOURCE_DIR}/main.cpp ${CMAKE_CURRENT_SOURCE_DIR}/window_main.cpp)
+file(GLOB_RECURSE app_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gui/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/gui/*.h)
 halab_choose_sources(app_sources)
+if(HALAB_INSTALL_BUILD) # what runs for each event and each frame
+    halab_match_sources(hot_app_sources app_sources ${CMAKE_CURRENT_SOURCE_DIR}/gui session/past_moment
+        session/view_history views/topology/.*paint views/topology/link_label views/topology/message_layer)
+    list(REMOVE_ITEM app_sources ${hot_app_sources})
+endif()
 halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
 set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
@@ -27,6 +39,9 @@ halab_embed(halab_app resources/note_headings.txt)
 halab_precompile(halab_app cmake/pch/window.h)
 add_dependencies(halab_app generated_sources_of_engine)
 target_link_libraries(halab_app PUBLIC halab_commands halab::classroom Qt6::Widgets $<TARGET_NAME_IF_EXISTS:Qt6::Charts>)
+if(hot_app_sources)
+    halab_add_hot_sources(halab_app ${hot_app_sources})
+endif()
 if(EMSCRIPTEN)
     return() # its program is in web/
 endif()

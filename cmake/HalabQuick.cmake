@@ -1,5 +1,5 @@
-# The tools and settings that shorten a development build (-DHALAB_QUICK_BUILD=ON). The functions of this file do
-# nothing in other builds. "Build times" in docs/benchmarks.md has the measurements behind them.
+# The tools and settings that shorten a build (-DHALAB_QUICK_BUILD=ON). The functions of this file do nothing in other
+# builds. "Build times" in docs/benchmarks.md has the measurements behind them.
 
 set(halab_fast_compile OFF)
 if(HALAB_QUICK_BUILD AND (NOT EMSCRIPTEN OR HALAB_QUICK_PAGE))
@@ -11,6 +11,10 @@ function(halab_optimize target)
     if(NOT halab_fast_compile OR CMAKE_BUILD_TYPE STREQUAL "Debug")
         return()
     endif()
+    if(HALAB_INSTALL_BUILD)
+        target_compile_options(${target} PRIVATE -O2)
+        return()
+    endif()
     target_compile_options(${target} PRIVATE -O1)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang") # less inlining and the instruction selector of -O0 save a third
         target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25"
@@ -18,15 +22,37 @@ function(halab_optimize target)
     endif()
 endfunction()
 
-# halab_add_hot_sources(TARGET FILE...): adds optimised sources to a static library of the quick build.
+# halab_match_sources(RESULT SOURCES FOLDER REGEX...): sets RESULT to the .cpp files in the list variable SOURCES whose
+# path in FOLDER starts with a match. Fails if a REGEX matches none. Works in every build.
+function(halab_match_sources result sources_variable folder)
+    set(paths "")
+    foreach(file ${${sources_variable}})
+        cmake_path(RELATIVE_PATH file BASE_DIRECTORY ${folder})
+        list(APPEND paths ${file})
+    endforeach()
+    list(FILTER paths INCLUDE REGEX "\\.cpp$")
+    set(all_matches "")
+    foreach(regex ${ARGN})
+        set(matches ${paths})
+        list(FILTER matches INCLUDE REGEX "^(${regex})")
+        if(NOT matches)
+            message(FATAL_ERROR "No source in ${folder} matches ${regex}")
+        endif()
+        list(APPEND all_matches ${matches})
+    endforeach()
+    list(TRANSFORM all_matches PREPEND ${folder}/)
+    list(REMOVE_DUPLICATES all_matches)
+    set(${result} "${all_matches}" PARENT_SCOPE)
+endfunction()
+
+# halab_add_hot_sources(TARGET FILE...): adds optimised sources to a static library, as the object library TARGET_hot.
 function(halab_add_hot_sources target)
     set(hot ${target}_hot)
     add_library(${hot} OBJECT ${ARGN})
     target_include_directories(${hot} PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
-    target_link_libraries(${hot} PRIVATE $<TARGET_PROPERTY:${target},LINK_LIBRARIES>)
+    target_link_libraries(${hot} PRIVATE $<GENEX_EVAL:$<TARGET_PROPERTY:${target},LINK_LIBRARIES>>)
     add_dependencies(${hot} generated_sources_of_engine)
     halab_optimize(${hot})
-    halab_use_shared_pch(${hot} pch_core_hot)
     target_sources(${target} PRIVATE $<TARGET_OBJECTS:${hot}>)
     # The linker keeps the first copy of each template instantiation. Link options precede the other object files, so
     # unoptimised code also calls the optimised copy.

@@ -102,7 +102,7 @@ preset_packages() {
     local version='' compiler=()
     [ "$(system_release)" != bookworm ] || version=-16 # see clang_toolchain.cmake
     case $1 in
-    quick | dev) compiler=("clang$version") ;;
+    quick | dev | install) compiler=("clang$version") ;;
     asan | fuzz) compiler=("clang$version" "libclang-rt$version-dev" "llvm$version") ;; # llvm has the symbolizer
     esac
     printf '%s\n' "${build_packages[@]}" "${compiler[@]}" "${@:2}"

@@ -35,7 +35,7 @@ use_system() {
         fi
     done
     case $1 in
-    quick | dev | asan | fuzz) toolchain=(-D "CMAKE_TOOLCHAIN_FILE=$PWD/cmake/clang_toolchain.cmake") ;;
+    quick | dev | install | asan | fuzz) toolchain=(-D "CMAKE_TOOLCHAIN_FILE=$PWD/cmake/clang_toolchain.cmake") ;;
     esac
     rm -rf $folder && mkdir -p $folder
     cmake -S cmake/probe -B $folder -G Ninja "${toolchain[@]}" >$folder/log.txt 2>&1 && return

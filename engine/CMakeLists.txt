@@ -1,7 +1,9 @@
-halab_add_shared_pch(pch_core HEADERS cmake/pch/core.h DEPENDS Qt6::Core)
-halab_add_shared_pch(pch_core_hot HEADERS cmake/pch/core.h DEPENDS Qt6::Core)
+foreach(variant "" _hot)
+    halab_add_shared_pch(pch_core${variant} HEADERS cmake/pch/core.h DEPENDS Qt6::Core)
+    halab_add_shared_pch(pch_labs${variant} HEADERS cmake/pch/labs.h DEPENDS Qt6::Core protobuf::libprotobuf-lite)
+endforeach()
 halab_optimize(pch_core_hot)
-halab_add_shared_pch(pch_labs HEADERS cmake/pch/labs.h DEPENDS Qt6::Core protobuf::libprotobuf-lite)
+halab_optimize(pch_labs_hot)
 
 # From the ground up: each module links only what stands below it.
 halab_module(base DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expected PkgConfig::RE2 PkgConfig::XXHASH PkgConfig::ZSTD ZLIB::ZLIB Snappy::snappy
@@ -9,11 +11,12 @@ halab_module(base DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expec
         text.cpp timezone url.cpp utf8 yaml_)
 target_link_libraries(halab_base PRIVATE PkgConfig::ZIP)
 halab_module(host DEPENDS halab::base Qt6::Network crypt
-    HOT address clock http/ kernel/ links loopback/.*timeline loopback/reactor outbound/client.cpp simulated/ trace)
+    HOT address clock http/ kernel/ links loopback/.*timeline loopback/reactor outbound/client.cpp simulated/ trace
+    COLD dns/ loopback/programs/ outbound/aws outbound/jwt outbound/oauth2 outbound/proxy)
 halab_embed(halab_host host/web/page.css host/web/page.js)
 
 halab_module(redact DEPENDS halab::base HOT patterns secret_set yaml_redaction)
-halab_module(kubernetes DEPENDS halab::base)
+halab_module(kubernetes DEPENDS halab::base COLD .*)
 halab_module(model DEPENDS halab::host HOT labels)
 halab_module(exposition DEPENDS halab::model HOT .*)
 halab_module(gotemplate DEPENDS halab::model HOT lexer value.cpp)
@@ -21,18 +24,22 @@ halab_module(tsdb DEPENDS halab::model HOT .*)
 halab_module(promql DEPENDS halab::tsdb HOT engine evaluation/ lexer parser.cpp token type_check)
 halab_module(memberlist DEPENDS halab::host HOT gossip packets probing wire/)
 
-halab_module(classroom DEPENDS halab::host)
+halab_module(classroom DEPENDS halab::host COLD .*)
 
 halab_module(receiver DEPENDS halab::model halab::exposition)
 halab_module(prometheus DEPENDS halab::promql halab::exposition halab::gotemplate
-    HOT flags/release_flags rules/alerting_rule rules/group.cpp scrape/ template/expander ticker)
+    HOT flags/release_flags rules/alerting_rule rules/group.cpp scrape/ template/expander ticker
+    COLD api/admin api/management api/parse_query api/web_pages config/config_writer discovery/dns discovery/docker
+        discovery/http error_explanation ruletest/)
 halab_embed(halab_prometheus
     prometheus/ui/index.html prometheus/ui/style.css prometheus/ui/favicon.svg prometheus/ui/script.js
     prometheus/ui/api.js prometheus/ui/values.js prometheus/ui/panel.js prometheus/ui/completion.js prometheus/ui/chart.js prometheus/ui/axes.js
     prometheus/ui/alerting.js prometheus/ui/targets.js prometheus/ui/status.js)
 halab_module(alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist halab::redact
     HOT api/datetime api/models config/schema_read config/settings dispatch/ json/ notify/pipeline_run notify/stages/
-        record_wire timeinterval/time_interval)
+        record_wire timeinterval/time_interval
+    COLD api/v1/ config/print config/read_time_interval gossip/tls_ notify/email notify/integrations/[a-v] notify/mail/
+        notify/smtp/)
 halab_embed(halab_alertmanager
     alertmanager/template/default/messages.tmpl alertmanager/template/default/later.tmpl
     alertmanager/template/default/email.tmpl)
@@ -40,24 +47,28 @@ halab_protobuf(halab_alertmanager ${CMAKE_CURRENT_SOURCE_DIR}/alertmanager/state
 halab_embed(halab_alertmanager
     alertmanager/ui/index.html alertmanager/ui/script.js alertmanager/ui/style.css alertmanager/ui/favicon.svg)
 
-halab_module(explain PCH pch_labs DEPENDS halab::alertmanager halab::prometheus)
+halab_module(explain PCH pch_labs DEPENDS halab::alertmanager halab::prometheus
+    COLD cause_catalog diagnoses/ history/ report_ story teaching_exercise timeline_builder)
 halab_module(exercise PCH pch_labs DEPENDS halab::prometheus halab::alertmanager halab::redact)
-halab_module(routetest PCH pch_labs DEPENDS halab::exercise)
-halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes)
+halab_module(routetest PCH pch_labs DEPENDS halab::exercise COLD .*)
+halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes
+    COLD design/ nodes/binaries nodes/kubernetes/ nodes/program_ nodes/replay picture/sheet picture/svg)
 halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)
-halab_module(drill PCH pch_labs DEPENDS halab::cluster)
-halab_module(deploy PCH pch_labs DEPENDS halab::cluster)
+halab_module(drill PCH pch_labs DEPENDS halab::cluster COLD .*)
+halab_module(deploy PCH pch_labs DEPENDS halab::cluster
+    COLD sources/debian sources/docker sources/kubernetes/chart sources/kubernetes/releases sources/shell/ sources/systemd/)
 halab_module(lint PCH pch_labs DEPENDS halab::deploy)
-halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill)
+halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill COLD .*)
 halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
-        runner/runner_attempts runner/runner_view)
-halab_module(share PCH pch_labs DEPENDS halab::lab)
-halab_module(convert PCH pch_labs DEPENDS halab::lab halab::export)
-halab_module(rootcause PCH pch_labs DEPENDS halab::convert)
-halab_module(export_trial PCH pch_labs DEPENDS halab::rootcause)
-halab_module(observe PCH pch_labs DEPENDS halab::rootcause)
+        runner/runner_attempts runner/runner_view
+    COLD demo/ loading/ pilot/ recording/ words/)
+halab_module(share PCH pch_labs DEPENDS halab::lab COLD .*)
+halab_module(convert PCH pch_labs DEPENDS halab::lab halab::export COLD .*)
+halab_module(rootcause PCH pch_labs DEPENDS halab::convert COLD .*)
+halab_module(export_trial PCH pch_labs DEPENDS halab::rootcause COLD .*)
+halab_module(observe PCH pch_labs DEPENDS halab::rootcause COLD .*)
 
 # All modules that the command line uses.
 add_library(halab_engine INTERFACE)

@@ -1,11 +1,12 @@
 # Measurements to be read by people; ctest does not run them, because a time is not a verdict.
-# All of them: cmake --build --preset release --target benchmarks
+# All of them: cmake --build --preset install --target benchmarks
 add_custom_target(benchmarks)
 
 function(halab_benchmark name source)
     add_executable(benchmark_${name} EXCLUDE_FROM_ALL ${source})
     target_include_directories(benchmark_${name} PRIVATE ${CMAKE_SOURCE_DIR}/tests)
     target_link_libraries(benchmark_${name} PRIVATE halab_options ${ARGN})
+    halab_optimize(benchmark_${name})
     add_dependencies(benchmarks benchmark_${name})
 endfunction()
 
