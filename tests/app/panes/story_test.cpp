@@ -479,6 +479,12 @@ private Q_SLOTS:
         const auto name = QStringLiteral("story-") + QString::fromLatin1(QTest::currentDataTag());
         openLogs(lab, student, logs.pairPaths());
         lab.pictures(name);
+        const QWidget* card = lab.window().findChild<QPushButton*>("playBetter")->parentWidget()->parentWidget();
+        const auto labels = card->findChildren<QLabel*>();
+        const auto advice =
+            std::ranges::find_if(labels, [](const QLabel* label) { return label->text().contains("peer-timeout"); });
+        QVERIFY(advice != labels.end());
+        QVERIFY((*advice)->width() > card->width() * 3 / 4);
         openLogs(lab, student, logs.pairPaths() + QStringList{logs.path("alertmanager-3.log")});
         lab.picture(name + QStringLiteral("-three"));
         openLogs(lab, student, {logs.path("silent")});

@@ -178,12 +178,12 @@ CardWidget::CardWidget(QWidget* parent)
     m_actions = new QHBoxLayout(m_actionsBox);
     m_actions->setContentsMargins(0, 0, 0, 0);
     // The actions and the conclusion come before the details, because a low pane shows only the top of a card.
-    auto* summary = new QHBoxLayout;
-    summary->setSpacing(8);
-    summary->addWidget(m_subtitle, 1);
-    summary->addWidget(m_actionsBox, 0, Qt::AlignTop | Qt::AlignRight);
+    m_summary = new QHBoxLayout;
+    m_summary->setSpacing(8);
+    m_summary->addWidget(m_subtitle, 1);
+    m_summary->addWidget(m_actionsBox, 0, Qt::AlignTop | Qt::AlignRight);
     column->addLayout(head);
-    column->addLayout(summary);
+    column->addLayout(m_summary);
     column->addWidget(m_noteBox);
     column->addWidget(m_rowsBox);
     column->addWidget(m_codeBox);
@@ -279,6 +279,8 @@ void CardWidget::fillRow(const Row& widgets, const CardRow& row)
 void CardWidget::showActions(const QList<CardAction>& actions)
 {
     clearLayout(m_actions);
+    // Several buttons would leave the subtitle only a narrow column.
+    m_summary->setDirection(actions.size() > 1 ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     for (const auto& action : actions) {
         auto* button = new QPushButton(action.label, m_actionsBox);
         button->setObjectName(action.id);

@@ -83,6 +83,7 @@ private:
     QGridLayout* m_rows = nullptr;
     QList<Row> m_rowWidgets;
     int m_rowLine = 0; ///< the next free line of the grid
+    QHBoxLayout* m_summary = nullptr; ///< the subtitle and the actions
     QWidget* m_actionsBox = nullptr;
     QHBoxLayout* m_actions = nullptr;
 };
