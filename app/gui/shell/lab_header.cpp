@@ -16,6 +16,7 @@
 #include "gui/workspace/panes/time_buttons.h"
 #include "gui/workspace/runs/worlds.h"
 #include "lab/checks/judge.h"
+#include "lab/loading/default_timing.h"
 
 #include <QDateTime>
 #include <QEvent>
@@ -250,7 +251,8 @@ void LabHeader::showSnapshot(const lab::Snapshot& snapshot)
                 : clockToolTip(snapshot.now, snapshot.clockBehind));
     const auto summary = m_position.cluster.isEmpty() ? QString() : clusterSummary(snapshot);
     const bool summaryChanged = std::exchange(m_summary, summary) != summary;
-    if (const auto timing = sanitizeLine(snapshot.timing); std::exchange(m_timing, timing) != timing || summaryChanged)
+    const auto timing = snapshot.timing == lab::timingOfFiles ? QString() : sanitizeLine(snapshot.timing);
+    if (std::exchange(m_timing, timing) != timing || summaryChanged)
         updatePositionLabel();
     else
         fitTitle();

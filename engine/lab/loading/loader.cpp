@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "exercise/lab_files.h"
 #include "lab/action_wording.h"
+#include "lab/loading/default_timing.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/summary_cache.h"
 #include "cluster/nodes/kinds.h"
@@ -184,9 +185,6 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
     }
 }
 
-/// Of a cluster that names none.
-constexpr char timingOfFiles[] = "as written";
-
 Status chooseTiming(MapReader& fields, const std::string& wanted, Exercise& out, Reading& reading)
 {
     out.timing = wanted;
@@ -194,7 +192,7 @@ Status chooseTiming(MapReader& fields, const std::string& wanted, Exercise& out,
     if (const auto* node = isExercise ? fields.required("timings") : fields.optional("timings"))
         loading::timings(*node, out, reading);
     else if (!isExercise)
-        out.timings = {timingOfFiles};
+        out.timings = {std::string(timingOfFiles)};
     reading.timings = out.timings;
     if (out.timings.empty())
         return {};

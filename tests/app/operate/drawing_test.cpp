@@ -18,6 +18,7 @@
 #include "support/registry.h"
 
 #include <QDialog>
+#include <QLabel>
 #include <QLineEdit>
 
 using namespace halab;
@@ -113,6 +114,7 @@ private Q_SLOTS:
         m_student->click(m_student->find("startEmpty"));
         QVERIFY(m_student->waitFor([&] { return view().snapshot() != nullptr; }));
         m_lab->pictures("drawing-empty");
+        QCOMPARE(m_lab->page().findChild<QLabel*>("place")->text(), "Built here"); // there is no timing to choose
         editing().request({.verb = lab::DesignEdit::addMachine});
         for (const char* tile : {"prometheus", "alertmanager"})
             m_student->click(m_student->find(QStringLiteral("add:") + tile));
