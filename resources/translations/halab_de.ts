@@ -19599,8 +19599,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>HA Lab startet den Cluster, den sie beschreiben, nur auf diesem Rechner.</translation>
     </message>
     <message>
-        <source>HA Lab reads your files but never changes them.</source>
-        <translation>HA Lab liest deine Dateien, ändert sie aber nie.</translation>
+        <source>HA Lab changes your files only when you tell it to.</source>
+        <translation>HA Lab ändert deine Dateien nur, wenn du es verlangst.</translation>
     </message>
     <message>
         <source>No notification leaves this machine. Stand-ins replace Slack, mail and pagers.</source>

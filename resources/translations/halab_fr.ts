@@ -19599,8 +19599,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>HA Lab démarre le cluster qu&apos;ils décrivent, uniquement sur cette machine.</translation>
     </message>
     <message>
-        <source>HA Lab reads your files but never changes them.</source>
-        <translation>HA Lab lit vos fichiers, mais ne les modifie jamais.</translation>
+        <source>HA Lab changes your files only when you tell it to.</source>
+        <translation>HA Lab ne modifie vos fichiers que si vous le demandez.</translation>
     </message>
     <message>
         <source>No notification leaves this machine. Stand-ins replace Slack, mail and pagers.</source>

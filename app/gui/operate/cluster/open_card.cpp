@@ -93,7 +93,7 @@ QWidget* OpenCard::makeAssurances()
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
-    for (const auto& text : {tr("HA Lab reads your files but never changes them."),
+    for (const auto& text : {tr("HA Lab changes your files only when you tell it to."),
              tr("No notification leaves this machine. Stand-ins replace Slack, mail and pagers."),
              tr("HA Lab lists mistakes that prevent high availability, with file and line.")}) {
         auto* row = new QHBoxLayout;
