@@ -13,7 +13,6 @@ constexpr std::size_t patchedBytesMax = 16UL * 1024 * 1024;
 std::vector<std::string_view> splitAtNewlines(std::string_view text)
 {
     std::vector<std::string_view> out;
-    out.reserve(static_cast<std::size_t>(std::ranges::count(text, '\n')) + 1);
     for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
         out.push_back(text.substr(0, end));
         text.remove_prefix(end + 1);
