@@ -16,7 +16,7 @@ halab_module(host DEPENDS halab::base Qt6::Network crypt
 halab_embed(halab_host host/web/page.css host/web/page.js)
 
 halab_module(redact DEPENDS halab::base HOT patterns secret_set yaml_redaction)
-halab_module(kubernetes DEPENDS halab::base COLD .*)
+halab_module(kubernetes DEPENDS halab::base)
 halab_module(model DEPENDS halab::host HOT labels)
 halab_module(exposition DEPENDS halab::model HOT .*)
 halab_module(gotemplate DEPENDS halab::model HOT lexer value.cpp)
@@ -38,8 +38,8 @@ halab_embed(halab_prometheus
 halab_module(alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist halab::redact
     HOT api/datetime api/models config/schema_read config/settings dispatch/ json/ notify/pipeline_run notify/stages/
         record_wire timeinterval/time_interval
-    COLD api/v1/ config/print config/read_time_interval gossip/tls_ notify/email notify/integrations/[a-v] notify/mail/
-        notify/smtp/)
+    COLD api/v1/ config/print config/read_time_interval gossip/tls_ notify/email notify/mail/ notify/smtp/
+        notify/integrations/[a-v]) # not the webhook
 halab_embed(halab_alertmanager
     alertmanager/template/default/messages.tmpl alertmanager/template/default/later.tmpl
     alertmanager/template/default/email.tmpl)
@@ -52,18 +52,20 @@ halab_module(explain PCH pch_labs DEPENDS halab::alertmanager halab::prometheus
 halab_module(exercise PCH pch_labs DEPENDS halab::prometheus halab::alertmanager halab::redact)
 halab_module(routetest PCH pch_labs DEPENDS halab::exercise COLD .*)
 halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes
-    COLD design/ nodes/binaries nodes/kubernetes/ nodes/program_ nodes/replay picture/sheet picture/svg)
+    COLD design/ nodes/binaries nodes/kubernetes/api_node nodes/program_ nodes/replay picture/sheet picture/svg)
 halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)
 halab_module(drill PCH pch_labs DEPENDS halab::cluster COLD .*)
 halab_module(deploy PCH pch_labs DEPENDS halab::cluster
     COLD sources/debian sources/docker sources/kubernetes/chart sources/kubernetes/releases sources/shell/ sources/systemd/)
 halab_module(lint PCH pch_labs DEPENDS halab::deploy)
-halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill COLD .*)
+halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill
+    COLD configuration/ documents/ machine_assignment releases sites sizing targets/compose targets/debian targets/docker
+        targets/helm targets/kubernetes targets/operator)
 halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
         runner/runner_attempts runner/runner_view
-    COLD demo/ loading/ pilot/ recording/ words/)
+    COLD demo/ loading/ pilot/ recording/recording_summary recording/regrader words/)
 halab_module(share PCH pch_labs DEPENDS halab::lab COLD .*)
 halab_module(convert PCH pch_labs DEPENDS halab::lab halab::export COLD .*)
 halab_module(rootcause PCH pch_labs DEPENDS halab::convert COLD .*)

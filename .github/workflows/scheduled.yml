@@ -19,6 +19,7 @@ jobs:
           - {name: thorough, command: .ci/run --thorough}
           # The released programs are compiled by GCC, and all other tests by Clang. CI=false allows warnings.
           - {name: release-build, command: CI=false ./test.sh --preset=release}
+          - {name: install-build, command: ./test.sh --preset=install}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:

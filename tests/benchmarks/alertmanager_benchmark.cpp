@@ -369,7 +369,7 @@ void Bench::idling()
 
 int main(int argc, char** argv)
 {
-    std::string halab = "build/release/bin/halab";
+    std::string halab = "build/install/bin/halab";
     std::set<std::string> parts;
     for (const auto& word : std::vector<std::string>(argv + 1, argv + argc)) {
         if (word.find('/') != std::string::npos)

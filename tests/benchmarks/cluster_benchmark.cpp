@@ -214,7 +214,7 @@ int main(int argc, char** argv)
     const QCoreApplication application(argc, argv);
     const std::vector<std::string> words(argv + 1, argv + argc);
     if (!words.empty() && words[0] == "processes") {
-        const auto halab = std::filesystem::absolute(words.size() > 1 ? words[1] : "build/release/bin/halab").string();
+        const auto halab = std::filesystem::absolute(words.size() > 1 ? words[1] : "build/install/bin/halab").string();
         const auto size = static_cast<std::size_t>(words.size() > 2 ? std::atoi(words[2].c_str()) : 8);
         std::printf("a silence to all, s (50)    median       90%%     worst  over 2 s\n");
         processes("halab", halabAlertmanagerCommand(halab), size);

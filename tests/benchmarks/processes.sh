@@ -2,7 +2,7 @@
 # Memory and processor time of one idle process of each kind, ours next to the real program, with
 # the chapter's configuration files, all in one run on free ports of 127.0.0.1.
 #
-#     tests/benchmarks/processes.sh [HALAB]        (default: build/release/bin/halab)
+#     tests/benchmarks/processes.sh [HALAB]        (default: build/install/bin/halab)
 #
 # Our pair of Alertmanagers is one cluster, the real pair another; each Prometheus scrapes the
 # four programs of its own side every 5 s (the chapter's 30 s would idle through the measurement).
@@ -11,7 +11,7 @@
 # the first 200 of /-/ready, asked every 10 ms.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-halab=$(realpath "${1:-build/release/bin/halab}")
+halab=$(realpath "${1:-build/install/bin/halab}")
 seconds=${SECONDS_IDLE:-20}
 folder=$(mktemp -d)
 pids=()

@@ -1,6 +1,6 @@
 // One Prometheus of ours beside the real ones: the same samples by remote write, then the same questions over HTTP, in
 // one run. Needs `prometheus` in PATH; 3.5 is measured, too, where HALAB_ORIGINALS has it (sid/usr/bin). Our program is
-// build/release/bin/halab or the path given, and answers as 3.5 with HALAB_LIKE=3.5.
+// build/install/bin/halab or the path given, and answers as 3.5 with HALAB_LIKE=3.5.
 
 #include "benchmarks/child_process.h"
 #include "support/http_connection.h"
@@ -220,7 +220,7 @@ private:
 
 int main(int argc, char** argv)
 {
-    Bench bench(std::filesystem::absolute(argc > 1 ? argv[1] : "build/release/bin/halab").string());
+    Bench bench(std::filesystem::absolute(argc > 1 ? argv[1] : "build/install/bin/halab").string());
     bench.head();
     bench.load();
     for (const Row& row :

@@ -4,7 +4,7 @@
 //     benchmark_scrape [HALAB]
 //
 // Needs `prometheus` in PATH; 3.5 is measured, too, where HALAB_ORIGINALS has it, and ours then answers as that. Our
-// program is build/release/bin/halab or the path given.
+// program is build/install/bin/halab or the path given.
 
 #include "benchmarks/child_process.h"
 #include "oracle/exposition/body_server.h"
@@ -75,7 +75,7 @@ double costOf(const std::vector<std::string>& program, const std::string& name, 
 
 int main(int argc, char** argv)
 {
-    const auto halab = std::filesystem::absolute(argc > 1 ? argv[1] : "build/release/bin/halab").string();
+    const auto halab = std::filesystem::absolute(argc > 1 ? argv[1] : "build/install/bin/halab").string();
     BodyServer target;
     const char* originals = std::getenv("HALAB_ORIGINALS");
     const auto newest = std::string(originals ? originals : "") + "/sid/usr/bin/prometheus";
