@@ -27,7 +27,8 @@ file(GLOB_RECURSE app_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gui/
 halab_choose_sources(app_sources)
 if(HALAB_INSTALL_BUILD) # what runs for each event and each frame
     halab_match_sources(hot_app_sources app_sources ${CMAKE_CURRENT_SOURCE_DIR}/gui session/message_animator session/past_moment
-        session/view_history views/topology/.*paint views/topology/link_label views/topology/message_layer)
+        session/presentation_queue session/view_history views/lanes/ views/sequence/sequence_items
+        views/sequence/sequence_rows views/topology/.*paint views/topology/link_label views/topology/message_layer)
     list(REMOVE_ITEM app_sources ${hot_app_sources})
 endif()
 halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)

@@ -12,7 +12,7 @@ halab_module(base DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expec
 target_link_libraries(halab_base PRIVATE PkgConfig::ZIP)
 halab_module(host DEPENDS halab::base Qt6::Network crypt
     HOT address clock http/ kernel/ links loopback/.*timeline loopback/reactor outbound/client.cpp simulated/ trace
-    COLD dns/ loopback/programs/ outbound/aws outbound/jwt outbound/oauth2 outbound/proxy)
+    COLD dns/ loopback/programs/ outbound/aws outbound/jwt outbound/oauth2)
 halab_embed(halab_host host/web/page.css host/web/page.js)
 
 halab_module(redact DEPENDS halab::base HOT patterns secret_set yaml_redaction)
@@ -65,7 +65,7 @@ halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill
 halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
         runner/runner_attempts runner/runner_view
-    COLD demo/ loading/ pilot/ recording/recording_summary recording/regrader words/)
+    COLD demo/ loading/ pilot/ recording/recording_summary recording/regrader words/step_story)
 halab_module(share PCH pch_labs DEPENDS halab::lab COLD .*)
 halab_module(convert PCH pch_labs DEPENDS halab::lab halab::export COLD .*)
 halab_module(rootcause PCH pch_labs DEPENDS halab::convert COLD .*)
