@@ -481,8 +481,8 @@ private Q_SLOTS:
         lab.pictures(name);
         const QWidget* card = lab.window().findChild<QPushButton*>("playBetter")->parentWidget()->parentWidget();
         const auto labels = card->findChildren<QLabel*>();
-        const auto advice =
-            std::ranges::find_if(labels, [](const QLabel* label) { return label->text().contains("peer-timeout"); });
+        const auto advice = std::ranges::find_if(
+            labels, [](const QLabel* label) { return label->text().contains("Keep the default"); });
         QVERIFY(advice != labels.end());
         QVERIFY((*advice)->width() > card->width() * 3 / 4);
         openLogs(lab, student, logs.pairPaths() + QStringList{logs.path("alertmanager-3.log")});
