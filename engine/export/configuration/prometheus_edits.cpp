@@ -74,6 +74,16 @@ bool isPlainTargetList(const deploy::YamlEditor& file, const deploy::YamlPath& l
         file.at(deploy::YamlPath(list.begin(), list.end() - 1) / "labels") == nullptr;
 }
 
+/// Returns true if no Prometheus of the input lacks this job. Adding targets to any other job would make them differ.
+bool isJobOfAllServers(const ExportPlan& plan, const std::string& name)
+{
+    return std::ranges::all_of(plan.prometheus.members, [&](const PlannedServer& member) {
+        return member.server == nullptr || !member.server->prometheus ||
+            std::ranges::any_of(
+                member.server->prometheus->jobs, [&](const deploy::ScrapeJob& job) { return job.name.value == name; });
+    });
+}
+
 const deploy::YamlPath alertmanagersPath{"alerting", "alertmanagers"};
 const deploy::YamlPath scrapeConfigsPath{"scrape_configs"};
 const deploy::YamlPath externalLabelsPath{"global", "external_labels"};
@@ -451,7 +461,8 @@ const deploy::YamlPath* PrometheusConfigEditor::findListWithMostServers(
     const deploy::YamlPath* bestList = nullptr;
     std::size_t fewestMissing = plan.prometheus.size() + plan.alertmanager.size();
     for (const deploy::YamlPath& list : lists) {
-        if (!isPlainTargetList(file, list))
+        const std::string job = memberText(file.at({list[0], list[1]}), "job_name");
+        if (!isPlainTargetList(file, list) || (!plan.platform.isKubernetes && !isJobOfAllServers(plan, job)))
             continue;
         const yaml::Node* jobMetricsPath = file.at({list[0], list[1], "metrics_path"});
         const auto texts = listValuesAt(file, list);
