@@ -140,6 +140,15 @@ private Q_SLOTS:
         }
     }
 
+    static void namesServersOfAddedJobOnDebian()
+    {
+        const QString text = exportedText(composePairFiles({}), "debian", "machine-1/etc/prometheus/prometheus.yml")
+                                 .section("job_name: high-availability", 1);
+        QVERIFY2(text.contains(QRegularExpression(R"(- 192.0.2.12:9093\s+labels:\s+instance: \W?[a-z][\w-]+:9093)")),
+            qPrintable(text));
+        QVERIFY2(!text.contains("__address__"), qPrintable(text)); // a rule would repeat the example address
+    }
+
     static void reloadStoresSecretsAgain()
     {
         const QString readme = exportedText(composePairFiles({}), "operator", "README.md");

@@ -54,16 +54,6 @@ std::string patternForAddress(std::string address)
     return address;
 }
 
-/// Returns the name and port of the exported server at `address`, or an empty string.
-std::string serverInstanceAt(const ExportPlan& plan, const std::string& address)
-{
-    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
-        for (const PlannedServer& member : group->members)
-            if (group->addressOf(member) == address)
-                return member.name + ":" + std::to_string(defaultWebPort(group->kind));
-    return {};
-}
-
 /// Returns the value that `instance` should keep for the target at `address`, or an empty string if it can be the
 /// address. `original` is what the input has in its place, and is empty if the export adds the target.
 std::string chooseInstance(const ExportPlan& plan, const std::vector<model::Matcher>& matchers,
@@ -94,6 +84,15 @@ std::optional<std::size_t> findNamingRule(const yaml::Node* rules, const std::st
 }
 
 } // namespace
+
+std::string serverInstanceAt(const ExportPlan& plan, const std::string& address)
+{
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members)
+            if (group->addressOf(member) == address)
+                return member.name + ":" + std::to_string(defaultWebPort(group->kind));
+    return {};
+}
 
 Status PrometheusConfigEditor::keepInstanceLabels()
 {

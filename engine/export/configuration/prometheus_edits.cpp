@@ -84,6 +84,21 @@ bool isJobOfAllServers(const ExportPlan& plan, const std::string& name)
     });
 }
 
+/// Returns the items of `static_configs` for these exported servers. On Debian the addresses are numeric, so each
+/// server gets its name as a label.
+std::string serverTargetGroups(const ExportPlan& plan, const std::vector<std::string>& addresses)
+{
+    std::string out;
+    for (const std::string& address : addresses) {
+        if (out.empty() || plan.platform.isForDebian)
+            out += "  - targets:\n";
+        out += "    " + addressItem(address);
+        if (plan.platform.isForDebian)
+            out += "    labels:\n      instance: " + quotedForYaml(serverInstanceAt(plan, address)) + "\n";
+    }
+    return out;
+}
+
 const deploy::YamlPath alertmanagersPath{"alerting", "alertmanagers"};
 const deploy::YamlPath scrapeConfigsPath{"scrape_configs"};
 const deploy::YamlPath externalLabelsPath{"global", "external_labels"};
@@ -444,9 +459,8 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
                 name += "-2";
             std::string block = "- job_name: " + name + "\n" +
                 (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
-                "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") + "  - targets:\n";
-            for (const std::string& address : addresses)
-                block += "    " + addressItem(address);
+                "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") +
+                serverTargetGroups(plan, addresses);
             HALAB_TRY(file.at(scrapeConfigsPath) != nullptr
                     ? file.addItem(scrapeConfigsPath, "\n" + block, reasons::selfMonitoring)
                     : file.addMembers({}, "\nscrape_configs:\n" + block, reasons::selfMonitoring));

@@ -70,6 +70,9 @@ private:
 /// Returns the address of an exported server as a line of a YAML list.
 std::string addressItem(const std::string& address);
 
+/// Returns the name and port of the exported server at `address`, or an empty string.
+std::string serverInstanceAt(const ExportPlan& plan, const std::string& address);
+
 /// Scrapes the exported servers with the labels that the input's monitors gave the old ones, if a rule needs them. See
 /// server_monitors.cpp.
 Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor);
