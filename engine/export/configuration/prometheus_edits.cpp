@@ -457,7 +457,7 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
             };
             while (std::ranges::any_of(deploy::itemsOf(file.at(scrapeConfigsPath)), hasName))
                 name += "-2";
-            std::string block = "- job_name: " + name + "\n" +
+            const std::string block = "- job_name: " + name + "\n" +
                 (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
                 "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") +
                 serverTargetGroups(plan, addresses);

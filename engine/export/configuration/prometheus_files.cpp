@@ -169,8 +169,8 @@ bool unifySelectors(std::vector<PrometheusDraft>& drafts, ServerSeries HaRuleOpt
     return true;
 }
 
-/// Returns all exported files of one server, with prometheus.yml last.
-Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft draft)
+/// Returns all exported files of one server, with prometheus.yml last. Moves them out of `draft`.
+Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft& draft)
 {
     auto& [editor, out, ownFolder, haRulesFile, ruleOptions] = draft;
     if (plan.platform.isForChart()) { // helm.cpp writes a rule that suits the chart's service discovery
@@ -272,7 +272,7 @@ Status planPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& pla
                 "Equal labels for the servers: your scrape jobs label a server differently on each Prometheus, so an "
                 "alert about it can notify twice. Scrape the servers with the same job on each.");
     for (PrometheusDraft& draft : drafts) {
-        auto files = finishPrometheusFiles(plan, std::move(draft));
+        auto files = finishPrometheusFiles(plan, draft);
         HALAB_TRY(files);
         plan.prometheus.files.push_back(std::move(*files));
     }
