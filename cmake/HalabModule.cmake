@@ -16,7 +16,7 @@ endfunction()
 # library halab_NAME. PCH names its precompiled header, by default pch_core.
 #
 # HOT and COLD select sources by the start of their path in the module. Simulations spend their time in the HOT ones, and
-# the preset `quick` optimises only these. No benchmark spends time in the COLD ones, and the preset `install` optimises
+# the preset `quick` optimises only these. Benchmarks spend little in the COLD ones, and the preset `install` optimises
 # all others. "Build times" in docs/benchmarks.md says how to find both.
 # The libraries follow the floors of ARCHITECTURE.md: a module links only what stands below it.
 function(halab_module name)
