@@ -37,10 +37,12 @@ std::multimap<std::string, std::string> instancesByJob(const std::string& text)
             if (rule.find("regex") != nullptr && rule.find("replacement") != nullptr)
                 names[QString(rule.find("regex")->scalar.c_str()).remove(u'\\').toStdString()] =
                     rule.find("replacement")->scalar;
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
+        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&job, "static_configs"))) {
+            const yaml::Node* label = deploy::memberOf(deploy::memberOf(&group, "labels"), "instance");
             for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
-                out.emplace(
-                    job.find("job_name")->scalar, names.try_emplace(target.scalar, target.scalar).first->second);
+                out.emplace(job.find("job_name")->scalar,
+                    names.try_emplace(target.scalar, (label != nullptr ? *label : target).scalar).first->second);
+        }
     }
     return out;
 }
