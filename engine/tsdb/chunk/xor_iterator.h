@@ -14,6 +14,7 @@
 namespace halab::tsdb {
 
 /// Walks over a chunk's bytes, which must outlive it. Damaged bytes end the walk; they are never read past the end.
+/// The functions that run for each sample are inlined by force, because Clang would otherwise call them.
 class XorIterator {
 public:
     XorIterator() = default;
@@ -23,7 +24,7 @@ public:
     explicit XorIterator(const Chunk& chunk) : XorIterator(chunk.bytes(), Chunk::padding) {}
 
     /// False at the end.
-    bool next(model::Sample& sample)
+    [[gnu::always_inline]] bool next(model::Sample& sample)
     {
         if (m_left == 0)
             return false;
@@ -58,7 +59,7 @@ private:
     }
 
     /// The next bits, at least 57 of them, highest first; zeros behind the end.
-    std::uint64_t peek() const
+    [[gnu::always_inline]] std::uint64_t peek() const
     {
         const auto byte = m_bit / 8;
         std::uint64_t word = 0;
@@ -82,7 +83,7 @@ private:
         m_bit += count;
         return bits;
     }
-    void readDeltaOfDelta()
+    [[gnu::always_inline]] void readDeltaOfDelta()
     {
         const auto bits = peek();
         if (static_cast<std::int64_t>(bits) >= 0) { // 0: as before
@@ -104,7 +105,7 @@ private:
         m_bit += ones + 1 + width;
     }
     /// False for a window of values that is wider than a value.
-    bool readValue()
+    [[gnu::always_inline]] bool readValue()
     {
         const auto bits = peek();
         if (static_cast<std::int64_t>(bits) >= 0) { // 0: as before
