@@ -212,7 +212,8 @@ private Q_SLOTS:
         QTest::newRow("a terabyte") << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 1099511627776\r\n\r\nhi") << "response body exceeds 67108864 bytes";
         QTest::newRow("a length beyond 64 bits") << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 99999999999999999999\r\n\r\nhi") << "HTTP/1.x transport connection broken: bad Content-Length \"99999999999999999999\"";
         QTest::newRow("not HTTP") << QByteArray("SSH-2.0-OpenSSH\r\n") << "malformed HTTP response \"SSH-2.0-OpenSSH\"";
-        QTest::newRow("endless header") << "HTTP/1.1 200 OK\r\n" + QByteArray("A: b\r\n").repeated(2000000) << "server response headers exceeded 10485760 bytes; aborted";
+        // Long lines, because the time to parse them counts against the request's real deadline.
+        QTest::newRow("endless header") << "HTTP/1.1 200 OK\r\n" + ("A: " + QByteArray(995, 'b') + "\r\n").repeated(12000) << "server response headers exceeded 10485760 bytes; aborted";
     }
     void clientReadsWhatServersWrite()
     {
