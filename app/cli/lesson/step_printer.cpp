@@ -145,7 +145,7 @@ void StepPrinter::printCheckChange(
         printed.pendingSince = snapshot.now;
     const bool hasNewVerdict = std::exchange(printed.verdict, check.verdict) != check.verdict;
     const bool hasLasted =
-        snapshot.now - printed.pendingSince >= messageLifetimeMin || (snapshot.speed <= 0 && check.reportsMistake);
+        snapshot.now >= printed.pendingSince + messageLifetimeMin || (snapshot.speed <= 0 && check.reportsMistake);
     const bool hasNewMessage =
         check.verdict != StepVerdict::Pass && hasLasted && message != withoutDigits(printed.text);
     if (hasNewVerdict && check.verdict == StepVerdict::Unknown) { // a new attempt
