@@ -57,5 +57,5 @@ output=$(mktemp -d)
 trap 'rm -rf "$output"' EXIT
 chmod 755 "$output" # apt reads the package as the user _apt
 cpack --config build/install/CPackConfig.cmake -G DEB -B "$output" >/dev/null
-as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y --reinstall --allow-downgrades "$output"/halab_*.deb
+apt_get install -y --reinstall --allow-downgrades "$output"/halab_*.deb
 echo "Installed: type halab, or find HA Lab among your programs."

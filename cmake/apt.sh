@@ -1,5 +1,6 @@
 # Sourced by setup.sh: installs Debian packages, as root or through sudo.
 # shellcheck shell=bash disable=SC2034
+apt_get_script=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/apt_get.sh
 
 build_packages=(
     g++ cmake ninja-build ccache mold pkg-config
@@ -41,7 +42,7 @@ find_apt_problem() {
     elif ! can_become_root; then
         echo "Installing packages with apt needs root, and there is no sudo."
     elif ! apt_offers_qt; then
-        [ -n "$(qt_version)" ] || as_root apt-get update -qq >&2 # a new system has no package lists yet
+        [ -n "$(qt_version)" ] || apt_get update -qq >&2 # a new system has no package lists yet
         version=$(qt_version)
         if [ -z "$version" ]; then
             echo "This system's apt offers no Qt 6 (package qt6-base-dev)."
@@ -77,6 +78,11 @@ as_root() {
     fi
 }
 
+# apt_get ARGUMENT...: runs apt-get as root, once no other program uses it.
+apt_get() {
+    as_root "$apt_get_script" "$@"
+}
+
 # missing_packages NAME...: prints those that are not installed, by themselves or as a part of another (`Provides`).
 missing_packages() {
     local name installed
@@ -92,9 +98,8 @@ install_packages() {
     mapfile -t missing < <(missing_packages "$@")
     [ ${#missing[@]} -eq 0 ] && return
     echo "Installing: ${missing[*]}"
-    as_root apt-get update -qq || return
-    as_root env DEBIAN_FRONTEND=noninteractive \
-        apt-get install -y -qq --no-install-recommends -o APT::Status-Fd=1 "${missing[@]}" | follow_apt
+    apt_get update -qq || return
+    apt_get install -y -qq --no-install-recommends -o APT::Status-Fd=1 "${missing[@]}" | follow_apt
 }
 
 # preset_packages PRESET [NAME...]: prints the packages of a preset's compiler and libraries, and the named ones.

@@ -18,6 +18,7 @@ inline Ran runOnSystem(const QString& system, const QString& commands)
             root() { fake id 'echo 0'; }
             apt() {
                 fake dpkg-query true; fake apt-get "echo apt-get did \$1 >&2; exit ${2:-0}"
+                fake apt-config true; fake lslocks true
                 fake apt-cache "echo '  Candidate: $1'"; fake dpkg '[ "$2" = 6.4.2 ]'
             }
             tools() { fake ninja true; fake cmake "[ \$1 != -S ] || exit $1; build \"\$@\""; }

@@ -67,6 +67,28 @@ private Q_SLOTS:
         QVERIFY2(!output.contains(QRegularExpression(unexpected + "|not found")), result.out.constData());
     }
 
+    static void waitsForLockOfApt_data()
+    {
+        QTest::addColumn<QString>("lock");
+        QTest::addColumn<QString>("setup");
+        for (const QString lock : {"lists/lock", "archives/lock", "dpkg/lock", "dpkg/lock-frontend"})
+            QTest::newRow(qPrintable(lock)) << lock << "echo $holder >held";
+        QTest::newRow("taken after the check") << "lists/lock"
+                                               << "echo $holder >next";
+    }
+    /// The fake sleep releases the lock.
+    static void waitsForLockOfApt()
+    {
+        QFETCH(const QString, lock);
+        QFETCH(const QString, setup);
+        const QString system = "holder='updater 42 /" + lock + R"sh('; : >held; : >next; root; apt 6.4.2; tools 1
+            fake apt-config 'echo lists=/lists/ archives=/archives/ status_file=/dpkg/status'
+            fake lslocks 'echo other 7 /run/lock; cat held'; fake sleep ': >held; : >next'
+            fake apt-get 'cat next >>held; [ ! -s held ] || exit 100; echo apt-get did $1 >&2'; )sh";
+        const auto output = runOnSystem(system + setup, "./test.sh").out;
+        QVERIFY2(output.contains("(updater, process 42)\napt-get did update\napt-get did install"), output.constData());
+    }
+
     static void buildsThatShareFolderTakeTurns_data()
     {
         QTest::addColumn<QString>("script");
