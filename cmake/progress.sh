@@ -65,7 +65,8 @@ follow_ninja() {
         elif [ $code -le 128 ]; then
             break # end of input; a code above 128 is a read timeout
         fi
-        if [ -s "$folder/work.txt" ] && [ $((SECONDS - estimated)) -ge 2 ]; then
+        # Ninja creates its log when the first command has finished.
+        if [ -s "$folder/work.txt" ] && [ -e "$folder/.ninja_log" ] && [ $((SECONDS - estimated)) -ge 2 ]; then
             estimated=$SECONDS
             # The third column of the log is the modification time of the output.
             read -r percent left < <(awk -v since="$started_ns" '$3 >= since' "$folder/.ninja_log" |

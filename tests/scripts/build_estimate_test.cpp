@@ -66,6 +66,16 @@ private Q_SLOTS:
         }
     }
 
+    /// The function `read` advances the shell's clock, so that an estimate is due.
+    static void printsNoErrorBeforeLogExists()
+    {
+        const auto result = halab::test::runBash(R"sh(
+            source "$SOURCES/cmake/progress.sh"; echo 'a.o 1' >work.txt
+            read() { SECONDS=$((SECONDS + 3)); builtin read "$@"; }
+            echo 'a warning' | follow_ninja . 2)sh");
+        QCOMPARE(result.out, "a warning\n");
+    }
+
     static void workFollowsSourceSizeAndOptimization()
     {
         const auto result = halab::test::runBash(
