@@ -140,9 +140,11 @@ private Q_SLOTS:
     {
         QFETCH(QString, world);
         auto lab = makeWorld(world);
-        auto timer = lab->addHost({.name = "a"}).clock().after(1h, [] {});
+        bool hasFired = false;
+        auto timer = lab->addHost({.name = "a"}).clock().after(1h, [&] { hasFired = true; });
         lab.reset();
         timer.stop();
+        QVERIFY(!hasFired);
     }
 
     void speedIsAFactorOfTheWallClock()

@@ -142,6 +142,7 @@ private Q_SLOTS:
     {
         const auto seed = RandomConfig::seed();
         RandomPromql random(seed);
+        int comparedCount = 0;
         for (int i = 0; i < usualCases; ++i) {
             const auto text = random.right(4).toStdString();
             const auto expr = halab::promql::parseExpr(text, semantics());
@@ -156,7 +157,9 @@ private Q_SLOTS:
                 QVERIFY2(again.has_value(), (std::to_string(seed) + ": " + form).c_str());
                 QCOMPARE(QString::fromStdString(halab::promql::printExpr(**again)), QString::fromStdString(printed));
             }
+            ++comparedCount;
         }
+        QVERIFY(comparedCount > usualCases / 4);
     }
 
     void cleanupTestCase()

@@ -25,7 +25,7 @@ class VerdictPropertiesTest : public QObject {
     std::map<std::string, Outcome> m_outcomes; ///< A cache for the unchanged deployments.
     std::mt19937 m_random{qEnvironmentVariable("HALAB_SEED", "1").toUInt()};
     const int m_cases = qEnvironmentVariable("HALAB_CASES", "1").toInt();
-    int m_lossCount = 0, m_fieldCount = 0, m_splitCount = 0;
+    int m_lossCount = 0, m_fieldCount = 0, m_splitCount = 0, m_deletionCount = 0;
 
     /// Drills the loss of each machine.
     static Outcome outcomeOf(const Texts& files)
@@ -120,6 +120,7 @@ private Q_SLOTS:
             Texts files = currentFiles();
             const std::string name = files.extract(pickFile(files)).key();
             QVERIFY2(outcomeOf(files) != Outcome::NothingFound, name.c_str());
+            ++m_deletionCount;
         }
     }
 
@@ -159,8 +160,9 @@ private Q_SLOTS:
 
     void triesEnoughCases() const
     {
-        qInfo("%d losses, %d fields, %d splits", m_lossCount, m_fieldCount, m_splitCount);
-        QVERIFY(m_lossCount >= 5 && m_fieldCount >= 10 && m_splitCount >= 5);
+        qInfo(
+            "%d losses, %d fields, %d splits, %d deletions", m_lossCount, m_fieldCount, m_splitCount, m_deletionCount);
+        QVERIFY(m_lossCount >= 5 && m_fieldCount >= 10 && m_splitCount >= 5 && m_deletionCount >= 5);
     }
 };
 

@@ -183,6 +183,7 @@ private Q_SLOTS:
             const bool isNew = seen.insert(symbol).second || fault.keyword == "resume"; // shares the icon of "start"
             QVERIFY2(symbol != Symbol::Hourglass && isNew, fault.keyword.data());
         }
+        QVERIFY(seen.size() > 1);
     }
 
     void theGuideFitsItsPane_data()

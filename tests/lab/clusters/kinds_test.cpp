@@ -66,6 +66,7 @@ private Q_SLOTS:
     /// has such a flag must accept it.
     void programAcceptsItsTargetFlag()
     {
+        QVERIFY(!kindOf(NodeKind::Balancer).targetFlag.empty());
         for (const auto& info : kinds())
             if (!info.targetFlag.empty())
                 QVERIFY2(info.validateArguments({"--" + std::string(info.targetFlag) + "=alertmanager-1:9093"}),

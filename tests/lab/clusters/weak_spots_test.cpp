@@ -101,9 +101,9 @@ private Q_SLOTS:
         for (auto count = 1 + random() % 5; count > 0; --count)
             (void)session.redesign(
                 test::randomDesignEdit(session.exercise(), random), Actor::Student); // may be refused
+        ++m_drawnCount;
         if (!isGreen(searchWeakSpots(session)))
             return;
-        qInfo("green");
         for (const LabCommand& fault : listFaults(session.exercise())) {
             test::OpenedCluster cluster(convert::ClusterFiles{.files = session.asLabFiles(), .notes = {}});
             cluster.runFor(60s);
@@ -116,8 +116,17 @@ private Q_SLOTS:
             cluster.runFor(300s);
             QVERIFY2(cluster.count(kind::notificationSent) > before,
                 (fault.fault + " " + fault.node + fault.machineOrZone + "\n" + cluster.labYaml()).c_str());
+            ++m_survivedFaultCount;
         }
     }
+
+    void cleanupTestCase() const
+    {
+        QVERIFY2(m_drawnCount == 0 || m_survivedFaultCount > 0, "no random cluster was green: raise HALAB_SEEDS");
+    }
+
+private:
+    int m_drawnCount = 0, m_survivedFaultCount = 0;
 };
 
 HALAB_TEST(WeakSpotsTest, "weak_spots")
