@@ -24,6 +24,8 @@ namespace halab::exports {
 
 using edit::operator/;
 
+struct HeartbeatRouting;
+
 /// The naming rules, folders and capabilities that differ between export targets.
 struct PlatformTraits {
     /// True if the export is for Kubernetes. The servers are then numbered pods, and all replicas of a program share
@@ -252,9 +254,8 @@ bool peerWaitFitsGroupIntervals(const deploy::DeployedServer& alertmanager, std:
 void findDeadAddresses(const deploy::Deployment& deployment, ExportPlan& plan);
 /// Points the lab's webhooks at the URLs of the options, and adds a route and a receiver for the heartbeat if it has
 /// none. `ownFolder` is as for moveSecretsToFiles(). See webhooks.cpp.
-Status connectWebhooks(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder);
-/// Returns whether the matchers of this route name a heartbeat.
-bool isHeartbeatRoute(const deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route);
+Status connectWebhooks(
+    deploy::YamlEditor& file, ExportPlan& plan, const HeartbeatRouting& routing, const std::string& ownFolder);
 /// Returns the name of the lab node that receives notifications, or "webhook" by default.
 std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan);
 /// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a

@@ -5,6 +5,7 @@
 #include "deploy/sources/kubernetes/operator_keys.h"
 #include "deploy/yaml_values.h"
 #include "export/configuration/disabled_settings.h"
+#include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
@@ -53,14 +54,14 @@ Duration durationAt(const deploy::YamlEditor& file, const deploy::YamlPath& path
 }
 
 /// Writes `value` into each heartbeat route below `route` that inherits `key` from it.
-Status pinHeartbeatInterval(deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route,
+Status pinHeartbeatInterval(deploy::YamlEditor& file, const HeartbeatRouting& heartbeats, const deploy::YamlPath& route,
     const std::string& key, const std::string& value)
 {
     for (std::size_t i = 0; i < deploy::itemsOf(file.at(route / "routes")).size(); ++i)
         if (const deploy::YamlPath child = route / "routes" / i; file.at(child / key) == nullptr)
-            HALAB_TRY(isHeartbeatRoute(file, plan, child)
+            HALAB_TRY(heartbeats.routes.contains(child)
                     ? file.addMembers(child, key + ": " + value + "\n", reasons::heartbeatInterval)
-                    : pinHeartbeatInterval(file, plan, child, key, value));
+                    : pinHeartbeatInterval(file, heartbeats, child, key, value));
     return {};
 }
 
@@ -68,7 +69,7 @@ Status pinHeartbeatInterval(deploy::YamlEditor& file, const ExportPlan& plan, co
 /// - The configuration comes from a lab, and the interval is unrealistically short.
 /// - repeat_interval is at least as long as --data.retention, which cannot work.
 /// Otherwise a user's own intervals are kept, because they are deliberate.
-Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan)
+Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan, const HeartbeatRouting& heartbeats)
 {
     constexpr Duration realisticIntervalMin = std::chrono::hours{1};
     const std::string retention = plan.alertmanager.flagValue("data.retention", "120h");
@@ -83,7 +84,7 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan)
             continue;
         const deploy::EditReason& reason = exceedsRetention ? reasons::notificationRetention : timing.reason;
         if (isLabTiming && timing.key != "group_wait")
-            HALAB_TRY(pinHeartbeatInterval(file, plan, {"route"}, std::string(timing.key),
+            HALAB_TRY(pinHeartbeatInterval(file, heartbeats, {"route"}, std::string(timing.key),
                 formatDuration(std::max<Duration>(current, minutes{1}))));
         HALAB_TRY(file.replace(path, timing.productionValue, reason));
         if (!timing.comment.empty())
@@ -95,16 +96,16 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan)
 /// Raises each group_interval in `route` and its descendants that is not longer than `peerWaitMax`. `peerWaitMax` is
 /// how long the last Alertmanager waits for its peers before notifying. A user's heartbeat route is left unchanged,
 /// because an external service relies on its interval.
-Status raiseGroupIntervals(
-    deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route, Duration peerWaitMax)
+Status raiseGroupIntervals(deploy::YamlEditor& file, const ExportPlan& plan, const HeartbeatRouting& heartbeats,
+    const deploy::YamlPath& route, Duration peerWaitMax)
 {
     const deploy::YamlPath interval = route / "group_interval", list = route / "routes";
-    const bool isPreserved = !plan.isLab && isHeartbeatRoute(file, plan, route);
+    const bool isPreserved = !plan.isLab && heartbeats.routes.contains(route);
     if (!isPreserved && file.at(interval) != nullptr && durationAt(file, interval, minutes{5}) <= peerWaitMax)
         HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(2 * peerWaitMax), reasons::groupInterval));
     const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
     for (std::size_t i = 0; i < count; ++i)
-        HALAB_TRY(raiseGroupIntervals(file, plan, list / i, peerWaitMax));
+        HALAB_TRY(raiseGroupIntervals(file, plan, heartbeats, list / i, peerWaitMax));
     return {};
 }
 
@@ -147,14 +148,15 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     const std::string ownFolder = isShared ? "" : plan.alertmanager.members[plan.alertmanager.files.size()].name;
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
     HALAB_TRY(moveSecretsToFiles(*file, plan, server.kind, ownFolder));
+    const HeartbeatRouting heartbeats = findHeartbeatRouting(*file, plan);
     if (!plan.options->keepLabTimings) {
-        HALAB_TRY(applyProductionTimings(*file, plan));
+        HALAB_TRY(applyProductionTimings(*file, plan, heartbeats));
         const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));
-        HALAB_TRY(raiseGroupIntervals(*file, plan, {"route"},
+        HALAB_TRY(raiseGroupIntervals(*file, plan, heartbeats, {"route"},
             static_cast<std::int64_t>(plan.alertmanager.size() - 1) *
                 timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
-    HALAB_TRY(connectWebhooks(*file, plan, ownFolder));
+    HALAB_TRY(connectWebhooks(*file, plan, heartbeats, ownFolder));
     if (plan.platform.isForChart())
         HALAB_TRY(addMissingMembers(*file, parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));
     if (isShared && plan.alertmanager.size() > 1)

@@ -5,14 +5,12 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
 #include "export/targets/yaml_nodes.h"
-#include "prometheus/rules/heartbeat.h"
 
 #include <algorithm>
-#include <memory>
-#include <set>
 
 namespace halab::exports {
 
@@ -31,42 +29,6 @@ bool yamlContainsText(const yaml::Node& node, std::string_view word)
 bool isStandIn(const deploy::DeployedServer& server)
 {
     return server.image.empty() || server.image.starts_with("busybox:");
-}
-
-/// Where the user's routes send the heartbeat.
-struct HeartbeatRouting {
-    bool hasOwnRoute = false; ///< The routes name the alert, or it takes a route that no other alert takes.
-    bool isDiscarded =
-        false; ///< None of its receivers has an integration, as with the defaults of kube-prometheus-stack.
-    std::set<std::string> receivers = {}; ///< The receivers that get nothing but the heartbeat.
-};
-
-HeartbeatRouting findHeartbeatRouting(const deploy::YamlEditor& file, const ExportPlan& plan)
-{
-    const auto setup = deploy::readAlertmanagerSetup(
-        {.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(file.root())});
-    std::set<const deploy::DeployedRoute*> heartbeatRoutes, otherRoutes{&setup.route};
-    const auto addRoutes = [&](const std::string& alert, std::map<std::string, std::string> labels) {
-        labels["alertname"] = alert;
-        for (const deploy::DeployedRoute* route : setup.matchingRoutes(labels))
-            (alert == plan.heartbeatAlert ? heartbeatRoutes : otherRoutes).insert(route);
-    };
-    const deploy::DeployedServer* server = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
-    if (server != nullptr && server->prometheus)
-        for (const deploy::AlertRule& alert : server->prometheus->alerts)
-            addRoutes(alert.name.value, alert.labels);
-    HeartbeatRouting out{.hasOwnRoute = yamlContainsText(*file.at({"route"}), plan.heartbeatAlert) ||
-            !std::ranges::includes(otherRoutes, heartbeatRoutes)};
-    if (out.hasOwnRoute && heartbeatRoutes.empty()) // the export adds the alert
-        addRoutes(plan.heartbeatAlert, {});
-    for (const deploy::DeployedRoute* route : heartbeatRoutes)
-        out.receivers.insert(route->receiver.value);
-    out.isDiscarded = !out.receivers.empty() && std::ranges::all_of(out.receivers, [&](const std::string& name) {
-        return setup.receiver(name) != nullptr && setup.receiver(name)->integrations.empty();
-    });
-    for (const deploy::DeployedRoute* route : otherRoutes)
-        out.receivers.erase(route->receiver.value);
-    return out;
 }
 
 /// The key and the value with which a webhook reaches a URL of the options.
@@ -131,7 +93,8 @@ Status addHeartbeatRoute(deploy::YamlEditor& file, ExportPlan& plan, const std::
 {
     plan.addsHeartbeatRoute = true;
     std::string name = "heartbeat";
-    while (yamlContainsText(*file.at({"receivers"}), name))
+    const auto hasName = [&](const yaml::Node& receiver) { return memberText(&receiver, "name") == name; };
+    while (std::ranges::any_of(deploy::itemsOf(file.at({"receivers"})), hasName))
         name += "-of-the-pair";
     const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than the last member's peer wait
     std::string matcher = "alertname = " + goQuote(plan.heartbeatAlert);
@@ -155,24 +118,14 @@ Status addHeartbeatRoute(deploy::YamlEditor& file, ExportPlan& plan, const std::
 
 } // namespace
 
-Status connectWebhooks(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
+Status connectWebhooks(
+    deploy::YamlEditor& file, ExportPlan& plan, const HeartbeatRouting& routing, const std::string& ownFolder)
 {
     if (file.at({"route"}) == nullptr || file.at({"receivers"}) == nullptr)
         return {};
-    const HeartbeatRouting routing = findHeartbeatRouting(file, plan);
     HALAB_TRY(replaceLabWebhooks(file, plan, ownFolder, routing));
     const bool needsRoute = !routing.hasOwnRoute || (routing.isDiscarded && !plan.options->heartbeatUrl.empty());
     return needsRoute && !plan.prometheus.empty() ? addHeartbeatRoute(file, plan, ownFolder) : Status();
-}
-
-bool isHeartbeatRoute(const deploy::YamlEditor& file, const ExportPlan& plan, const deploy::YamlPath& route)
-{
-    return std::ranges::any_of(std::array{"matchers", "match", "match_re"}, [&](const char* key) {
-        const yaml::Node* matchers = file.at(route / key);
-        return matchers != nullptr &&
-            (yamlContainsText(*matchers, plan.heartbeatAlert) ||
-                prometheus::mentionsHeartbeat(deploy::canonicalYaml(*matchers)));
-    });
 }
 
 std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan)
