@@ -63,6 +63,16 @@ grep -q 'prometheus-alertmanager runs with the new files, after a restart' outpu
 grep -q 'prometheus runs with the new files, after a reload' output
 grep -q ARGS /var/backups/halab/*/etc/default/prometheus-alertmanager
 
+# With a password, only the log tells. amtool accepts a missing CA file, and Alertmanager logs success before it fails.
+# shellcheck disable=SC2016 # a bcrypt hash
+echo 'basic_auth_users: {keeper: $2b$04$abcdefghijklmnopqrstuuEGbgdhRZjSsoMYY0uAr685IX/kS.7VC}' >$conf/alertmanager-web.yml
+sed -i 's|^ARGS="|&--web.config.file=/etc/prometheus/alertmanager-web.yml |' machine-1/etc/default/prometheus-alertmanager
+apply
+grep -q 'prometheus-alertmanager runs with the new files, after a restart' output
+echo 'global: {http_config: {tls_config: {ca_file: /missing.crt}}}' >>$conf/alertmanager.yml
+if apply; then false; fi
+grep -q 'prometheus-alertmanager has not loaded the new files' output
+
 rm secrets/alertmanager/notification-url
 is_refused 'A secret is still to be filled in'
 echo "All checks passed."

@@ -165,6 +165,8 @@ private Q_SLOTS:
         QTest::newRow("none") << "prometheus-2 runs with the new files" << 4;
         QTest::newRow("check") << "Nothing was reloaded" << 0;
         QTest::newRow("load") << "alertmanager-1 has not loaded the new files" << 1;
+        QTest::newRow("tls") << "prometheus-2 runs with the new files" << 4;
+        QTest::newRow("password") << "alertmanager-1 has not loaded the new files" << 1;
     }
     static void reloadChecksFirstAndConfirms()
     {
@@ -172,7 +174,9 @@ private Q_SLOTS:
         QFETCH(const int, signalCount);
         auto files = textsOf(exportLab("lose-one-prometheus", "compose").value());
         files["bin/sleep"] = "#!/bin/sh\n";
-        files["bin/docker"] = "#!/bin/sh\ntouch signals\ncase $* in\n"
+        files["bin/docker"] = "#!/bin/sh\ntouch signals\ncase $FAULT$* in\n"
+                              "tls*http://* | password*wget*) false ;;\n"
+                              "*logs*) echo Completed loading of configuration file, failed to apply new config ;;\n"
                               "*amtool*) [ $FAULT != check ] ;;\n"
                               "*'kill -HUP 1') echo >>signals ;;\n"
                               "*wget*) echo x_config_last_reload_success_timestamp_seconds "

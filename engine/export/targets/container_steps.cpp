@@ -16,27 +16,21 @@ inside() { container=$1 && shift && @EXEC@ "$@"; }
 prometheus_servers=@PROMETHEUS@
 alertmanagers=@ALERTMANAGERS@
 
-# loaded_at SERVER URL: prints when it has last loaded its files. Prints nothing if its metrics need TLS or a password.
-loaded_at() {
-  inside "$1" wget -q -O - "$2" 2>/dev/null | grep '^[a-z]*_config_last_reload_success_timestamp_seconds' || true
-}
+# The request stays inside the container and has no secret, so any certificate will do.
+metrics_of() { inside "$1" wget -q -Y off --no-check-certificate -O - "$2://127.0.0.1:$metrics"; }
+# The signal comes from inside, because Docker does not restart a container after `docker kill`.
+signal_reload() { inside "$1" kill -HUP 1; }
+log_since() { @LOGS@; }
 
-# reload SERVER URL. The signal comes from inside, because Docker does not restart a container after `docker kill`.
-reload() {
-  before=$(loaded_at "$@") started=$(date +%s)
-  inside "$1" kill -HUP 1
-  for _ in $(seq 30); do
-    sleep 1
-    if [ -n "$before" ]; then
-      now=$(loaded_at "$@")
-      [ "${now:-$before}" != "$before" ] || continue
-    else
-      @LOGS@ 2>&1 | grep -q 'Completed loading of configuration file' || continue
-    fi
-    echo "$1 runs with the new files."
-    return
+@RELOAD@
+
+# reload_all PORT/PATH SERVER...
+reload_all() {
+  metrics=$1 && shift
+  for server in "$@"; do
+    reload $server || fail "$server has not loaded the new files. Its log says why."
+    echo "$server $outcome."
   done
-  fail "$1 has not loaded the new files. Its log says why."
 }
 
 # The servers run as another user. The folder secrets/ keeps the users of this machine out.
@@ -48,14 +42,13 @@ done
 for server in $alertmanagers; do
   inside $server amtool check-config /etc/alertmanager/alertmanager.yml || fail "Nothing was reloaded."
 done
-for server in $alertmanagers; do reload $server @ALERTMANAGER-URL@; done
-for server in $prometheus_servers; do reload $server @PROMETHEUS-URL@; done
+reload_all @ALERTMANAGER-METRICS@ $alertmanagers
+reload_all @PROMETHEUS-METRICS@ $prometheus_servers
 )sh";
 
-std::string metricsUrlInContainer(const ServerGroup& group)
+std::string metricsPortAndPath(const ServerGroup& group)
 {
-    return quotedForShell(
-        "http://127.0.0.1:" + std::to_string(defaultWebPort(group.kind)) + routePrefixOf(group) + "/metrics");
+    return quotedForShell(std::to_string(defaultWebPort(group.kind)) + routePrefixOf(group) + "/metrics");
 }
 
 } // namespace
@@ -77,10 +70,11 @@ void addContainerSteps(const ExportPlan& plan, ExportResult& out, const Containe
     addScript(out, "reload.sh",
         fillPlaceholders(reloadScriptTemplate,
             {{"EXEC", fillPlaceholders(commands.exec, {{"NAME", "$container"}})},
-                {"LOGS", fillPlaceholders(commands.logsSince, {{"TIME", "$started"}, {"NAME", "$1"}})},
+                {"LOGS", fillPlaceholders(commands.logsSince, {{"TIME", "$2"}, {"NAME", "$1"}})},
                 {"PROMETHEUS", namesOf(plan.prometheus)}, {"ALERTMANAGERS", namesOf(plan.alertmanager)},
-                {"FEATURES", promtoolFeatureFlag(plan)}, {"PROMETHEUS-URL", metricsUrlInContainer(plan.prometheus)},
-                {"ALERTMANAGER-URL", metricsUrlInContainer(plan.alertmanager)}}));
+                {"FEATURES", promtoolFeatureFlag(plan)}, {"RELOAD", reloadShellFunctions()},
+                {"PROMETHEUS-METRICS", metricsPortAndPath(plan.prometheus)},
+                {"ALERTMANAGER-METRICS", metricsPortAndPath(plan.alertmanager)}}));
     out.runbook.reload.push_back({"./reload.sh",
         "Run this after each change in `conf/` or `secrets/`. It checks the files with `promtool check config` and "
         "`amtool check-config` inside the containers, and stops at an error. Then it reloads one server after the "

@@ -107,14 +107,30 @@ install_files() {
   [ ! -d "$backup" ] || echo "The previous files are in $backup"
 }
 
-# loaded_at SERVICE: prints when it has last loaded its files. Prints nothing if its metrics need TLS or a password.
-loaded_at() {
+# The request stays on this machine and has no secret, so any certificate will do.
+metrics_of() {
   case $1 in
   prometheus) path=@PROMETHEUS-PATH@ ;;
   *) path=@ALERTMANAGER-PATH@ ;;
   esac
-  curl --silent --fail --globoff --noproxy '*' --max-time 5 "http://$(address_of "$1")$path" |
-    grep '^[a-z]*_config_last_reload_success_timestamp_seconds [1-9]' || true
+  curl --silent --fail --insecure --globoff --noproxy '*' --max-time 5 "$2://$(address_of "$1")$path"
+}
+signal_reload() { systemctl reload "$1"; }
+log_since() { journalctl --unit "$1" --since "@$2"; }
+
+@RELOAD@
+
+# restart SERVICE: waits until it listens and has read its data. Prometheus loads its files only after that.
+restart() {
+  systemctl restart "$1" || return 1
+  for _ in $(seq 600); do
+    sleep 1
+    systemctl is-active --quiet "$1" || break
+    code=0 && metrics_of "$1" http >/dev/null || code=$?
+    case $code in 7 | 28) continue ;; esac # curl could not connect, or got no answer
+    [ "$(loaded_at "$1")" = 0 ] || return 0
+  done
+  return 1
 }
 
 # flags_of SERVICE: prints a checksum of the files that it reads only when it starts.
@@ -122,26 +138,15 @@ flags_of() { cat "/etc/default/$1" "/etc/systemd/system/$1.service.d"/* 2>/dev/n
 
 # activate SERVICE: reloads it, or restarts it unless it runs with these flags. Waits until it has loaded the files.
 activate() {
-  before=$(loaded_at "$1") started=$(date +%s) action=reload patience=30
-  running=/etc/prometheus/.running-$1
+  running=/etc/prometheus/.running-$1 action=reload
+  failure="$1 has not loaded the new files. Leave the other machines as they are, and read: journalctl --unit $1"
   if ! flags_of "$1" | cmp -s - "$running" || ! systemctl is-active --quiet "$1"; then
-    action=restart patience=600
+    action=restart
+    restart "$1" || fail "$failure"
   fi
-  systemctl $action "$1"
-  while [ $(($(date +%s) - started)) -le $patience ]; do
-    sleep 1
-    systemctl is-active --quiet "$1" || break
-    now=$(loaded_at "$1")
-    if [ -n "$now" ]; then
-      [ "$now" != "$before" ] || continue
-    else
-      journalctl --unit "$1" --since "@$started" | grep -q 'Completed loading of configuration file' || continue
-    fi
-    flags_of "$1" >"$running"
-    echo "$1 runs with the new files, after a $action."
-    return
-  done
-  fail "$1 has not loaded the new files. Leave the other machines as they are, and read: journalctl --unit $1"
+  reload "$1" || fail "$failure"
+  flags_of "$1" >"$running"
+  echo "$1 $outcome, after a $action."
 }
 
 services=
@@ -171,7 +176,7 @@ std::string renderApplyScript(const ExportPlan& plan)
         machines += " ;;\n";
     }
     return fillPlaceholders(applyScriptTemplate,
-        {{"MACHINES", machines}, {"FIRST", plan.machineNames.front()},
+        {{"MACHINES", machines}, {"RELOAD", reloadShellFunctions()}, {"FIRST", plan.machineNames.front()},
             {"PROMETHEUS-PATH", quotedForShell(routePrefixOf(plan.prometheus) + "/metrics")},
             {"ALERTMANAGER-PATH", quotedForShell(routePrefixOf(plan.alertmanager) + "/metrics")}});
 }
