@@ -36,6 +36,7 @@ chmod -R o-rwx .
 is_refused 'which this machine does not have' machine-2
 apply
 grep -q 'prometheus runs with the new files, after a restart' output
+ls /run/services/prometheus{,-alertmanager}.enabled >output
 grep -q Kq7Zt2Lm9Xw4 /etc/prometheus/alertmanager.yml
 [ "$(stat -c %a /etc/prometheus/{alertmanager.yml,rules,secrets/alertmanager/notification-url} | xargs)" = '640 755 400' ]
 amtool silence add alertname=Tide --comment=test --author=test >output

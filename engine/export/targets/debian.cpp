@@ -139,7 +139,12 @@ void addMachineSteps(const ExportPlan& plan, std::size_t index, Runbook& runbook
     const auto add = [&](std::vector<RunbookStep>& steps, std::string command, std::string first, std::string later) {
         steps.push_back({std::move(command), std::move(index == 0 ? first : later), {}, {machine}});
     };
-    add(runbook.installation, "apt update && apt install curl " + packages, "Install the packages.",
+    add(runbook.installation,
+        "systemctl mask --runtime " + packages +
+            "\napt update && apt install --no-install-recommends ca-certificates curl " + packages +
+            "\nsystemctl unmask --runtime " + packages,
+        "Install the packages. The mask keeps them from starting with Debian's example jobs, which your rules would "
+        "report as down. If you scrape a node exporter here, install `prometheus-node-exporter`, too.",
         "Install the packages.");
     add(runbook.installation, "./apply.sh " + machine,
         "Install the files and secrets, and start the servers. The script checks the files first, and keeps a backup "

@@ -158,7 +158,10 @@ done
 check
 install_files
 systemctl daemon-reload
-for service in $services; do activate "$service"; done
+for service in $services; do
+  systemctl enable --quiet "$service"
+  activate "$service"
+done
 )sh";
 
 } // namespace
