@@ -182,15 +182,27 @@ PlatformRecipes debianRecipesOf(const ExportPlan& plan)
     return out;
 }
 
+/// Returns the end of a sentence, and the commands that replace the containers one at a time.
+std::string describeRollingRestart(const ExportPlan& plan)
+{
+    const std::string advice =
+        " Before you go on after a Prometheus, wait for the longest `for` of your firing alerts.\n\n```sh\n";
+    if (plan.platform.hasMachines)
+        return "copy the folder to each machine. Run this on one machine after the other." + advice +
+            "docker compose up --detach\n```";
+    std::string out = "replace one server after the other." + advice;
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        for (const PlannedServer& member : group->members)
+            out += (plan.platform.usesCompose ? "docker compose up --detach " : "./start.sh ") + member.name + "\n";
+    return out + "```";
+}
+
 PlatformRecipes containerRecipesOf(const ExportPlan& plan, bool usesCompose)
 {
     PlatformRecipes out = folderRecipesOf(plan);
     const bool hasMachines = plan.platform.hasMachines;
     const std::string file = usesCompose ? "`compose.yaml`" : "`start.sh`";
-    const std::string recreate = !usesCompose
-        ? "run the command under *Remove* in README.md, and then `./start.sh`. No alert is sent in between"
-        : hasMachines ? "run `docker compose up --detach` on one machine after the other"
-                      : "run `docker compose up --detach SERVICE` for one server after the other";
+    const std::string recreate = describeRollingRestart(plan);
     const auto describeMount = [&](const ServerGroup& group) {
         return group.empty() || !group.secretFiles.empty()
             ? ""
@@ -200,14 +212,14 @@ PlatformRecipes containerRecipesOf(const ExportPlan& plan, bool usesCompose)
     out.apply = hasMachines ? "copy the folder with `secrets/` to each machine, and run `./reload.sh` there."
                             : "run `./reload.sh`.";
     if (const std::string mount = describeMount(plan.alertmanager); !mount.empty())
-        out.mountSecret = mount + "Then " + recreate + ".";
+        out.mountSecret = mount + "Then " + recreate;
     out.tls += describeMount(plan.prometheus) + describeMount(plan.alertmanager) + "In " + file +
         ", add the flag `--web.config.file=/etc/prometheus/prometheus-web.yml` to Prometheus, and "
         "`--web.config.file=/etc/alertmanager/alertmanager-web.yml` to Alertmanager. Change `--web.external-url` to "
         "`https`. Run `chmod -R a+rX conf secrets/*/`, and then " +
-        recreate + ".\n";
+        recreate + "\n";
     out.upgrade = std::string(majorUpgradeNote) + "Change the tag of the image in " + file + ", and " + recreate +
-        ". The samples and silences stay in their volumes.\n";
+        "\n\nThe samples and silences stay in their volumes.\n";
     out.replaceMachine = hasMachines
         ? fillPlaceholders(machineRecipe,
               {{"OTHERS", "copy the folder to each other machine, and repeat the last step of *Install* there."}})

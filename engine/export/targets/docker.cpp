@@ -1,5 +1,6 @@
 // The export target for plain Docker: a script with the workshop's `docker run` commands.
 
+#include "base/text.h"
 #include "export/targets/writers.h"
 #include "export/versions.h"
 
@@ -10,15 +11,46 @@ namespace {
 constexpr std::string_view dockerScriptHeaderTemplate = R"sh(#!/bin/sh
 # @WHO@ on one machine. This is fine for a test.
 # To survive the failure of a machine, run one of each on two machines (see README.md).
+#
+# ./start.sh [SERVER...] starts these servers, or all. It replaces running ones, one at a time. Their volumes stay.
 set -eu
 cd "$(dirname "$0")"
 @VERSIONS@
 
-docker network create --label halab.export=@NETWORK@ @NETWORK@
+fail() { echo "$*" >&2 && exit 1; }
+selection=$*
+for server in "$@"; do
+  echo " @SERVERS@ " | grep -qF " $server " || fail "$server is none of: @SERVERS@"
+done
+is_selected() { [ -z "$selection" ] || echo " $selection " | grep -qF " $1 "; }
+
+# make_way CONTAINER IMAGE: gets the image, and then removes the old container. Only a clean stop saves the silences.
+make_way() {
+  docker image inspect "$2" >/dev/null 2>&1 || docker pull "$2"
+  old=$(docker ps --all --quiet --filter label=halab.export=@NETWORK@ --filter "name=^$1\$")
+  [ -z "$old" ] || { docker stop "$old" && docker rm "$old"; } >/dev/null
+}
+
+# wait_until_ready CONTAINER URL. With TLS or a password, the status 400 or 401 only shows that it listens.
+wait_until_ready() {
+  for _ in $(seq 600); do
+    answer=$(docker exec "$1" wget -q -Y off -O - "$2" 2>&1) && return
+    case $answer in *' 400 '* | *' 401 '*) return 0 ;; esac
+    [ "$(docker inspect --format '{{.RestartCount}}' "$1")" = 0 ] || break
+    sleep 1
+  done
+  fail "$1 does not start, so the remaining servers stay as they are. Read: docker logs $1"
+}
+
+docker network ls --quiet --filter label=halab.export=@NETWORK@ | grep -q . ||
+  docker network create --label halab.export=@NETWORK@ @NETWORK@
 
 )sh";
 
 constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@START@@FOR@; do
+  @NEXT@
+  is_selected "@NAME@" || continue
+  make_way "@PREFIX@@NAME@" "$@IMAGE@"
   # Each Alertmanager needs its own volume, for silences and the notification log.
   @WHY-PEERS@
   # Mount the folder, not the file. If an editor replaces the file, the container would keep the old one.
@@ -35,12 +67,15 @@ constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@START@@FOR@; do
     --storage.path=/alertmanager \
     @MORE@
     --web.external-url=@URL@@PEERS@
-  @NEXT@
+  wait_until_ready "@PREFIX@@NAME@" @READY@
 done
 
 )sh";
 
 constexpr std::string_view dockerPrometheusTemplate = R"sh(@START@@FOR@; do
+  @NEXT@
+  is_selected "@NAME@" || continue
+  make_way "@PREFIX@@NAME@" "$@IMAGE@"
   # Each server needs its own volume. Two servers would destroy each other's data.
   # REPLICA becomes the label that tells @THEM@ apart. Everything else is the same.
   docker run --detach --name "@PREFIX@@NAME@" --hostname "@NAME@" --network @NETWORK@ \
@@ -59,13 +94,15 @@ constexpr std::string_view dockerPrometheusTemplate = R"sh(@START@@FOR@; do
     @SIZE@
     @MORE@
     --web.external-url=@URL@
-  @NEXT@
+  wait_until_ready "@PREFIX@@NAME@" @READY@
 done
 
 )sh";
 
 constexpr std::string_view dockerReceiverTemplate =
     R"sh(# Stands in for your pager. To see the notifications: docker logs --follow @PREFIX@@NAME@
+[ -z "$selection" ] || exit 0
+make_way @PREFIX@@NAME@ busybox:@VERSION@
 docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @NAME@ \
   --label halab.export=@NETWORK@ --volume "$PWD/webhook:/www:ro,z" \
   --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 \
@@ -97,13 +134,17 @@ std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group
             group, {"    --memory @SIZE@ \\\n", "    --memory-reservation @SIZE@ \\\n", "    --cpus @CORES@ \\\n"});
     return fillPlaceholders(isPrometheus ? dockerPrometheusTemplate : dockerAlertmanagerTemplate,
         {{"START",
-             (isNumbered ? "" : "port=" + std::to_string(firstPort) + "\n") +
+             (isNumbered ? "" : "port=" + std::to_string(firstPort - 1) + "\n") +
                  (group.size() > 1 ? "" : "# shellcheck disable=SC2043 # there is only one server so far\n")},
             {"FOR", isNumbered ? "for n in " + numberSequence(group.size()) : "for name in " + joinMemberNames(group)},
             {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers},
             {"URL",
                 url.empty() ? "\"" + group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) + "\""
                             : quotedForShell(url)},
+            {"IMAGE", isPrometheus ? "PROMETHEUS" : "ALERTMANAGER"},
+            {"READY",
+                quotedForShell("http://127.0.0.1:" + std::to_string(defaultWebPort(group.kind)) + routePrefixOf(group) +
+                    "/-/ready")},
             {"PORT", port}, {"OPTIONS", options}, {"NEXT", isNumbered ? "" : "  port=$((port + 1))\n"},
             {"THEM", group.size() == 2 ? "the two" : "them"},
             {"CONF", group.areFilesShared() ? "conf" : "conf/" + name},
@@ -121,8 +162,10 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
         images += "PROMETHEUS=prom/prometheus:" + plan.prometheus.release.imageTag() + "\n";
     if (!plan.alertmanager.empty())
         images += "ALERTMANAGER=prom/alertmanager:" + plan.alertmanager.release.imageTag() + "\n";
-    std::string text =
-        fillPlaceholders(dockerScriptHeaderTemplate, {{"WHO", describeServerCounts(plan)}, {"VERSIONS", images}});
+    std::string text = fillPlaceholders(dockerScriptHeaderTemplate,
+        {{"WHO", describeServerCounts(plan)}, {"VERSIONS", images},
+            {"SERVERS",
+                std::string(trimmed(joinMemberNames(plan.alertmanager) + " " + joinMemberNames(plan.prometheus)))}});
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         if (!group->empty())
             text += renderDockerRunLoop(plan, *group);
@@ -151,9 +194,10 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
         "Docker, without a network, containers or volumes of the names in `start.sh`. If "
         "you have some, export again with `--name`.");
     const std::string filter = "--filter label=halab.export=" + plan.platform.name;
-    out.runbook.removal.push_back(
-        {"docker rm --force $(docker ps --all --quiet " + filter + ") && docker network prune --force " + filter,
-            "Remove the containers and their network. The volumes stay."});
+    out.runbook.removal.push_back({"docker stop $(docker ps --all --quiet " + filter +
+            ")\ndocker container prune --force " + filter + " && docker network prune --force " + filter,
+        "Stop the servers, so that they save their silences. Remove the containers and their network. The volumes "
+        "stay."});
 }
 
 } // namespace halab::exports
