@@ -37,7 +37,8 @@ private Q_SLOTS:
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         auto texts = textsOf(*exported);
         // Other tests read the documents, and run the scripts and their tests.
-        const QRegularExpression testedElsewhere("^([A-Z]+[.]md|(test|reload|apply)[.]sh|tests/.*|.*/amtool[.]yml)$");
+        const QRegularExpression testedElsewhere(
+            "^([A-Z]+[.]md|(test|reload|apply|compose)[.]sh|tests/.*|.*/amtool[.]yml)$");
         std::erase_if(texts, [&](const auto& file) { return testedElsewhere.match(file.first.c_str()).hasMatch(); });
         auto expectedFiles = examples::filesForTarget("current/" + target);
         if (target == "debian")

@@ -233,7 +233,7 @@ private Q_SLOTS:
                                        : ""));
         if (isUnequal && target == "compose-two-machines") {
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));
-            QVERIFY(written.at("README.md").find("cp machine-3.env .env") != std::string::npos);
+            QVERIFY(written.at("compose.sh").find("machine-3.env") != std::string::npos);
         }
         const bool keepsAddress = !isUnequal && exports::findExportTarget(target.toStdString())->needsMachineAddresses;
         const auto hasAddress = [](const auto& file) {

@@ -189,7 +189,7 @@ std::string describeRollingRestart(const ExportPlan& plan)
         " Before you go on after a Prometheus, wait for the longest `for` of your firing alerts.\n\n```sh\n";
     if (plan.platform.hasMachines)
         return "copy the folder to each machine. Run this on one machine after the other." + advice +
-            "docker compose up --detach\n```";
+            "./compose.sh up --detach\n```";
     std::string out = "replace one server after the other." + advice;
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         for (const PlannedServer& member : group->members)

@@ -135,10 +135,10 @@ std::string renderComposeService(const ExportPlan& plan, const ServerGroup& grou
 
 } // namespace
 
-ContainerCommands composeCommands()
+ContainerCommands composeCommands(const std::string& compose)
 {
-    return {.exec = "docker compose exec -T \"@NAME@\"",
-        .logsSince = R"(docker compose logs --since "@TIME@" "@NAME@")",
+    return {.exec = compose + " exec -T \"@NAME@\"",
+        .logsSince = compose + R"( logs --since "@TIME@" "@NAME@")",
         .serversOnThisMachine = [](const ServerGroup& group) { return "'" + joinMemberNames(group) + "'"; }};
 }
 

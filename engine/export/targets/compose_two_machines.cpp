@@ -1,4 +1,5 @@
-// The export target for Docker Compose on several machines: one shared compose.yaml, and one .env file per machine.
+// The export target for Docker Compose on several machines: one shared compose.yaml, a file with variables for each
+// machine, and compose.sh, which selects it.
 
 #include "base/text.h"
 #include "export/targets/writers.h"
@@ -9,11 +10,27 @@ namespace halab::exports {
 
 namespace {
 
-constexpr std::string_view multiMachineHeaderTemplate = R"(# @WHO@. Use the same file on @BOTH@. Only .env differs.
+constexpr std::string_view multiMachineHeaderTemplate =
+    R"(# @WHO@. Use the same file on @BOTH@. Start it with ./compose.sh.
 
 @PROJECT@
 services:
 )";
+
+constexpr std::string_view composeScriptTemplate = R"sh(#!/bin/sh
+# ./compose.sh ARGUMENT...: calls Compose with the variables of the machine whose address this machine has. So the folder
+# is the same on all machines, and a copy cannot turn one into another.
+set -eu
+cd "$(dirname "$0")"
+files='@FILES@'
+for file in $files; do
+  if ip route get "$(sed -n 's/^ADDRESS=//p' "$file" | tr -d '[]')" 2>/dev/null | grep -q '^local'; then
+    exec docker compose --env-file "$file" "$@"
+  fi
+done
+echo "According to 'ip route get', this machine has the ADDRESS of none of these files: $files" >&2
+exit 1
+)sh";
 
 constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
     image: prom/alertmanager:@VERSION@
@@ -55,7 +72,7 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
     - @URL@
     @MORE@
     environment:
-      REPLICA: ${REPLICA:?set it in .env}
+      REPLICA: ${REPLICA:?use ./compose.sh}
       @ENV@
     ports: ["${ADDRESS}:9090:9090"]
     # Resolves the names in the configuration files without DNS, which may have failed.
@@ -75,7 +92,7 @@ std::string renderExtraHosts(const ExportPlan& plan)
     std::string out;
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i) {
         const std::string variable = "MACHINE_" + std::to_string(i + 1);
-        std::string address = "${" + variable + ":?set it in .env}";
+        std::string address = "${" + variable + ":?use ./compose.sh}";
         for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
             if (group->memberOnMachine(i) == nullptr)
                 continue;
@@ -133,7 +150,7 @@ bool hasZones(const ExportPlan& plan)
 
 std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
 {
-    std::string out = "# Copy this file to .env on " + plan.machineNames[machine] + ".\n";
+    std::string out = "# The variables of " + plan.machineNames[machine] + ". compose.sh selects them by ADDRESS.\n";
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
         out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machineHost(i) + "\n";
     out += "ADDRESS=" + plan.machineHost(machine) + "\n";
@@ -156,7 +173,7 @@ std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan
     const std::string size = group.flagValue("storage.tsdb.retention.size", ""), url = sharedExternalUrl(group);
     const std::string profile = !needsProfile(group, plan)
         ? ""
-        : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(group) + "]\n";
+        : "    # Runs only on machines whose variables name this profile.\n    profiles: [" + profileOf(group) + "]\n";
     const std::string variables =
         (hasZones(plan) ? fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", deploy::zoneVariable}}) : "") +
         formatEnvironment(group, "      @K@: '@V@'\n");
@@ -212,15 +229,17 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     addGeneratedFile(out, "compose.yaml", text + volumes);
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
         addGeneratedFile(out, plan.machineNames[i] + ".env", renderEnvFile(plan, i));
+    addScript(out, "compose.sh",
+        fillPlaceholders(composeScriptTemplate, {{"FILES", joined(plan.machineNames, ".env ") + ".env"}}));
     addConfigFiles(plan, out);
     reportDifferingExternalUrls(plan, out);
 
     Runbook& runbook = out.runbook;
     const std::vector<std::string>& all = plan.machineNames;
-    ContainerCommands commands = composeCommands();
+    ContainerCommands commands = composeCommands("./compose.sh");
     commands.serversOnThisMachine = [&](const ServerGroup& group) {
         const std::string service = programName(group.kind);
-        return needsProfile(group, plan) ? "$(docker compose config --services | grep -x " + service + " || true)"
+        return needsProfile(group, plan) ? "$(./compose.sh config --services | grep -x " + service + " || true)"
                                          : service;
     };
     addContainerSteps(plan, out, commands);
@@ -229,22 +248,24 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
         "Let Docker publish the ports before the machine has its address. Otherwise the containers can stay down after "
         "a boot.",
         {}, all});
-    for (const std::string& machine : all)
-        runbook.installation.push_back({"cp " + machine + ".env .env && docker compose up --detach",
-            "Start the containers of this machine.", {}, {machine}});
+    runbook.installation.push_back({"./compose.sh up --detach",
+        "Start the containers. Always use this script in place of `docker compose`: it finds out which machine this "
+        "is.",
+        {}, all});
     addVerificationSteps(plan, out,
-        {.execPrefix = "docker compose exec @PROGRAM@ ",
+        {.execPrefix = "./compose.sh exec @PROGRAM@ ",
             .setLastServerRunning = [](const ServerGroup& group, bool isRunning) {
-                return (isRunning ? "docker compose start " : "docker compose stop ") + programName(group.kind);
+                return (isRunning ? "./compose.sh start " : "./compose.sh stop ") + programName(group.kind);
             }});
     runbook.advice = "Docker's published ports bypass ufw and the chain `INPUT`. Limit who can reach them in the chain "
                      "`DOCKER-USER`, or with a firewall in front of the machines.\n";
-    runbook.prerequisites.emplace_back("On each machine: a copy of this folder, Docker with Compose 2 or later, and no "
-                                       "other Compose project of the same name.");
+    runbook.prerequisites.emplace_back(
+        "On each machine: a copy of this folder, the command `ip`, Docker with Compose 2 or later, and no "
+        "other Compose project of the same name.");
     if (plan.prometheus.web.hasTls || plan.alertmanager.web.hasTls)
         runbook.prerequisites.emplace_back(
             "A `server_name` in the `tls_config` for amtool and promtool, which connect to 127.0.0.1.");
-    runbook.removal.push_back({"docker compose down", "Remove the containers. The volumes stay.", {}, all});
+    runbook.removal.push_back({"./compose.sh down", "Remove the containers. The volumes stay.", {}, all});
 }
 
 } // namespace halab::exports

@@ -134,7 +134,7 @@ struct ContainerCommands {
 /// Adds the step that sets the file modes, and reload.sh with its step.
 void addContainerSteps(const ExportPlan& plan, ExportResult& out, const ContainerCommands& commands);
 /// Returns the commands of Docker Compose, for services that have the names of the servers.
-ContainerCommands composeCommands();
+ContainerCommands composeCommands(const std::string& compose = "docker compose");
 
 /// Returns the command that creates or updates the Secret with the group's secret files, for the operator's targets.
 std::string storeSecretsCommand(const ExportPlan& plan, const ServerGroup& group);
