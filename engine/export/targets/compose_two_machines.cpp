@@ -47,6 +47,7 @@ constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
     - --cluster.advertise-address=${ADDRESS}:9094
     @PEERS@
     @ENV@
+    networks: {default: {aliases: ["${ALERTMANAGER_HOST:?use ./compose.sh}"]}}
     ports:
     - "${ADDRESS}:9093:9093"
     # Gossip needs both: UDP for probes, TCP for full state syncs. With only one, the Alertmanagers lose each other.
@@ -74,8 +75,10 @@ constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
     environment:
       REPLICA: ${REPLICA:?use ./compose.sh}
       @ENV@
+    networks: {default: {aliases: ["${PROMETHEUS_HOST:?use ./compose.sh}"]}}
     ports: ["${ADDRESS}:9090:9090"]
-    # Resolves the names in the configuration files without DNS, which may have failed.
+    # Resolves the names in the configuration files without DNS, which may have failed. The names of this machine get a
+    # suffix here, so that they lead to the aliases. A request to its own published ports would pass its firewall.
     extra_hosts:
     @HOSTS@
     volumes:
@@ -96,7 +99,8 @@ std::string renderExtraHosts(const ExportPlan& plan)
         for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
             if (group->memberOnMachine(i) == nullptr)
                 continue;
-            out += "    - " + group->memberOnMachine(i)->name + ":" + address + "\n";
+            out += "    - " + group->memberOnMachine(i)->host + "${SUFFIX_" + std::to_string(i + 1) + "}:" + address +
+                "\n";
             address = "${" + variable + "}";
         }
     }
@@ -148,6 +152,23 @@ bool hasZones(const ExportPlan& plan)
         plan.machinePlacements, [](const deploy::ServerPlacement& placement) { return !placement.zone.empty(); });
 }
 
+std::string variablePrefixOf(const ServerGroup& group)
+{
+    return group.kind == deploy::ServerKind::Prometheus ? "PROMETHEUS_" : "ALERTMANAGER_";
+}
+
+/// Returns the variables by which the servers of one machine reach each other over the Compose network.
+std::string renderLocalNames(const ExportPlan& plan, std::size_t machine)
+{
+    std::string out;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (const PlannedServer* member = group->memberOnMachine(machine); !group->empty())
+            out += variablePrefixOf(*group) + "HOST=" + (member != nullptr ? member->host : "none") + "\n";
+    for (std::size_t i = 0; !plan.prometheus.empty() && i < plan.machineCount(); ++i)
+        out += "SUFFIX_" + std::to_string(i + 1) + (i == machine ? "=.published\n" : "=\n");
+    return out;
+}
+
 std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
 {
     std::string out = "# The variables of " + plan.machineNames[machine] + ". compose.sh selects them by ADDRESS.\n";
@@ -162,6 +183,7 @@ std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
         out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
     if (!plan.alertmanager.areFilesShared() && member != nullptr)
         out += "MEMBER=" + member->name + "\n";
+    out += renderLocalNames(plan, machine);
     if (hasZones(plan))
         out += std::string(deploy::zoneVariable) + "=" + plan.machinePlacements[machine].zone + "\n";
     return out + renderProfilesVariable(plan, machine);
