@@ -56,6 +56,20 @@ void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits&
     }
 }
 
+/// Returns the host name of a server in compose-two-machines. There each machine has the services `prometheus` and
+/// `alertmanager`, so these two names cannot denote one server.
+std::string chooseComposeHost(const ExportPlan& plan, const std::string& name)
+{
+    if (name != "prometheus" && name != "alertmanager")
+        return name;
+    for (int number = 1;; ++number)
+        if (std::string host = name + "-" + std::to_string(number);
+            std::ranges::count(plan.prometheus.members, host, &PlannedServer::name) +
+                std::ranges::count(plan.alertmanager.members, host, &PlannedServer::name) ==
+            0)
+            return host;
+}
+
 Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
 {
     const std::size_t count = plan.machineCount();
@@ -71,6 +85,8 @@ Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
         for (PlannedServer& member : group->members)
             if (plan.platform.isForDebian) // DNS may have failed, and cloud-init rewrites /etc/hosts
                 member.host = plan.machineHost(member.machineIndex);
+            else if (plan.platform.hasMachines)
+                member.host = chooseComposeHost(plan, member.name);
     return {};
 }
 

@@ -65,6 +65,8 @@ std::string chooseInstance(const ExportPlan& plan, const std::vector<model::Matc
     };
     if (!original.empty() && std::ranges::any_of(matchers, tellsApart))
         return original;
+    if (plan.platform.hasMachines && original != address && original == serverInstanceAt(plan, address))
+        return original;
     if (!plan.platform.isForDebian || original == address)
         return {};
     if (original.empty() || lint::isLoopback(host))

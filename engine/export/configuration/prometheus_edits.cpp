@@ -121,7 +121,7 @@ std::string PrometheusConfigEditor::translateAddress(const std::string& address)
         // An earlier Debian export had the servers' names in /etc/hosts, so they also led to other ports.
         for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
             for (const PlannedServer& member : group->members)
-                if (out.empty() && plan.platform.isForDebian && host == member.name)
+                if (out.empty() && plan.platform.hasMachines && host == member.name && host != member.host)
                     out = member.host + address.substr(host.size());
         return out;
     }
