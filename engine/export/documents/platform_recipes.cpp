@@ -61,6 +61,18 @@ curl --globoff --cacert secrets/tls.crt '@URL@/api/v1/query?query=up'
 ```
 )md";
 
+constexpr std::string_view containerClientSteps =
+    R"md(Tell `amtool` and `promtool` about the certificate, and let the containers read the new files:
+
+```sh
+for folder in secrets/*/; do
+  [ -e "$folder/http-client.yml" ] || echo 'tls_config: {ca_file: /run/secrets/tls.crt}' >"$folder/http-client.yml"
+done
+chmod -R a+rX conf secrets/*/
+```
+
+)md";
+
 constexpr std::string_view operatorTlsSteps = R"md(Store the certificate in the cluster:
 
 ```sh
@@ -144,6 +156,8 @@ std::string describeCopies(const ExportPlan& plan, const ServerGroup& group, con
 std::string renderTlsSteps(const ExportPlan& plan)
 {
     std::set<std::string> folders, names;
+    if (!plan.platform.isForDebian && !plan.platform.isKubernetes)
+        names.insert("IP:127.0.0.1"); // for the tools inside a container
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members) {
             folders.insert(secretsFolderInExport(*group, member.name));
@@ -182,6 +196,24 @@ PlatformRecipes debianRecipesOf(const ExportPlan& plan)
     return out;
 }
 
+/// Returns the commands with which the tools inside the containers connect once the servers have TLS.
+std::string describeToolsWithTls(const ExportPlan& plan, const std::string& execPrefix)
+{
+    std::string out = "From now on, give the tools this URL and this flag in every command:\n\n```sh\n";
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        if (!group->empty())
+            out += fillPlaceholders(execPrefix +
+                    (group == &plan.prometheus ? "promtool query instant @TO@ up\n"
+                                               : "amtool --alertmanager.url=@TO@ silence query\n"),
+                {{"NAME", group->members.front().name}, {"PROGRAM", programName(group->kind)},
+                    {"TO",
+                        quotedForShell("https://127.0.0.1:" + std::to_string(defaultWebPort(group->kind)) +
+                            routePrefixOf(*group)) +
+                            " --http.config.file=" + plan.platform.secretsFolderOf(group->kind) +
+                            std::string(toolClientFileName)}});
+    return out + "```\n";
+}
+
 /// Returns the end of a sentence, and the commands that replace the containers one at a time.
 std::string describeRollingRestart(const ExportPlan& plan)
 {
@@ -197,8 +229,9 @@ std::string describeRollingRestart(const ExportPlan& plan)
     return out + "```";
 }
 
-PlatformRecipes containerRecipesOf(const ExportPlan& plan, bool usesCompose)
+PlatformRecipes containerRecipesOf(const ExportPlan& plan, const std::string& execPrefix)
 {
+    const bool usesCompose = plan.platform.usesCompose;
     PlatformRecipes out = folderRecipesOf(plan);
     const bool hasMachines = plan.platform.hasMachines;
     const std::string file = usesCompose ? "`compose.yaml`" : "`start.sh`";
@@ -213,11 +246,12 @@ PlatformRecipes containerRecipesOf(const ExportPlan& plan, bool usesCompose)
                             : "run `./reload.sh`.";
     if (const std::string mount = describeMount(plan.alertmanager); !mount.empty())
         out.mountSecret = mount + "Then " + recreate;
-    out.tls += describeMount(plan.prometheus) + describeMount(plan.alertmanager) + "In " + file +
+    out.tls += std::string(containerClientSteps) + describeMount(plan.prometheus) + describeMount(plan.alertmanager) +
+        "In " + file +
         ", add the flag `--web.config.file=/etc/prometheus/prometheus-web.yml` to Prometheus, and "
         "`--web.config.file=/etc/alertmanager/alertmanager-web.yml` to Alertmanager. Change `--web.external-url` to "
-        "`https`. Run `chmod -R a+rX conf secrets/*/`, and then " +
-        recreate + "\n";
+        "`https`. Then " +
+        recreate + "\n\n" + describeToolsWithTls(plan, execPrefix);
     out.upgrade = std::string(majorUpgradeNote) + "Change the tag of the image in " + file + ", and " + recreate +
         "\n\nThe samples and silences stay in their volumes.\n";
     out.replaceMachine = hasMachines
@@ -282,13 +316,13 @@ PlatformRecipes operatorRecipesOf(const ExportPlan& plan)
 
 } // namespace
 
-PlatformRecipes platformRecipesOf(const ExportPlan& plan)
+PlatformRecipes platformRecipesOf(const ExportPlan& plan, const std::string& execPrefix)
 {
     const PlatformTraits& platform = plan.platform;
     PlatformRecipes out = platform.isForDebian ? debianRecipesOf(plan)
         : platform.hasOperator                 ? operatorRecipesOf(plan)
         : platform.isKubernetes                ? manifestRecipesOf(plan)
-                                               : containerRecipesOf(plan, platform.usesCompose);
+                                               : containerRecipesOf(plan, execPrefix);
     if (platform.isKubernetes) {
         out.apply = "run the commands under *Reload* in README.md.";
         out.upgrade =

@@ -19,6 +19,7 @@ struct PlatformRecipes {
     std::string tls, upgrade, replaceMachine; ///< Whole recipes.
 };
 
-PlatformRecipes platformRecipesOf(const ExportPlan& plan);
+/// `execPrefix` is as in PlatformCommands.
+PlatformRecipes platformRecipesOf(const ExportPlan& plan, const std::string& execPrefix);
 
 } // namespace halab::exports

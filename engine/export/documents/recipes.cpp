@@ -97,7 +97,7 @@ constexpr std::string_view rotationRecipe = R"md(
 
 std::string renderRecipes(const ExportPlan& plan, const Runbook& runbook)
 {
-    const PlatformRecipes platform = platformRecipesOf(plan);
+    const PlatformRecipes platform = platformRecipesOf(plan, runbook.execPrefix);
     std::string out = fillPlaceholders(recipesIntroduction, {{"APPLY", platform.apply}});
     if (!plan.prometheus.empty())
         out += fillPlaceholders(addTargetRecipe,
