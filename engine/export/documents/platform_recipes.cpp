@@ -121,7 +121,7 @@ constexpr std::string_view machineRecipe =
     R"md(The other machines keep alerting meanwhile, and report the missing servers. The new Alertmanager gets the silences from the others. The new Prometheus starts without the old samples.
 
 1. Switch the old machine off.
-2. If the new one has another address, replace the old address in all files: `grep -rlw OLD * | xargs sed -i 's/OLD\b/NEW/g'`. With TLS, then repeat the commands of *Switch on TLS* that create the certificate.
+2. If the new one has another address, replace the old address in all files: `grep -rlwF OLD * | xargs perl -pi -e 's/\b\QOLD\E\b/NEW/g'`. With TLS, then repeat the commands of *Switch on TLS* that create the certificate.
 3. Copy this folder to the new machine, and follow *Install* in README.md for the name of the old one.
 4. If the address has changed, @OTHERS@
 5. Show the cluster as under *Verify* in README.md. You see all addresses again.

@@ -33,7 +33,7 @@ After one scrape, this shows the value 1 for the new target:
 constexpr std::string_view addReceiverRecipe = R"md(
 ## Add a receiver
 
-This example sends the alerts with the label `team="shop"` to Slack. Put Slack's URL into a secret file:
+This example sends the alerts with the label `team="shop"` to Slack. Each channel has its own webhook URL. Put it into a secret file:
 
 ```sh
 install -d -m 700 secrets && mkdir -p @FOLDER@
@@ -46,7 +46,6 @@ printf %s 'THE-URL' >@FOLDER@/shop-url
 - name: shop
   slack_configs:
   - api_url_file: @PATH@
-    channel: '#shop'
     send_resolved: true
 ```
 
