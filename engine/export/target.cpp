@@ -6,6 +6,7 @@
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
 #include "export/documents/markdown.h"
+#include "export/documents/route_examples.h"
 #include "export/documents/shipped_tests.h"
 #include "export/plan.h"
 #include "export/review/changes.h"
@@ -295,7 +296,9 @@ Result<ExportResult> exportDeployment(
     out.notifiesNobody = notifiesNobody(*plan, *exported, after);
     dropResolvedPromiseIfUnsent(*plan, after, out.runbook);
     addPromises(*plan, out);
-    addShippedTests(*plan, after, out);
+    const auto exampleAlerts = listExampleAlerts(after);
+    addReceiverVerification(*plan, exampleAlerts, out.runbook);
+    addShippedTests(*plan, exampleAlerts, out);
     writeExportDocuments(out);
     HALAB_TRY(verifyNoSecrets(out, *plan));
     return out;

@@ -46,6 +46,23 @@ private Q_SLOTS:
             "receivers");
     }
 
+    static void verifyTriesEachReceiverAndMachine_data()
+    {
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("{receiver: pilot, matchers: ['side=~port|bow']}")
+            << R"(add 'alertname="Example"' 'side="port"')";
+        QTest::newRow("{receiver: pilot, matchers: [severity=page]}") << "its route: `crew`.";
+        QTest::newRow("{receiver: crew}, {receiver: pilot}") << "No step tries `pilot`,";
+    }
+    static void verifyTriesEachReceiverAndMachine()
+    {
+        QFETCH(const QString, expected);
+        const QString readme =
+            textsOf(exportFiles(filesWith(QTest::currentDataTag()), "debian").value()).at("README.md").c_str();
+        QVERIFY2(readme.contains(expected) && readme.contains("\nsystemctl poweroff\n"), qPrintable(readme));
+        QVERIFY(!readme.contains("`nobody`") && !readme.contains("alertname=\"Watchdog"));
+    }
+
     static void onlyHeartbeatOfLabKeepsItsInterval()
     {
         auto lab = deploy::readDeployment(

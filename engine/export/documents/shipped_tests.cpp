@@ -2,11 +2,10 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
-#include "deploy/sources/source.h"
+#include "export/documents/route_examples.h"
 #include "export/targets/writers.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace halab::exports {
@@ -81,61 +80,13 @@ constexpr std::string_view routeTestsHeader =
 # Change a line if you mean to change its route, and add one for each new route.
 )";
 
-void collectMatchedNames(const deploy::DeployedRoute& route, std::set<std::string, std::less<>>& out)
-{
-    for (const model::Matcher& matcher : route.matchers)
-        out.insert(matcher.name());
-    for (const deploy::DeployedRoute& child : route.routes)
-        collectMatchedNames(child, out);
-}
-
-/// Returns true if all releases of amtool read the label in the same way from a command line.
-bool isPortableLabel(const model::Labels::View& label)
-{
-    return model::isValidLabelName(label.first) && std::ranges::none_of(label.second, [](unsigned char c) {
-        return c < ' ' || c == '"' || c == '\\' || c == 0x7f;
-    });
-}
-
-/// Returns the labels of each alert of the export, and of one made-up alert for each route.
-std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported)
-{
-    std::vector<model::Labels> out;
-    for (model::Labels labels : exported.exampleLabelsOfRoutes()) {
-        if (!labels.has(model::alertNameLabel))
-            labels.set(model::alertNameLabel, "Example");
-        out.push_back(std::move(labels));
-    }
-    for (const auto& [name, rules] : exported.rules())
-        for (const DeployedRule& rule : rules)
-            if (rule.text.isAlert)
-                std::ranges::copy(
-                    exported.deliver(rule, predictSeriesLabels(rule.text)).alerts, std::back_inserter(out));
-    return out;
-}
-
 std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts)
 {
-    const auto setup = deploy::readAlertmanagerSetup(deploy::makeDocument(deploy::textOf(files.back().lines), {}),
-        alertmanager::closestRelease(plan.alertmanager.release.number()));
-    std::set<std::string, std::less<>> names{model::alertNameLabel};
-    collectMatchedNames(setup.route, names);
     std::set<std::string> lines;
-    for (std::size_t i = 0; i < alerts.size() && lines.size() < routeTestsMax; ++i) {
-        std::map<std::string, std::string> labels;
-        std::string arguments;
-        bool isPortable = true;
-        for (const auto& label : alerts[i])
-            if (names.contains(label.first)) {
-                isPortable = isPortable && isPortableLabel(label);
-                labels.emplace(label);
-                arguments += " " + quotedForShell(std::string(label.first) + "=\"" + std::string(label.second) + "\"");
-            }
-        const std::string receivers = joined(setup.matchingRoutes(labels), ",",
-            [](const deploy::DeployedRoute* route) { return route->receiver.value; });
-        if (isPortable && !receivers.empty() && !containsValue(receivers, '\n'))
-            lines.insert("expect " + quotedForShell(receivers) + arguments + "\n");
-    }
+    for (const RouteExample& example : routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax))
+        if (const std::string receivers = joined(example.receivers, ",");
+            !receivers.empty() && !containsValue(receivers, '\n'))
+            lines.insert("expect " + quotedForShell(receivers) + example.arguments + "\n");
     return std::string(routeTestsHeader) + joined(lines, "");
 }
 
@@ -175,7 +126,7 @@ void addRuleTestFile(ExportResult& out, const std::string& name, const std::stri
             quotedForYaml("../" + rulePath) + "\n" + tests)});
 }
 
-void addShippedTests(const ExportPlan& plan, const AlertingSetup& exported, ExportResult& out)
+void addShippedTests(const ExportPlan& plan, const std::vector<model::Labels>& alerts, ExportResult& out)
 {
     std::string checks;
     const auto prometheusFolders = listConfigFolders(plan, plan.prometheus);
@@ -192,7 +143,6 @@ void addShippedTests(const ExportPlan& plan, const AlertingSetup& exported, Expo
     }
     if (std::ranges::any_of(out.files, [](const ExportedFile& file) { return file.path.ends_with(".test.yml"); }))
         checks += "promtool test rules tests/*.test.yml\n";
-    const auto alerts = listExampleAlerts(exported);
     for (const auto& [folder, index] : listConfigFolders(plan, plan.alertmanager)) {
         const std::string path = "tests/routes" + numberedSuffix(index) + ".txt";
         if (out.file(path) == nullptr)

@@ -13,7 +13,7 @@ namespace halab::exports {
 /// script extracts each set of rules to rules/NAME.yml.
 void addRuleTestFile(ExportResult& out, const std::string& name, const std::string& rulePath, const std::string& tests);
 
-/// Adds test.sh, the tests of the routes, and those of the added rules in configuration folders.
-void addShippedTests(const ExportPlan& plan, const AlertingSetup& exported, ExportResult& out);
+/// Adds test.sh, the tests of the routes with `alerts`, and those of the added rules in configuration folders.
+void addShippedTests(const ExportPlan& plan, const std::vector<model::Labels>& alerts, ExportResult& out);
 
 } // namespace halab::exports

@@ -60,6 +60,9 @@ public:
             addPrometheusOutage();
         if (alertmanagers.size() > 1)
             addAlertmanagerOutage();
+        if (m_plan.platform.hasMachines && !m_plan.prometheusDownAlert.empty() && servers.size() > 1 &&
+            alertmanagers.size() > 1)
+            addMachineOutage();
     }
 
 private:
@@ -126,6 +129,21 @@ private:
             "TryIt, that waits for the `group_interval`.",
             ExportPromise::AlertmanagerStops, group.members.front());
         add(m_commands.setLastServerRunning(group, true), "Start the Alertmanager again.", {}, group.members.back());
+    }
+
+    /// Unlike a test alert, this outage needs the way from a Prometheus to the Alertmanager that is left.
+    void addMachineOutage()
+    {
+        const PlannedServer& stopped = m_plan.prometheus.members.back();
+        add(m_plan.platform.isForDebian ? "systemctl poweroff" : "sudo systemctl poweroff",
+            "Switch this whole machine off, if you can switch it on again and nothing else needs it. You get one "
+            "notification for " +
+                markdownCode(m_plan.prometheusDownAlert) + ", and the heartbeat goes on.",
+            {}, stopped);
+        add(queryCommand(m_plan, m_commands.execPrefix, "up"),
+            "Switch " + markdownCode(m_plan.machineNames[stopped.machineIndex]) +
+                " on again. Its servers start by themselves, and you see the value 1 for each.",
+            {}, m_plan.prometheus.members.front());
     }
 
     const ExportPlan& m_plan;

@@ -1,0 +1,122 @@
+#include "export/documents/route_examples.h"
+
+#include "base/text.h"
+#include "deploy/sources/source.h"
+#include "export/documents/markdown.h"
+#include "export/targets/writers.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace halab::exports {
+
+namespace {
+
+void collectMatchedNames(const deploy::DeployedRoute& route, std::set<std::string, std::less<>>& out)
+{
+    for (const model::Matcher& matcher : route.matchers)
+        out.insert(matcher.name());
+    for (const deploy::DeployedRoute& child : route.routes)
+        collectMatchedNames(child, out);
+}
+
+/// Returns true if all releases of amtool read the label in the same way from a command line.
+bool isPortableLabel(const model::Labels::View& label)
+{
+    return model::isValidLabelName(label.first) && std::ranges::none_of(label.second, [](unsigned char c) {
+        return c < ' ' || c == '"' || c == '\\' || c == 0x7f;
+    });
+}
+
+} // namespace
+
+std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported)
+{
+    std::vector<model::Labels> out;
+    for (model::Labels labels : exported.exampleLabelsOfRoutes()) {
+        if (!labels.has(model::alertNameLabel))
+            labels.set(model::alertNameLabel, "Example");
+        out.push_back(std::move(labels));
+    }
+    for (const auto& [name, rules] : exported.rules())
+        for (const DeployedRule& rule : rules)
+            if (rule.text.isAlert)
+                std::ranges::copy(
+                    exported.deliver(rule, predictSeriesLabels(rule.text)).alerts, std::back_inserter(out));
+    return out;
+}
+
+deploy::AlertmanagerSetup readPlannedRoutes(const ExportPlan& plan, const ConfigFiles& files)
+{
+    return deploy::readAlertmanagerSetup(deploy::makeDocument(deploy::textOf(files.back().lines), {}),
+        alertmanager::closestRelease(plan.alertmanager.release.number()));
+}
+
+std::vector<RouteExample> routeExampleAlerts(
+    const deploy::AlertmanagerSetup& setup, const std::vector<model::Labels>& alerts, std::size_t limit)
+{
+    std::set<std::string, std::less<>> names{model::alertNameLabel}, seen;
+    collectMatchedNames(setup.route, names);
+    std::vector<RouteExample> out;
+    for (std::size_t i = 0; i < alerts.size() && out.size() < limit; ++i) {
+        std::map<std::string, std::string> labels;
+        RouteExample example;
+        example.alertName = alerts[i].get(model::alertNameLabel);
+        bool isPortable = true;
+        for (const auto& label : alerts[i])
+            if (names.contains(label.first)) {
+                isPortable = isPortable && isPortableLabel(label);
+                labels.emplace(label);
+                example.arguments +=
+                    " " + quotedForShell(std::string(label.first) + "=\"" + std::string(label.second) + "\"");
+            }
+        if (!isPortable || !seen.insert(example.arguments).second)
+            continue;
+        for (const deploy::DeployedRoute* route : setup.matchingRoutes(labels))
+            example.receivers.push_back(route->receiver.value);
+        if (!example.receivers.empty())
+            out.push_back(std::move(example));
+    }
+    return out;
+}
+
+void addReceiverVerification(const ExportPlan& plan, const std::vector<model::Labels>& alerts, Runbook& runbook)
+{
+    constexpr std::size_t examplesMax = 500;
+    const auto firstTest = std::ranges::find(runbook.verification, ExportPromise::TestAlert, &RunbookStep::promise);
+    if (firstTest == runbook.verification.end())
+        return;
+    const auto setup = readPlannedRoutes(plan, plan.alertmanager.files.front());
+    std::set<std::string> untried;
+    for (const deploy::DeployedReceiver& receiver : setup.receivers)
+        if (!receiver.integrations.empty())
+            untried.insert(receiver.name.value);
+    for (const auto* route : setup.matchingRoutes({{"alertname", "TryIt"}, {"severity", plan.severity}}))
+        untried.erase(route->receiver.value);
+    auto examples = routeExampleAlerts(setup, alerts, untried.empty() ? 0 : examplesMax);
+    const auto isHeartbeat = [&](const RouteExample& example) { return example.alertName == plan.heartbeatAlert; };
+    std::ranges::stable_partition(examples, isHeartbeat); // It tries its receivers by itself.
+    std::vector<std::string> commands, tried;
+    for (const RouteExample& example : examples)
+        for (const std::string& receiver : example.receivers)
+            if (untried.erase(receiver) > 0 && !isHeartbeat(example)) {
+                addNoteOnce(commands, runbook.amtool + "alert add" + example.arguments);
+                tried.push_back(markdownCode(receiver));
+            }
+    if (!untried.empty())
+        firstTest->description += " No step tries " + joined(untried, ", ", markdownCode) +
+            ", because HA Lab found no labels that lead there.";
+    if (commands.empty())
+        return;
+    RunbookStep step{joined(commands, "\n"),
+        "Try the other receivers, and warn their people first. A notification arrives at each of these, unless a time "
+        "interval mutes its route: " +
+            joined(tried) + "."};
+    if (plan.platform.hasMachines)
+        step.machines = {plan.machineNames[plan.alertmanager.members.front().machineIndex]};
+    runbook.verification.insert(firstTest + 1, std::move(step));
+}
+
+} // namespace halab::exports
