@@ -12235,6 +12235,14 @@ hochverfügbar</translation>
         <source>not sent: partly silenced, partly inhibited</source>
         <translation>nicht gesendet: teils stummgeschaltet, teils unterdrückt</translation>
     </message>
+    <message>
+        <source>The job %1 has to connect without %2 after this export.</source>
+        <translation>Der Job %1 muss sich nach diesem Export ohne %2 verbinden.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has to connect without %2 after this export.</source>
+        <translation>Der Empfänger %1 muss sich nach diesem Export ohne %2 verbinden.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

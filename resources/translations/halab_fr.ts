@@ -12235,6 +12235,14 @@ en haute disponibilité</translation>
         <source>not sent: partly silenced, partly inhibited</source>
         <translation>non envoyé&#xa0;: en partie sous silence, en partie inhibées</translation>
     </message>
+    <message>
+        <source>The job %1 has to connect without %2 after this export.</source>
+        <translation>Après cet export, le job %1 doit se connecter sans %2.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has to connect without %2 after this export.</source>
+        <translation>Après cet export, le destinataire %1 doit se connecter sans %2.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -86,6 +86,18 @@ private Q_SLOTS:
             {.alertmanager = "inhibit_rules: [{source_matchers: [alertname=Watchdog], target_matchers: "
                              "[alertname=CraneSlow]}]\n"},
             AlertFate::Lost, "inhibits");
+        const std::string proxy = "global:\n  http_config:\n    proxy_from_environment: true\n";
+        row("a dropped proxy", {.alertmanager = proxy}, AlertFate::MaybeLost, "without proxy_from_environment",
+            "debian");
+        row("a kept proxy", {.alertmanager = proxy}, AlertFate::Kept, "");
+        row("a dropped proxy that the receiver does not use",
+            {.alertmanager = proxy,
+                .pager = "pagerduty_configs: [{routing_key: Kq7Zt2Lm9Xx2, http_config: {enable_http2: true}}]"},
+            AlertFate::Kept, "", "debian");
+        auto headers = filesOf({});
+        replaceAll(headers["conf/prometheus.yml"], "cranes,", "cranes, http_headers: {X-Quay: {values: [north]}},");
+        QTest::newRow("a dropped header of a job")
+            << headers << std::string("debian") << AlertFate::MaybeLost << "cranes has to connect without http_headers";
         row("one of two integrations",
             {.pager = Input().pager + ", msteams_configs: [{webhook_url: 'https://teams.example/a'}]"},
             AlertFate::MaybeLost, "no longer notifies by msteams", "debian");

@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
+#include "export/review/connection_settings.h"
 #include "export/review/rule_probe.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/expressions.h"
@@ -94,6 +95,7 @@ public:
         , m_plan(plan)
         , m_sources(sources)
         , m_unreachableReceivers(unreachableReceivers)
+        , m_droppedSettings(findDroppedConnectionSettings(plan.alertmanager))
         , m_routeExamples(input.exampleLabelsOfRoutes())
     {
     }
@@ -183,7 +185,7 @@ private:
         return m_recordedVerdicts[name] = combineVerdicts(parts);
     }
 
-    static void compareDeliveries(const AlertDelivery& before, const AlertDelivery& after, AlertVerdict& out)
+    void compareDeliveries(const AlertDelivery& before, const AlertDelivery& after, AlertVerdict& out) const
     {
         if (!before.alerts.empty() && after.alerts.empty())
             return keepWorse(out, AlertFate::Lost, I18n::tr("The alert relabelling drops it after this export."));
@@ -205,6 +207,8 @@ private:
                     formatText(I18n::tr("The receiver %1 notifies nobody after this export."), {name}));
             else if (after.isInhibited)
                 keepWorse(out, AlertFate::Lost, I18n::tr("The heartbeat inhibits it after this export."));
+            else if (m_droppedSettings.contains(name))
+                keepWorse(out, AlertFate::MaybeLost, m_droppedSettings.at(name));
             else
                 for (const std::string& type : old.integrations)
                     if (!now->second.integrations.contains(type))
@@ -231,6 +235,7 @@ private:
     const ExportPlan& m_plan;
     const std::vector<SeriesSource>& m_sources;
     const std::map<std::string, std::string>& m_unreachableReceivers;
+    std::map<std::string, std::string> m_droppedSettings; ///< By receiver.
     std::vector<model::Labels> m_routeExamples;
     /// By the routing keys of the alert on both sides, and the labels of its rule.
     std::map<std::pair<std::string, std::map<std::string, std::string>>, AlertVerdict> m_otherRouteVerdicts;

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "export/review/connection_settings.h"
 #include "export/review/missing_values.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/yaml_nodes.h"
@@ -58,6 +59,7 @@ public:
         const deploy::Deployment& exported, const ExportPlan& plan, const std::vector<MissingValue>& missingValues)
         : m_plan(plan)
         , m_missingValues(missingValues)
+        , m_droppedSettings(findDroppedConnectionSettings(plan.prometheus))
     {
         for (const deploy::DeployedServer& server : exported.servers)
             for (const deploy::ScrapeJob& job :
@@ -196,6 +198,8 @@ private:
                 if (!isServer(target.value) && !containsValue(target.value, '@') && // a password may be removed
                     !m_exportedJobs.at(name).contains(target.value))
                     return addLost({.job = name}, lost);
+        if (m_droppedSettings.contains(name))
+            return addLost({.job = name}, m_droppedSettings.at(name), AlertFate::MaybeLost);
         addresses.insert(addresses.end(), job.targets.fileSdPatterns.begin(), job.targets.fileSdPatterns.end());
         const auto missing = std::ranges::find_if(m_missingValues, [&](const MissingValue& value) {
             const bool isExporter = value.kind == MissingValue::Kind::DeadAddress &&
@@ -238,6 +242,7 @@ private:
 
     const ExportPlan& m_plan;
     const std::vector<MissingValue>& m_missingValues;
+    std::map<std::string, std::string> m_droppedSettings; ///< By job.
     std::set<std::string> m_serverJobs; ///< The values of `job` with which the export scrapes its servers.
     std::map<std::string, std::set<std::string>> m_exportedJobs; ///< The static targets and discovery keys of each job.
 };

@@ -1,0 +1,16 @@
+#pragma once
+
+// Finds the receivers and jobs that an export leaves without a proxy, header, credential or TLS setting. A stand-in
+// answers without these, so the trial cannot show the loss.
+
+#include "export/plan.h"
+
+#include <map>
+#include <string>
+
+namespace halab::exports {
+
+/// Returns a translated sentence for each such job or receiver of `group`, by its name.
+std::map<std::string, std::string> findDroppedConnectionSettings(const ServerGroup& group);
+
+} // namespace halab::exports
