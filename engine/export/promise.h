@@ -33,6 +33,10 @@ struct TrialPlan {
     /// has stand-ins for them.
     std::map<std::string, std::string> unreachableReceivers = {};
     std::set<std::string> unfilledAddresses = {}; ///< Addresses of the input that the user still has to replace.
+    /// Those of `unfilledAddresses` that real servers have used, unlike the names of a lab's nodes. A promise that
+    /// needs one fails, although a stand-in would answer.
+    std::set<std::string> brokenAddresses = {};
+    std::map<std::string, std::string> brokenReceivers = {}; ///< Those at such an address, each with a sentence.
 };
 
 /// The result of testing one expected behaviour of an exported deployment (an ExportPromise).

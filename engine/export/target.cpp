@@ -271,10 +271,7 @@ Result<ExportResult> exportDeployment(
     completeRunbook(target, *plan, out.runbook);
     out.missingValues = findMissingValues(*plan, out.files);
     out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
-    out.trialPlan.unreachableReceivers = findUnreachableReceivers(*plan, out.missingValues);
-    for (const MissingValue& value : out.missingValues)
-        if (value.kind == MissingValue::Kind::DeadAddress)
-            out.trialPlan.unfilledAddresses.insert(value.text);
+    addUnreachableAddresses(*plan, out.missingValues, out.trialPlan);
     out.unusedOptions = findUnusedOptions(source, *plan);
     for (const GivenSecret& secret : plan->givenSecrets)
         out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});

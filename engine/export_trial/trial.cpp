@@ -42,11 +42,15 @@ exports::PromiseOutcome failedOutcome(std::string reason)
 {
     return {.verdict = Verdict::Failed, .detail = std::move(reason)};
 }
-exports::PromiseOutcome deliveredOutcome(const std::string& alert, const std::string& receivers, Duration elapsed)
+exports::PromiseOutcome deliveredOutcome(
+    const exports::TrialPlan& plan, const std::string& alert, const std::set<std::string>& receivers, Duration elapsed)
 {
+    for (const auto& [receiver, reason] : plan.brokenReceivers)
+        if (receivers.contains(receiver))
+            return failedOutcome(reason);
     return {.verdict = Verdict::Held,
         .elapsed = elapsed,
-        .detail = formatText(I18n::tr("%1 goes to the receiver %2."), {alert, receivers})};
+        .detail = formatText(I18n::tr("%1 goes to the receiver %2."), {alert, joined(receivers)})};
 }
 exports::PromiseOutcome notTriedOutcome(std::string reason)
 {
@@ -61,6 +65,20 @@ bool notifiesAbout(const drill::DrillNotification& notification, const std::stri
 {
     return !notification.receiverNode.empty() &&
         std::ranges::find(notification.firingNames, alert) != notification.firingNames.end();
+}
+
+std::set<std::string> findBrokenTargets(const deploy::Deployment& deployment, const exports::TrialPlan& plan)
+{
+    std::set<std::string> out;
+    for (const deploy::DeployedServer& server : deployment.servers)
+        for (const deploy::ScrapeJob& job :
+            server.prometheus ? server.prometheus->jobs : std::vector<deploy::ScrapeJob>()) {
+            out.insert(job.targets.fileSdTargets.begin(), job.targets.fileSdTargets.end());
+            for (const deploy::SourceValue& target : job.targets.staticTargets)
+                out.insert(target.value);
+        }
+    std::erase_if(out, [&](const std::string& target) { return !plan.brokenAddresses.contains(target); });
+    return out;
 }
 
 /// Builds the scenario in which an export is tested. The test alerts are modelled on the test command in the export's
@@ -218,6 +236,7 @@ exports::PromiseOutcome Trial::testScraping()
         m_stage.advanceTime(trialTimeStep);
     std::set<std::string> down = m_cluster.unreachableTargets, unscraped;
     std::erase_if(down, [&](const std::string& target) { return m_plan.unfilledAddresses.contains(target); });
+    down.merge(findBrokenTargets(m_drillInput.source.deployment, m_plan));
     for (const auto& [server, node] : m_cluster.nodeNameByServer)
         unscraped.insert(node);
     const auto servers = unscraped;
@@ -296,7 +315,7 @@ exports::PromiseOutcome Trial::testAlertDelivery()
             elapsed = receivers.empty() ? notification.at - last->startsAt : elapsed;
             receivers.insert(notification.receiver);
         }
-    return deliveredOutcome(trialAlertName, joined(receivers), elapsed);
+    return deliveredOutcome(m_plan, trialAlertName, receivers, elapsed);
 }
 
 /// Tests that a test alert is notified exactly once when nothing fails. This simulation is the baseline for the runs
@@ -341,7 +360,8 @@ exports::PromiseOutcome Trial::testPrometheusStop()
     if (!m_stopNotification)
         return failedOutcome(formatText(I18n::tr("No notification for %1 comes within %2."),
             {m_plan.prometheusDownAlert, formatHumanDuration(m_run.failureEnd - at)}));
-    return deliveredOutcome(m_plan.prometheusDownAlert, m_stopNotification->receiver, m_stopNotification->at - at);
+    return deliveredOutcome(
+        m_plan, m_plan.prometheusDownAlert, {m_stopNotification->receiver}, m_stopNotification->at - at);
 }
 
 /// Tests that a "resolved" notification arrives after the stopped Prometheus starts again. Continues the simulation
@@ -367,7 +387,7 @@ exports::PromiseOutcome Trial::testPrometheusRestart()
     m_player->advance(m_run, {}); // Let the peer wait of the other Alertmanagers pass.
     if (auto violation = findViolation({drill::DrillPromise::Once, drill::DrillPromise::Truthful}))
         return std::move(*violation);
-    return deliveredOutcome(m_plan.prometheusDownAlert, m_stopNotification->receiver, waited);
+    return deliveredOutcome(m_plan, m_plan.prometheusDownAlert, {m_stopNotification->receiver}, waited);
 }
 
 /// Tests the cluster with one Alertmanager stopped: the one that would normally send the notification first.
@@ -404,6 +424,8 @@ exports::PromiseOutcome Trial::testHeartbeat()
                 {m_plan.heartbeatAlert, formatHumanDuration(m_judges->baseline().end)}),
             .alerts = {m_plan.heartbeatAlert}});
     const drill::DrillNotification first = heartbeats.front();
+    if (m_plan.brokenReceivers.contains(first.receiver))
+        return failedOutcome(m_plan.brokenReceivers.at(first.receiver));
     const Duration repeatMax = m_heartbeatDelay.untilRepeated;
     if (heartbeats.size() == 1 && repeatMax > heartbeatRepeatMax)
         return notTriedOutcome(

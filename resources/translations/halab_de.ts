@@ -12243,6 +12243,17 @@ hochverfügbar</translation>
         <source>The receiver %1 has to connect without %2 after this export.</source>
         <translation>Der Empfänger %1 muss sich nach diesem Export ohne %2 verbinden.</translation>
     </message>
+    <message>
+        <source>The simulated trial fails, too.</source>
+        <translation>Auch der simulierte Probelauf schlägt fehl.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert works only after you fill in a value.|%n alerts work only after you fill in a value.</source>
+        <translation>
+            <numerusform>%n Alarm funktioniert erst, wenn du einen Wert einträgst.</numerusform>
+            <numerusform>%n Alarme funktionieren erst, wenn du einen Wert einträgst.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -393,6 +393,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n alert works only after you fill in a value.|%n alerts work only after you fill in a value.</source>
+        <translation>
+            <numerusform>%n alert works only after you fill in a value.</numerusform>
+            <numerusform>%n alerts work only after you fill in a value.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n of %1 alerts is lost.|%n of %1 alerts are lost.</source>
         <translation>
             <numerusform>%n of %1 alerts is lost.</numerusform>

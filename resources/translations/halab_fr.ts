@@ -12243,6 +12243,17 @@ en haute disponibilité</translation>
         <source>The receiver %1 has to connect without %2 after this export.</source>
         <translation>Après cet export, le destinataire %1 doit se connecter sans %2.</translation>
     </message>
+    <message>
+        <source>The simulated trial fails, too.</source>
+        <translation>L&apos;essai simulé échoue lui aussi.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert works only after you fill in a value.|%n alerts work only after you fill in a value.</source>
+        <translation>
+            <numerusform>%n alerte ne fonctionne qu&apos;une fois une valeur renseignée.</numerusform>
+            <numerusform>%n alertes ne fonctionnent qu&apos;une fois une valeur renseignée.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -149,6 +149,32 @@ private Q_SLOTS:
         QCOMPARE(summary.count("the real addresses were not tried"), actual == "|" ? 0 : 1);
     }
 
+    static void trialFailsAtAddressesThatTheExportBreaks()
+    {
+        auto files = composePairFiles(
+            {.prometheusConfig = "scrape_configs: [{job_name: a, static_configs: [{targets: ['bridge:81']}]}]\n",
+                .alertmanagerConfig = "route: {receiver: crew}\nreceivers: [{name: crew, webhook_configs: [{url: "
+                                      "'http://bridge:82/'}]}]\n"});
+        replaceAll(files["compose.yaml"], "services:\n", "services:\n  bridge: {image: example/bridge}\n");
+        auto exported = exportFiles(files, "compose").value();
+        exported.trialPlan.promises = {ExportPromise::AllServersScraped, ExportPromise::TestAlert};
+        const auto outcomes = export_trial::runExportTrial(exported).outcomes;
+        QCOMPARE(
+            std::ranges::count(outcomes, exports::PromiseOutcome::Verdict::Failed, &exports::PromiseOutcome::verdict),
+            2);
+        QCOMPARE(joined(outcomes, " ", &exports::PromiseOutcome::detail),
+            "These targets are down: bridge:81. The receiver crew sends to bridge:82, where nothing answers.");
+    }
+
+    static void noPromiseHoldsBesideLostAlert()
+    {
+        exports::ExportResult exported;
+        exported.alertVerdicts.alerts = {{.alert = "Ebb", .fate = exports::AlertFate::MaybeLost}};
+        exported.outcomes = {{.verdict = exports::PromiseOutcome::Verdict::Held}};
+        QCOMPARE(joined(exports::summarizeExport(exported), " ", &exports::ExportSummaryLine::text),
+            "1 of 1 alerts may be lost.");
+    }
+
     void findsUnreachableReceiver_data()
     {
         QTest::addColumn<std::string>("configuration");

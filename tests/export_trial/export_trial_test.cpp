@@ -193,13 +193,13 @@ private Q_SLOTS:
         QCOMPARE(step().value().outcomes.size(), std::size_t{3});
     }
 
-    void targetToFillInBreaksNoPromise()
+    void targetToFillInGetsNoStandIn()
     {
         const auto exported = trial_cases::runTrialFor(
             trial_cases::exportSamplePair("compose", "[eye-east:9090]", "[eye-east:9090, localhost:8080]"),
             Promise::AllServersScraped);
         QVERIFY(exported.trialPlan.unfilledAddresses.contains("localhost:8080"));
-        QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Held, exported.outcomes.at(0).detail.c_str());
+        QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Failed, exported.outcomes.at(0).detail.c_str());
     }
 
     void addsNoTargetsToRelabeledJob()

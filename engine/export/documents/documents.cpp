@@ -166,10 +166,14 @@ std::string trialSection(const ExportResult& exported)
     if (outcomes.empty())
         return markdownSection("The trial", {}, "There was none. Nobody has seen these files work yet.\n");
     return markdownSection("The trial",
-        "HA Lab read these files back and ran them in a simulation, with its own servers. Stand-ins played your "
-        "receivers and targets, so their real addresses were not tried. It ran none of the commands in README.md. Your "
-        "times can differ by a scrape, an "
-        "evaluation and a `group_interval`.",
+        std::string(exported.alertVerdicts.hasLosses()
+                ? "**The trial uses its own test alerts, so it does not make up for the losses above.** "
+                : "") +
+            "HA Lab read these files back and ran them in a simulation, with its own servers. Stand-ins played your "
+            "receivers and targets, so their real addresses were not tried. It ran none of the commands in README.md. "
+            "Your "
+            "times can differ by a scrape, an "
+            "evaluation and a `group_interval`.",
         markdownList(outcomes));
 }
 

@@ -35,6 +35,11 @@ ExportSummaryLine summarizeAlerts(const AlertVerdicts& verdicts)
         const auto untried = std::ranges::count(verdicts.alerts, false, &AlertVerdict::isExpressionTried);
         std::string text = I18n::tr("The export keeps your %n alert.|The export keeps all of your %n alerts.", nullptr,
             asCount(verdicts.alerts.size()));
+        if (const std::size_t waiting = verdicts.count(AlertFate::Waiting); waiting > 0)
+            text += " " +
+                I18n::tr(
+                    "%n alert works only after you fill in a value.|%n alerts work only after you fill in a value.",
+                    nullptr, asCount(waiting));
         if (untried > 0)
             text += " " +
                 I18n::tr("For %n alert, only the route was tried.|For %n alerts, only the route was tried.", nullptr,
@@ -92,7 +97,10 @@ void summarizeTrial(const ExportResult& exported, std::vector<ExportSummaryLine>
             addNoteOnce(reasons, outcome.detail);
     const std::size_t untried = count(Verdict::NotTried), tried = outcomes.size() - untried;
     const bool isComplete = reasons.empty() && exported.trialPlan.unreachableReceivers.empty();
-    if (tried > 0)
+    if (exported.alertVerdicts.hasLosses() || !exported.newErrors.empty()) { // The trial has only its own alerts.
+        if (!failures.empty())
+            out.push_back({Tone::Error, I18n::tr("The simulated trial fails, too."), firstFew(std::move(failures))});
+    } else if (tried > 0)
         out.push_back({failures.empty() ? isComplete ? Tone::Good : Tone::Plain : Tone::Error,
             formatText(untried > 0 ? I18n::tr("The simulation could try %2 of the promises, and %1 held.")
                                    : I18n::tr("In a simulated trial, %1 of %2 promises held."),

@@ -61,6 +61,15 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
     return out;
 }
 
+/// Returns true if two servers come from one machine, so that the export moves one away from its neighbours.
+bool needsNewMachine(const ServerGroup& group)
+{
+    std::set<std::string> machines;
+    return std::ranges::any_of(group.members, [&](const PlannedServer& member) {
+        return member.server == nullptr || !machines.insert(member.server->machine).second;
+    });
+}
+
 /// Returns why `address` leads nowhere from the exported servers of `group`, or an empty string.
 std::string explainDeadAddress(
     const deploy::Deployment& input, const ExportPlan& plan, const ServerGroup& group, const std::string& address)
@@ -69,19 +78,20 @@ std::string explainDeadAddress(
     const auto [host, port] = lint::parseHostAndPort(address);
     const auto isGiven = [&](const std::string& url) { return authorityOf(url) == address; };
     const bool isGivenUrl = isGiven(plan.options->notificationUrl) || isGiven(plan.options->heartbeatUrl);
-    if (lint::isLoopback(host) || host == "0.0.0.0") {
-        const bool meansTheSame = plan.platform.isForDebian && (isGivenUrl || !lint::isContainer(server));
-        if (meansTheSame || (port == defaultWebPort(group.kind) && !isGivenUrl))
-            return {};
-        return std::string(" now means the ") + (plan.platform.isForDebian ? "machine" : "container") + " of each " +
-            lint::kindName(group.kind, 1) + ", where the export starts nothing at this port.";
-    }
     const auto isServer = [&, &host = host](std::string PlannedServer::*field) {
         return std::ranges::count(plan.prometheus.members, host, field) > 0 ||
             std::ranges::count(plan.alertmanager.members, host, field) > 0;
     };
     if (isLabReceiverUrl(plan, "http://" + address) || isServer(&PlannedServer::host))
         return {};
+    if (lint::isLoopback(host) || host == "0.0.0.0") {
+        const bool meansTheSame =
+            plan.platform.isForDebian && (isGivenUrl || (!lint::isContainer(server) && !needsNewMachine(group)));
+        if (meansTheSame || (port == defaultWebPort(group.kind) && !isGivenUrl))
+            return {};
+        return std::string(" now means the ") + (plan.platform.isForDebian ? "machine" : "container") + " of each " +
+            lint::kindName(group.kind, 1) + ", where the export starts nothing at this port.";
+    }
     if (plan.platform.isForDebian && isServer(&PlannedServer::name))
         return " is the name of a server, which the machines do not resolve.";
     if (host == "host.docker.internal" || host == "host.containers.internal")

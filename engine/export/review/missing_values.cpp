@@ -174,6 +174,20 @@ std::vector<std::string> destinationsOf(
     return out;
 }
 
+/// Returns each receiver's name with each of its destinations, from the text of an alertmanager.yml.
+std::vector<std::pair<std::string, std::string>> listDestinations(const std::string& text)
+{
+    const yaml::Node root = parseResolvedYaml(text);
+    std::vector<std::pair<std::string, std::string>> out;
+    for (const yaml::Node& receiver : deploy::itemsOf(deploy::memberOf(&root, "receivers")))
+        for (const auto& [key, integrations] : receiver.members)
+            for (const yaml::Node& integration : integrations.items)
+                for (const std::string& destination : destinationsOf(
+                         key.scalar.substr(0, key.scalar.rfind('_')), integration, deploy::memberOf(&root, "global")))
+                    out.emplace_back(memberText(&receiver, "name"), destination);
+    return out;
+}
+
 /// Returns why no notification arrives at `destination`, or an empty string.
 std::string explainUnreachable(const ExportPlan& plan, const std::vector<MissingValue>& values,
     const std::string& receiver, const std::string& destination)
@@ -237,23 +251,24 @@ const MissingValue* findValueAt(const std::vector<MissingValue>& values, std::st
     return found == values.end() ? nullptr : &*found;
 }
 
-std::map<std::string, std::string> findUnreachableReceivers(
-    const ExportPlan& plan, const std::vector<MissingValue>& values)
+void addUnreachableAddresses(const ExportPlan& plan, const std::vector<MissingValue>& values, TrialPlan& out)
 {
-    std::map<std::string, std::string> out;
-    for (const ConfigFiles& files : plan.alertmanager.files) {
-        const yaml::Node root = parseResolvedYaml(deploy::textOf(files.back().lines));
-        for (const yaml::Node& receiver : deploy::itemsOf(deploy::memberOf(&root, "receivers"))) {
-            const std::string name = memberText(&receiver, "name");
-            for (const auto& [key, integrations] : receiver.members)
-                for (const yaml::Node& integration : integrations.items)
-                    for (const std::string& destination : destinationsOf(key.scalar.substr(0, key.scalar.rfind('_')),
-                             integration, deploy::memberOf(&root, "global")))
-                        if (auto reason = explainUnreachable(plan, values, name, destination); !reason.empty())
-                            out.try_emplace(name, std::move(reason));
-        }
-    }
-    return out;
+    for (const ConfigFiles& files : plan.alertmanager.files)
+        for (const auto& [receiver, destination] : listDestinations(deploy::textOf(files.back().lines)))
+            if (auto reason = explainUnreachable(plan, values, receiver, destination); !reason.empty())
+                out.unreachableReceivers.try_emplace(receiver, std::move(reason));
+    for (const MissingValue& value : values)
+        if (value.kind == ValueKind::DeadAddress)
+            out.unfilledAddresses.insert(value.text);
+    if (plan.hasLabNodes)
+        return;
+    out.brokenAddresses = out.unfilledAddresses;
+    for (std::size_t i = 0; i < plan.alertmanager.files.size();
+         ++i) // The input still has the URLs that became secrets.
+        for (const auto& [receiver, destination] :
+            listDestinations(mainConfigFile(*plan.alertmanager.members[i].server)->document.text))
+            if (out.brokenAddresses.contains(authorityOf(destination)))
+                out.brokenReceivers.try_emplace(receiver, explainUnreachable(plan, values, receiver, destination));
 }
 
 std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files)

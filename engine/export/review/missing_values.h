@@ -25,9 +25,8 @@ std::vector<MissingValue> findMissingValues(const ExportPlan& plan, const std::v
 /// path of a file.
 const MissingValue* findValueAt(const std::vector<MissingValue>& values, std::string_view address);
 
-/// Returns the value for TrialPlan::unreachableReceivers.
-std::map<std::string, std::string> findUnreachableReceivers(
-    const ExportPlan& plan, const std::vector<MissingValue>& values);
+/// Records in `out` which addresses and receivers wait for one of `values`.
+void addUnreachableAddresses(const ExportPlan& plan, const std::vector<MissingValue>& values, TrialPlan& out);
 
 /// Returns the lines that come from the user's files and look as if they held a secret.
 std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files);
