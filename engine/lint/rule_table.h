@@ -29,7 +29,7 @@ extern const LintRule leftoverLabReceiver, nobodyIsNotified, repeatedIntegration
 // routing.cpp: alerts that the configuration keeps from their receivers
 extern const LintRule receiverUnreached, alwaysInhibited, alertMuted, alertAlwaysDropped;
 // sending.cpp: notifications that cannot be sent
-extern const LintRule templateUndefined, receiverOnLocalhost, secretNotMounted;
+extern const LintRule templateUndefined, receiverOnLocalhost, secretNotMounted, mailNeedsTlsTwice;
 // unscraped_series.cpp: alerts on series that no server stores
 extern const LintRule seriesNotScraped;
 // web_access.cpp: connections that an Alertmanager does not accept
@@ -135,6 +135,7 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &receiverAddressWrong,
     &repeatedIntegration,
     &secretNotMounted,
+    &mailNeedsTlsTwice,
     &longGroupWait,
     &rangeTooShort,
     &seriesNotScraped,

@@ -12254,6 +12254,18 @@ hochverfügbar</translation>
             <numerusform>%n Alarme funktionieren erst, wenn du einen Wert einträgst.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Before 0.31, Alertmanager sends no mail to port 465 unless require_tls is false.</source>
+        <translation>Vor 0.31 sendet Alertmanager nur dann Mail an Port 465, wenn require_tls false ist.</translation>
+    </message>
+    <message>
+        <source>Set require_tls to false. On port 465, the connection is encrypted anyway.</source>
+        <translation>Setze require_tls auf false. Auf Port 465 ist die Verbindung ohnehin verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>On port 465, the connection is encrypted from the start. Without this line, this release sends no mail.</source>
+        <translation>Auf Port 465 ist die Verbindung von Anfang an verschlüsselt. Ohne diese Zeile sendet diese Version keine Mail.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -12254,6 +12254,18 @@ en haute disponibilité</translation>
             <numerusform>%n alertes ne fonctionnent qu&apos;une fois une valeur renseignée.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Before 0.31, Alertmanager sends no mail to port 465 unless require_tls is false.</source>
+        <translation>Avant la 0.31, Alertmanager n&apos;envoie d&apos;e-mail au port 465 que si require_tls vaut false.</translation>
+    </message>
+    <message>
+        <source>Set require_tls to false. On port 465, the connection is encrypted anyway.</source>
+        <translation>Mettez require_tls à false. Sur le port 465, la connexion est chiffrée de toute façon.</translation>
+    </message>
+    <message>
+        <source>On port 465, the connection is encrypted from the start. Without this line, this release sends no mail.</source>
+        <translation>Sur le port 465, la connexion est chiffrée dès le début. Sans cette ligne, cette version n&apos;envoie aucun e-mail.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

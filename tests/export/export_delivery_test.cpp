@@ -113,6 +113,18 @@ private Q_SLOTS:
             (verdict.reason + " " + verdict.delivery).c_str());
     }
 
+    static void mailReachesPort465InEachRelease()
+    {
+        const auto files = filesOf({.alertmanager = "global: {smtp_smarthost: 'mail.example:465'}\n",
+            .pager = "email_configs: [{to: a@b.example, from: a@b.example}]"});
+        const auto dropsStartTls = [&](const exports::ExportOptions& options) {
+            return QString(textsOf(exportFiles(files, "compose", options).value()).at("conf/alertmanager.yml").c_str())
+                .contains("require_tls: false");
+        };
+        QVERIFY(dropsStartTls({}));
+        QVERIFY(!dropsStartTls(newestReleases("compose")));
+    }
+
     static void keptReleaseKeepsRange()
     {
         const auto exported = exportFiles(filesOf({.expression = "rate(lifts_total[1m:1m]) > 0"}), "compose").value();

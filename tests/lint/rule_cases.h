@@ -21,6 +21,22 @@ inline ModelChange withFlag(const char* server, const char* flag, const char* va
     return [=](Deployment& deployment) { setFlag(serverNamed(deployment, server), flag, value); };
 }
 
+inline ModelChange withAlertmanagerRelease(int minor)
+{
+    return [=](Deployment& deployment) {
+        for (auto& server : deployment.servers)
+            if (server.kind == deploy::ServerKind::Alertmanager)
+                server.version = deploy::Version{.minor = minor};
+    };
+}
+
+inline TextReplacement mailToPort465(const std::string& more)
+{
+    return {"alertmanager.yml", "- name: pager",
+        "- name: pager\n  email_configs: [{to: a@b.example, from: a@b.example, smarthost: 'mail.example:465'" + more +
+            "}]"};
+}
+
 inline ModelChange withFlagOnBoth(
     const char* firstServer, const char* secondServer, const char* flag, const char* value)
 {
@@ -352,6 +368,9 @@ inline const std::vector<RuleCase>& ruleCases()
             {{"alertmanager.yml", "- name: pager",
                 "- name: pager\n  pagerduty_configs: [{routing_key: a, description: '{{ template \"mine\" . }}'}]"}},
             {}, "template-undefined"},
+        {"port 465 before 0.31", {mailToPort465("")}, withAlertmanagerRelease(28), "mail-needs-tls-twice"},
+        {"port 465 without STARTTLS", {mailToPort465(", require_tls: False")}, withAlertmanagerRelease(28), ""},
+        {"port 465 since 0.31", {mailToPort465("")}, withAlertmanagerRelease(31), ""},
         {"a default template",
             {{"alertmanager.yml", "- name: pager",
                 "- name: pager\n  pagerduty_configs: [{routing_key: a, description: '{{ template \"__subject\" . "

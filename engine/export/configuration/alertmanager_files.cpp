@@ -10,6 +10,7 @@
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/targets/yaml_nodes.h"
+#include "lint/rules/sending.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
@@ -109,6 +110,19 @@ Status raiseGroupIntervals(deploy::YamlEditor& file, const ExportPlan& plan, con
     return {};
 }
 
+/// Lets a release before 0.31 send mail to port 465.
+Status dropStartTlsInsideTls(deploy::YamlEditor& file, const ExportRelease& release)
+{
+    for (const lint::MailIntegration& mail : lint::findMailsWithDoubleTls(file.root(), release.number())) {
+        const deploy::YamlPath path = deploy::YamlPath{"receivers"} / mail.receiver / "email_configs" / mail.index;
+        if (file.has(path / "require_tls"))
+            HALAB_TRY(file.set(path / "require_tls", "false", reasons::implicitTls));
+        else if (file.has(path))
+            HALAB_TRY(file.addMembers(path, "require_tls: false\n", reasons::implicitTls));
+    }
+    return {};
+}
+
 /// The chart always sets alertmanagerConfigSelector, with which the operator parses the file itself.
 void commentOutKeysRefusedByOperator(deploy::AnnotatedLines& lines, ExportPlan& plan)
 {
@@ -148,6 +162,7 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     const std::string ownFolder = isShared ? "" : plan.alertmanager.members[plan.alertmanager.files.size()].name;
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
     HALAB_TRY(moveSecretsToFiles(*file, plan, server.kind, ownFolder));
+    HALAB_TRY(dropStartTlsInsideTls(*file, plan.alertmanager.release));
     const HeartbeatRouting heartbeats = findHeartbeatRouting(*file, plan);
     if (!plan.options->keepLabTimings) {
         HALAB_TRY(applyProductionTimings(*file, plan, heartbeats));

@@ -68,6 +68,8 @@ inline constexpr deploy::EditReason groupLabel{
     I18n::trNoop("Prometheus 2 has no labels for a whole group, so each rule gets them.")};
 inline constexpr deploy::EditReason heartbeatInterval{
     I18n::trNoop("Without it, the heartbeat would inherit the longer interval of your alerts.")};
+inline constexpr deploy::EditReason implicitTls{I18n::trNoop(
+    "On port 465, the connection is encrypted from the start. Without this line, this release sends no mail.")};
 inline constexpr deploy::EditReason givenUrl{I18n::trNoop("The address that you entered.")};
 
 } // namespace reasons

@@ -119,7 +119,40 @@ void checkSecretNotMounted(const DeploymentView& view, RuleReporter& report)
     }
 }
 
+void checkMailNeedsTlsTwice(const DeploymentView& view, RuleReporter& report)
+{
+    for (const deploy::DeployedServer& server : view.deployment().servers) {
+        const deploy::ServerFile* file = server.alertmanager ? deploy::configurationFile(server) : nullptr;
+        if (file == nullptr || !file->document.root || !server.version || server.version->major != 0)
+            continue;
+        for (const MailIntegration& mail : findMailsWithDoubleTls(*file->document.root, server.version->minor))
+            report.add({&server}, deploy::locationOf(*mail.smarthost, file->document.location.file),
+                I18n::tr("Before 0.31, Alertmanager sends no mail to port 465 unless require_tls is false."));
+    }
+}
+
 } // namespace
+
+std::vector<MailIntegration> findMailsWithDoubleTls(const yaml::Node& config, int release)
+{
+    std::vector<MailIntegration> out;
+    yaml::Complaints ignored{std::string()};
+    const auto& receivers = deploy::itemsOf(deploy::memberOf(&config, "receivers"));
+    for (std::size_t i = 0; release < alertmanager::v0_31 && i < receivers.size(); ++i) {
+        const auto& mails = deploy::itemsOf(deploy::memberOf(&receivers[i], "email_configs"));
+        for (std::size_t k = 0; k < mails.size(); ++k) {
+            const auto setting = [&](const std::string& key) {
+                const yaml::Node* own = deploy::memberOf(&mails[k], key);
+                return own != nullptr ? own : deploy::memberOf(deploy::memberOf(&config, "global"), "smtp_" + key);
+            };
+            const yaml::Node *smarthost = setting("smarthost"), *requiresTls = setting("require_tls");
+            if (smarthost != nullptr && smarthost->scalar.ends_with(":465") &&
+                (requiresTls == nullptr || yaml::toBool(*requiresTls, ignored).value_or(false)))
+                out.push_back({.receiver = i, .index = k, .smarthost = smarthost});
+        }
+    }
+    return out;
+}
 
 const deploy::DeployedServer* findServerAt(
     const DeploymentView& view, const deploy::DeployedServer& from, const std::string& host, int port)
@@ -184,6 +217,18 @@ const LintRule secretNotMounted{
     .evidence = "https://prometheus.io/docs/alerting/latest/configuration/",
     .requirements = RuleRequirements({needs::alertmanagerYml}),
     .check = checkSecretNotMounted,
+    .lossHeadline = I18n::trNoop("A receiver cannot be reached. The other results assume that it can."),
+};
+
+const LintRule mailNeedsTlsTwice{
+    .id = "mail-needs-tls-twice",
+    .severity = Severity::Warning,
+    .description = "An Alertmanager before 0.31 sends mail to port 465, and require_tls is not false.",
+    .consequence = "It connects with TLS, and then demands STARTTLS inside that connection. No mail is sent.",
+    .fix = I18n::trNoop("Set require_tls to false. On port 465, the connection is encrypted anyway."),
+    .evidence = "",
+    .requirements = RuleRequirements({needs::alertmanagerYml}),
+    .check = checkMailNeedsTlsTwice,
     .lossHeadline = I18n::trNoop("A receiver cannot be reached. The other results assume that it can."),
 };
 
