@@ -14,6 +14,20 @@ namespace halab::exports {
 
 namespace {
 
+/// Names the data folders of the input that the export does not carry over. Starts with a space, or is empty.
+std::string describeOldDataFolders(const ExportPlan& plan)
+{
+    std::vector<std::string> folders;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members)
+            if (member.server != nullptr && !member.server->storage.path.empty() && keptDataFlag(plan, member).empty())
+                addNoteOnce(folders,
+                    markdownCode(member.server->storage.path) + " of " + markdownCode(member.server->baseName()));
+    return folders.empty() ? ""
+                           : " Yours are in " + lint::joinWithAnd(folders) +
+            ". A server starts empty unless its new folder or volume is the same.";
+}
+
 /// Returns what the user needs, with the needs that all targets share.
 std::vector<std::string> allPrerequisites(
     const ExportTarget& target, const ExportPlan& plan, std::vector<std::string> items)
@@ -31,8 +45,8 @@ std::vector<std::string> allPrerequisites(
                 return markdownCode(member.host);
             }) + ", or for the `server_name` that your configuration sets.");
     if (!plan.hasLabNodes)
-        items.emplace_back(
-            "A copy of your samples and silences, if you want to keep them. The export contains no data.");
+        items.push_back("A copy of your samples and silences, if you want to keep them. The export contains no data." +
+            describeOldDataFolders(plan));
     return items;
 }
 

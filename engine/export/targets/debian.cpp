@@ -79,6 +79,7 @@ std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group,
         : "# All machines know all peers. So the last one to start finds the others.\n";
     peersComment += "# Port 9094 must be open between them, for TCP and UDP.\n";
     const std::string size = group.flagValue("storage.tsdb.retention.size", ""), path = externalUrlPath(group);
+    const std::string data = keptDataFlag(plan, group.members[i]);
     std::string url = customExternalUrl(group, i);
     if (url.empty() && (!path.empty() || group.web.hasTls))
         url = group.web.urlPrefix() + address + ":" + std::to_string(defaultWebPort(group.kind)) + path;
@@ -87,7 +88,7 @@ std::string renderDefaultsFile(const ExportPlan& plan, const ServerGroup& group,
             {{"MACHINES", plan.machineAddresses.size() == 2 ? "machine" : "machines"}, {"NAME", group.members[i].name},
                 {"ADDRESS", address}, {"RETENTION", retentionTime(group)},
                 {"MORE",
-                    (size.empty() ? "" : " --storage.tsdb.retention.size=" + size) +
+                    (data.empty() ? "" : " " + data) + (size.empty() ? "" : " --storage.tsdb.retention.size=" + size) +
                         formatExtraFlags(group, " @A@", withoutQuoting) +
                         (url.empty() ? "" : " --web.external-url=" + url)},
                 {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers}}) +

@@ -29,6 +29,9 @@ cp -R "$machine/etc" "$new"
 # address_of SERVICE: prints the address and port at which it listens.
 address_of() { sed -n 's/^ARGS=.*--web.listen-address=\([^ "]*\).*/\1/p' "$new/default/$1"; }
 
+# data_of SERVICE: prints its data folder, unless it has that of the package.
+data_of() { sed -En 's/^ARGS=.*--storage(.tsdb)?.path=([^ "]*).*/\2/p' "$new/default/$1"; }
+
 # add_secrets FOLDER PROGRAM
 add_secrets() {
   for file in "$1"/*; do
@@ -62,6 +65,9 @@ check() {
     host=$(address_of "$service" | sed 's/:[0-9]*$//; s/[][]//g')
     ! command -v ip >/dev/null || ip route get "$host" 2>/dev/null | grep -q '^local' ||
       fail "The files of $machine are for the address $host, which this machine does not have. Nothing was changed."
+    data=$(data_of "$service")
+    [ ! -e "$data" ] || runuser -u prometheus -- test -w "$data" ||
+      fail "The packages run as the user prometheus, who cannot write to $data. Nothing was changed."
   done
   grep -rhv --exclude-dir=secrets '^ *#' "$new" >"$work/settings"
   if grep -E 'REPLACE[-]ME|https://[^/]*\.invalid/' "$work/settings" >/dev/null; then
@@ -159,6 +165,8 @@ check
 install_files
 systemctl daemon-reload
 for service in $services; do
+  data=$(data_of "$service")
+  [ -z "$data" ] || [ -e "$data" ] || install -d -o prometheus -g prometheus "$data"
   systemctl enable --quiet "$service"
   activate "$service"
 done

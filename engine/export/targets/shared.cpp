@@ -96,6 +96,19 @@ std::string routePrefixOf(const ServerGroup& group)
     return out.empty() || out.starts_with('/') ? out : "/" + out;
 }
 
+std::string keptDataFlag(const ExportPlan& plan, const PlannedServer& member)
+{
+    const deploy::DeployedServer* server = member.server;
+    if (!plan.platform.isForDebian || plan.hasLabNodes || server == nullptr || lint::isContainer(*server) ||
+        server->syntax != deploy::ServerSyntax::Other || server->flag("like") != nullptr)
+        return {};
+    const std::string name = server->kind == deploy::ServerKind::Prometheus ? "storage.tsdb.path" : "storage.path";
+    const deploy::SourceValue* path = server->flag(name);
+    const bool isUsable =
+        path != nullptr && path->known && path->value.starts_with('/') && quotedForShell(path->value) == path->value;
+    return isUsable ? "--" + name + "=" + path->value : "";
+}
+
 std::string retentionTime(const ServerGroup& group)
 {
     const bool hasSize = !group.flagValue("storage.tsdb.retention.size", "").empty();

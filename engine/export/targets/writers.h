@@ -52,6 +52,9 @@ std::uint16_t localPort(const ExportPlan& plan, const ServerGroup& group, std::s
 std::string externalUrlPath(const ServerGroup& group);
 /// Returns the path prefix of the group's HTTP endpoints, which probes, scrapes and commands must use. Usually empty.
 std::string routePrefixOf(const ServerGroup& group);
+/// Returns the flag with the member's own data folder if the export keeps that, or else an empty string. A path inside
+/// a container or a lab means nothing on a machine.
+std::string keptDataFlag(const ExportPlan& plan, const PlannedServer& member);
 /// Returns the value for --storage.tsdb.retention.time. Defaults to "15d", or to "0" if only a size limit is set.
 std::string retentionTime(const ServerGroup& group);
 /// Returns the --web.external-url of the server at index `member`, for example the URL of a proxy. Returns an empty

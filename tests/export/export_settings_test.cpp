@@ -1,0 +1,59 @@
+// Tests that an export keeps the settings and neighbours of its input, or names them, and adds nothing of a simulation.
+
+#include "convert/cluster.h"
+#include "convert/cluster_nodes.h"
+#include "convert/design_deployment.h"
+#include "convert/imported_cluster.h"
+#include "deploy/production_pair.h"
+#include "export/documents/summary.h"
+#include "support/registry.h"
+
+using namespace halab;
+using namespace halab::test;
+
+class ExportSettingsTest : public QObject {
+    Q_OBJECT
+
+    static QString allTextOf(const exports::ExportResult& exported)
+    {
+        return joined(textsOf(exported), "", [](const auto& file) { return file.second; }).c_str();
+    }
+
+    /// Returns the value of `flag` for each exported Prometheus.
+    static std::string flagsOf(const exports::ExportResult& exported, const char* flag)
+    {
+        return joined(exports::readExportBack(exported).deployment.serversOfKind(deploy::ServerKind::Prometheus), " ",
+            [&](const auto* server) { return server->flag(flag) != nullptr ? server->flag(flag)->value : "none"; });
+    }
+
+    static FileTextsByPath packagedServer()
+    {
+        return {{"quay/etc/default/prometheus", "ARGS=\"--storage.tsdb.path=/mnt/tides\"\n"},
+            {"quay/etc/prometheus/prometheus.yml",
+                "scrape_configs: [{job_name: a, static_configs: [{targets: ['localhost:81']}]}]\n"}};
+    }
+
+private Q_SLOTS:
+    static void keepsOrNamesDataFolder()
+    {
+        QCOMPARE(flagsOf(exportFiles(packagedServer(), "debian").value(), "storage.tsdb.path"), "/mnt/tides");
+        QVERIFY(allTextOf(exportFiles(packagedServer(), "compose").value()).contains("`/mnt/tides` of `prometheus"));
+        QCOMPARE(flagsOf(exportFiles(composePairFiles({}), "debian").value(), "storage.tsdb.path"), "none none");
+    }
+
+    static void localhostBreaksOnlyOnNewMachine()
+    {
+        auto input = deploy::readDeployment(packagedServer()).deployment;
+        const auto brokenAddresses = [&] {
+            return joined(exports::exportDeployment(input, *exports::findExportTarget("debian"), {})
+                              .value()
+                              .trialPlan.brokenAddresses);
+        };
+        QCOMPARE(brokenAddresses(), "");
+        input.servers.emplace_back(input.servers.front()).name = "second";
+        QCOMPARE(brokenAddresses(), "localhost:81");
+    }
+};
+
+HALAB_TEST(ExportSettingsTest, "export_settings")
+#include "export_settings_test.moc"
