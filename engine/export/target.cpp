@@ -178,6 +178,17 @@ void dropResolvedPromiseIfUnsent(const ExportPlan& plan, const AlertingSetup& ex
         markdownCode(receivers.begin()->first) + " `send_resolved: true`.";
 }
 
+void reportOmittedServices(const deploy::Deployment& input, const ExportPlan& plan, ExportResult& out)
+{
+    for (const deploy::DeployedServer* service : input.serversOfKind(deploy::ServerKind::Other))
+        if (!plan.hasLabNodes && (service->name != plan.labReceiverHost || !usesLabReceiver(plan)))
+            addNoteOnce(out.omittedServices, service->baseName());
+    if (!out.omittedServices.empty())
+        out.omissionNotes.push_back(joined(out.omittedServices, ", ", markdownCode) +
+            ": the export has only Prometheus servers and Alertmanagers. Keep your own files for the other services, "
+            "and give them the servers' new addresses.");
+}
+
 /// Returns the texts of the servers' files.
 std::vector<std::string> plannedTexts(const ExportPlan& plan)
 {
@@ -266,6 +277,7 @@ Result<ExportResult> exportDeployment(
         .prometheusDownAlert = plan->prometheusDownAlert,
         .severity = plan->severity,
         .heartbeatAlert = plan->heartbeatAlert};
+    reportOmittedServices(source, *plan, out);
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
     completeRunbook(target, *plan, out.runbook);

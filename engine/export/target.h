@@ -82,6 +82,7 @@ struct ExportResult {
     AlertVerdicts alertVerdicts;
     std::vector<UnusedOption> unusedOptions;
     std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
+    std::vector<std::string> omittedServices; ///< The other services of a deployment, such as Grafana.
     std::vector<std::string> changeNotes; ///< How the effective settings differ from those of the input.
     std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
     /// The errors of the exported files that the input does not have. If there are any, the export has failed.

@@ -12266,6 +12266,10 @@ hochverfügbar</translation>
         <source>On port 465, the connection is encrypted from the start. Without this line, this release sends no mail.</source>
         <translation>Auf Port 465 ist die Verbindung von Anfang an verschlüsselt. Ohne diese Zeile sendet diese Version keine Mail.</translation>
     </message>
+    <message>
+        <source>The export leaves these services behind: %1</source>
+        <translation>Der Export lässt diese Dienste zurück: %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -12266,6 +12266,10 @@ en haute disponibilité</translation>
         <source>On port 465, the connection is encrypted from the start. Without this line, this release sends no mail.</source>
         <translation>Sur le port 465, la connexion est chiffrée dès le début. Sans cette ligne, cette version n&apos;envoie aucun e-mail.</translation>
     </message>
+    <message>
+        <source>The export leaves these services behind: %1</source>
+        <translation>L&apos;export laisse ces services de côté : %1</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

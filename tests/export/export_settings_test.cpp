@@ -53,6 +53,16 @@ private Q_SLOTS:
         input.servers.emplace_back(input.servers.front()).name = "second";
         QCOMPARE(brokenAddresses(), "localhost:81");
     }
+
+    static void summaryNamesOmittedServices()
+    {
+        auto files = composePairFiles({});
+        replaceAll(files["compose.yaml"], "services:\n", "services:\n  charts: {image: example/charts}\n");
+        const auto summary = exports::summarizeExport(exportFiles(files, "compose").value());
+        QCOMPARE(std::ranges::count(
+                     summary, "The export leaves these services behind: charts", &exports::ExportSummaryLine::text),
+            1);
+    }
 };
 
 HALAB_TEST(ExportSettingsTest, "export_settings")

@@ -236,7 +236,7 @@ private Q_SLOTS:
         row("its neighbour on a machine", "debian", "[horn-east:9093]", "[localhost:9093]",
             "[\"192.0.2.11:9093\", \"192.0.2.12:9093\"]", "\n    - targets: [localhost");
         row("a bridge at home", "kubernetes", "bell.example", "localhost:8060",
-            "`localhost:8060` now means the container", "`ledger`");
+            "`localhost:8060` now means the container", "`ledger` is");
         const char* const heartbeatRoute =
             "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "
             "crew, group_interval: 20s}\n";
@@ -246,7 +246,7 @@ private Q_SLOTS:
             "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=heartbeat], receiver: crew, group_interval: "
             "20s}\n",
             "group_interval: 20s", "replicas: 3");
-        row("the release of the chart", "helm", side, side, "image: {tag: v3.5.0}", "`ledger`");
+        row("the release of the chart", "helm", side, side, "image: {tag: v3.5.0}", "`ledger` is");
     }
     void preservesMeaningOfUserConfig()
     {

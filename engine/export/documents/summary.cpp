@@ -29,6 +29,15 @@ std::vector<std::string> firstFew(std::vector<std::string> items)
     return items;
 }
 
+std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax)
+{
+    if (names.size() > namesMax) {
+        names.resize(namesMax);
+        names.emplace_back("…");
+    }
+    return joined(names);
+}
+
 ExportSummaryLine summarizeAlerts(const AlertVerdicts& verdicts)
 {
     if (!verdicts.hasLosses()) {
@@ -61,7 +70,6 @@ ExportSummaryLine summarizeAlerts(const AlertVerdicts& verdicts)
 
 ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
 {
-    constexpr std::size_t namesMax = 4;
     std::vector<std::string> names;
     for (const MissingValue& value : exported.missingValues)
         addNoteOnce(names,
@@ -70,14 +78,10 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
     const bool hasStandIns = (!plan.unreachableReceivers.empty() || !plan.unfilledAddresses.empty()) &&
         std::ranges::any_of(exported.outcomes,
             [](const PromiseOutcome& outcome) { return outcome.verdict != PromiseOutcome::Verdict::NotTried; });
-    if (names.size() > namesMax) {
-        names.resize(namesMax);
-        names.emplace_back("…");
-    }
     return {Tone::Warning,
         formatText(I18n::tr("%n value is to be filled in: %1|%n values are to be filled in: %1", nullptr,
                        asCount(exported.missingValues.size())),
-            {joined(names)}),
+            {joinFirstNames(names, 4)}),
         hasStandIns ? std::vector{I18n::tr("The trial had stand-ins, so the real addresses were not tried.")}
                     : std::vector<std::string>()};
 }
@@ -150,6 +154,10 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
     if (exported.notifiesNobody)
         out.push_back({Tone::Error, I18n::tr("These servers can notify nobody.")});
     summarizeTrial(exported, out);
+    if (!exported.omittedServices.empty())
+        out.push_back({Tone::Warning,
+            formatText(I18n::tr("The export leaves these services behind: %1"),
+                {joinFirstNames(exported.omittedServices, 20)})});
     if (!exported.missingValues.empty())
         out.push_back(summarizeMissingValues(exported));
     if (!exported.suspectedSecrets.empty())
