@@ -24,6 +24,8 @@ void applyNodeEdits(
         return !std::ranges::equal(opened.flagsNamed(flag.name), current.flagsNamed(flag.name), {},
             &deploy::SourceValue::value, &deploy::SourceValue::value);
     };
+    if (opened.version != current.version)
+        server.version = current.version;
     std::erase_if(server.flags, isEdited);
     for (const deploy::ServerFlag& flag : current.flags)
         if (isEdited(flag))

@@ -30,9 +30,23 @@ deploy::Version oldestVersionForPair(deploy::ServerKind kind)
                                                   : deploy::Version{.minor = 26};
 }
 
-/// Returns the release that an image tag or an operator resource names, or std::nullopt.
+/// Returns the patch release behind a node's --like, which names only "2.53".
+std::optional<deploy::Version> emulatedPatchVersionOf(const deploy::DeployedServer& node)
+{
+    const int number = ExportRelease{.version = node.version.value_or(deploy::Version{})}.number();
+    if (const ExportRelease newest{.version = newestExportVersion(node.kind)}; newest.number() == number)
+        return newest.version;
+    const std::string version(node.kind == deploy::ServerKind::Prometheus
+            ? prometheus::closestRelease(number).version
+            : alertmanager::closestRelease(number).version);
+    return deploy::versionOfImage("image:" + version.substr(0, version.find('+')));
+}
+
+/// Returns the release that an image tag, an operator resource or a design names, or std::nullopt.
 std::optional<deploy::Version> pinnedVersionOf(const deploy::DeployedServer& server)
 {
+    if (server.flag("like") != nullptr)
+        return emulatedPatchVersionOf(server);
     const bool isPinned = (!server.image.empty() || server.isOperatorManaged) && !lint::isReleaseAssumed(server);
     return isPinned ? server.version : std::nullopt;
 }

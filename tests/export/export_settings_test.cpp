@@ -63,6 +63,17 @@ private Q_SLOTS:
                      summary, "The export leaves these services behind: charts", &exports::ExportSummaryLine::text),
             1);
     }
+
+    static void keepsReleaseOfDesign()
+    {
+        auto files = convert::buildCluster({}).files;
+        replaceAll(files.at("lab.yaml"), "like: 3.5", "like: 2.53");
+        auto design = convert::readLabFiles(files).value();
+        design.hasRealIntervals = true;
+        const QString text =
+            allTextOf(exports::exportDeployment(design, *exports::findExportTarget("compose"), {}).value());
+        QVERIFY(text.contains("prom/prometheus:v2.53.3") && text.contains("prom/alertmanager:v0.33.1"));
+    }
 };
 
 HALAB_TEST(ExportSettingsTest, "export_settings")

@@ -1,6 +1,7 @@
 // Implements the helpers in writers.h that several export targets share.
 
 #include "base/url.h"
+#include "deploy/paths.h"
 #include "export/configuration/reasons.h"
 #include "export/targets/writers.h"
 #include "lint/server_facts.h"
@@ -100,7 +101,7 @@ std::string keptDataFlag(const ExportPlan& plan, const PlannedServer& member)
 {
     const deploy::DeployedServer* server = member.server;
     if (!plan.platform.isForDebian || plan.hasLabNodes || server == nullptr || lint::isContainer(*server) ||
-        server->syntax != deploy::ServerSyntax::Other || server->flag("like") != nullptr)
+        server->syntax != deploy::ServerSyntax::Other || fileNameOf(server->location.file) == "lab.yaml")
         return {};
     const std::string name = server->kind == deploy::ServerKind::Prometheus ? "storage.tsdb.path" : "storage.path";
     const deploy::SourceValue* path = server->flag(name);
