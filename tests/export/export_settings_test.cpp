@@ -74,6 +74,15 @@ private Q_SLOTS:
             allTextOf(exports::exportDeployment(design, *exports::findExportTarget("compose"), {}).value());
         QVERIFY(text.contains("prom/prometheus:v2.53.3") && text.contains("prom/alertmanager:v0.33.1"));
     }
+
+    static void keepsExternalUrlOfEachServer()
+    {
+        auto files = composePairFiles({.prometheusFlags = ", '--web.external-url=https://west.example/'"});
+        files["compose.yaml"].replace(files["compose.yaml"].find("west"), 4, "east");
+        for (const char* target : {"docker", "compose", "compose-two-machines", "debian"})
+            QCOMPARE(flagsOf(exportFiles(files, target).value(), "web.external-url"),
+                "https://east.example/ https://west.example/");
+    }
 };
 
 HALAB_TEST(ExportSettingsTest, "export_settings")

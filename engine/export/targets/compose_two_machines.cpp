@@ -169,6 +169,24 @@ std::string renderLocalNames(const ExportPlan& plan, std::size_t machine)
     return out;
 }
 
+std::string defaultExternalUrl(const ServerGroup& group, const std::string& host)
+{
+    return group.web.urlPrefix() + host + ":" + std::to_string(defaultWebPort(group.kind)) + externalUrlPath(group);
+}
+
+std::string renderUrlVariable(const ExportPlan& plan, const ServerGroup& group, std::size_t machine)
+{
+    if (!hasDifferingExternalUrls(group))
+        return {};
+    std::string url = defaultExternalUrl(group, plan.machineHost(machine));
+    for (std::size_t i = 0; i < group.size(); ++i)
+        if (group.members[i].machineIndex == machine && !customExternalUrl(group, i).empty())
+            url = customExternalUrl(group, i);
+    replaceAll(url, "'", "%27");
+    replaceAll(url, "\\", "%5C");
+    return variablePrefixOf(group) + "URL='" + url + "'\n";
+}
+
 std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
 {
     std::string out = "# The variables of " + plan.machineNames[machine] + ". compose.sh selects them by ADDRESS.\n";
@@ -183,7 +201,8 @@ std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
         out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
     if (!plan.alertmanager.areFilesShared() && member != nullptr)
         out += "MEMBER=" + member->name + "\n";
-    out += renderLocalNames(plan, machine);
+    out += renderLocalNames(plan, machine) + renderUrlVariable(plan, plan.prometheus, machine) +
+        renderUrlVariable(plan, plan.alertmanager, machine);
     if (hasZones(plan))
         out += std::string(deploy::zoneVariable) + "=" + plan.machinePlacements[machine].zone + "\n";
     return out + renderProfilesVariable(plan, machine);
@@ -211,9 +230,9 @@ std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan
             {"RETENTION", retentionTime(group)},
             {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
             {"URL",
-                url.empty() ? "--web.external-url=" + group.web.urlPrefix() +
-                        "${ADDRESS}:" + std::to_string(defaultWebPort(group.kind)) + externalUrlPath(group)
-                            : quotedForCompose("--web.external-url=" + url)},
+                hasDifferingExternalUrls(group) ? "--web.external-url=${" + variablePrefixOf(group) + "URL}"
+                    : url.empty()               ? "--web.external-url=" + defaultExternalUrl(group, "${ADDRESS}")
+                                                : quotedForCompose("--web.external-url=" + url)},
             {"VERSION", group.release.imageTag()}});
 }
 
@@ -254,7 +273,6 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     addScript(out, "compose.sh",
         fillPlaceholders(composeScriptTemplate, {{"FILES", joined(plan.machineNames, ".env ") + ".env"}}));
     addConfigFiles(plan, out);
-    reportDifferingExternalUrls(plan, out);
 
     Runbook& runbook = out.runbook;
     const std::vector<std::string>& all = plan.machineNames;

@@ -109,14 +109,15 @@ docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @N
   busybox:@VERSION@ httpd -f -p 8080 -h /www
 )sh";
 
-std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group)
+/// Returns the loop that starts `count` members of `group`, from the index `first` on.
+std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group, std::size_t first, std::size_t count)
 {
     const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
-    const bool isNumbered = hasSequentialNames(group);
-    const std::size_t firstPort = localPort(plan, group, 0);
+    const bool isNumbered = count == group.size() && hasSequentialNames(group);
+    const std::size_t firstPort = localPort(plan, group, first);
     const std::string name = !isNumbered ? "$name" : isPrometheus ? "prometheus-$n" : "alertmanager-$n";
     const std::string port = isNumbered ? "$((" + std::to_string(firstPort - 1) + " + n))" : "$port";
-    const std::string url = sharedExternalUrl(group);
+    const std::string url = customExternalUrl(group, first);
     std::string peers;
     for (const PlannedServer& peer : group.members)
         if (group.size() > 1)
@@ -135,8 +136,11 @@ std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group
     return fillPlaceholders(isPrometheus ? dockerPrometheusTemplate : dockerAlertmanagerTemplate,
         {{"START",
              (isNumbered ? "" : "port=" + std::to_string(firstPort - 1) + "\n") +
-                 (group.size() > 1 ? "" : "# shellcheck disable=SC2043 # there is only one server so far\n")},
-            {"FOR", isNumbered ? "for n in " + numberSequence(group.size()) : "for name in " + joinMemberNames(group)},
+                 (count > 1 ? "" : "# shellcheck disable=SC2043 # only one server has these flags\n")},
+            {"FOR",
+                isNumbered ? "for n in " + numberSequence(group.size())
+                           : "for name in " +
+                        joined(std::span(group.members).subspan(first, count), " ", &PlannedServer::name)},
             {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers},
             {"URL",
                 url.empty() ? "\"" + group.web.urlPrefix() + "127.0.0.1:" + port + externalUrlPath(group) + "\""
@@ -166,9 +170,11 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
         {{"WHO", describeServerCounts(plan)}, {"VERSIONS", images},
             {"SERVERS",
                 std::string(trimmed(joinMemberNames(plan.alertmanager) + " " + joinMemberNames(plan.prometheus)))}});
-    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
-        if (!group->empty())
-            text += renderDockerRunLoop(plan, *group);
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus}) {
+        const std::size_t count = hasDifferingExternalUrls(*group) ? 1 : group->size();
+        for (std::size_t first = 0; first < group->size(); first += count)
+            text += renderDockerRunLoop(plan, *group, first, count);
+    }
     const std::string receiver = usesLabReceiver(plan) ? " " + plan.platform.namePrefix + plan.labReceiverHost : "";
     if (!receiver.empty())
         text += fillPlaceholders(
@@ -178,7 +184,6 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
         out, "start.sh", fillPlaceholders(text, {{"NETWORK", plan.platform.name}, {"PREFIX", prefix}}), true);
     addConfigFiles(plan, out);
     addReceiverScript(plan, out);
-    reportDifferingExternalUrls(plan, out);
     addContainerSteps(plan, out,
         {.exec = "docker exec \"" + prefix + "@NAME@\"",
             .logsSince = R"(docker logs --since "@TIME@" ")" + prefix + "@NAME@\"",

@@ -137,6 +137,14 @@ std::string sharedExternalUrl(const ServerGroup& group)
     return first;
 }
 
+bool hasDifferingExternalUrls(const ServerGroup& group)
+{
+    for (std::size_t i = 0; i < group.size(); ++i)
+        if (customExternalUrl(group, i) != sharedExternalUrl(group))
+            return true;
+    return false;
+}
+
 void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out)
 {
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})

@@ -63,6 +63,8 @@ std::string customExternalUrl(const ServerGroup& group, std::size_t member);
 /// Returns the --web.external-url that all servers of `group` share. Returns an empty string if the URLs differ, are
 /// unset, or only name the server's own host.
 std::string sharedExternalUrl(const ServerGroup& group);
+/// Returns true if a server has a customExternalUrl() that the others do not share.
+bool hasDifferingExternalUrls(const ServerGroup& group);
 /// Adds a note to `out` for each --web.external-url that is left out of the export because it differs between replicas.
 /// Called for export platforms that give all servers of a kind the same flags.
 void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out);
