@@ -7,6 +7,7 @@
 #include "convert/design_deployment.h"
 #include "convert/selection.h"
 #include "export/plan.h"
+#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <set>
@@ -15,6 +16,20 @@
 namespace halab::convert {
 
 namespace {
+
+/// Applies the top-level sections in which `opened` and `current` differ to `original`. The other sections of a node's
+/// generated prometheus.yml name files and labels that exist only in the simulation.
+std::string applyEditedSections(const std::string& original, const std::string& opened, const std::string& current)
+{
+    yaml::Node out = exports::parseResolvedYaml(original), before = exports::parseResolvedYaml(opened);
+    const yaml::Node after = exports::parseResolvedYaml(current);
+    for (const auto& [key, value] : after.members)
+        if (deploy::canonicalYaml(exports::takeMember(before, key.scalar)) != deploy::canonicalYaml(value))
+            exports::ensureMember(out, key.scalar) = value;
+    for (const yaml::Member& removed : before.members)
+        exports::takeMember(out, removed.key.scalar);
+    return after.isNull() ? current : exports::formatYaml(out);
+}
 
 /// Applies the differences between `opened` and `current`, two states of a node, to the server that it stands for.
 void applyNodeEdits(
@@ -35,11 +50,19 @@ void applyNodeEdits(
             server.environment[name] = variable;
     auto& files = server.operatorGeneratedFiles.empty() ? server.files : server.operatorGeneratedFiles;
     for (const deploy::ServerFile& file : current.files) {
-        if (const deploy::ServerFile* before = opened.file(file.path);
-            before != nullptr && before->document.text == file.document.text)
+        const deploy::ServerFile* before = opened.file(file.path);
+        if (before != nullptr && before->document.text == file.document.text)
             continue;
-        std::erase_if(files, [&](const deploy::ServerFile& old) { return old.path == file.path; });
-        files.push_back(file);
+        const auto original = std::ranges::find(files, file.path, &deploy::ServerFile::path);
+        if (original == files.end())
+            files.push_back(file);
+        else if (before != nullptr && server.isOperatorManaged && server.prometheus &&
+            &file == exports::mainConfigFile(current))
+            original->document = deploy::makeDocument(
+                applyEditedSections(original->document.text, before->document.text, file.document.text),
+                original->document.location);
+        else
+            *original = file;
         server.prometheus = current.prometheus;
         server.alertmanager = current.alertmanager;
     }
@@ -86,12 +109,14 @@ Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, c
             name != nodes->serverNameByNode.end() ? source.server(name->second) : nullptr;
         if (original == nullptr && same != siblings.end() && !isRedesigned && hasSameFiles(*before, node))
             continue; // HA Lab added this node so that the cluster can run, and the user has not adopted it.
-        if (before == nullptr || original == nullptr || (!original->prometheus && !original->alertmanager)) {
+        if (before == nullptr || original == nullptr) {
             out.servers.push_back(node);
             continue;
         }
         deploy::DeployedServer& server = out.servers.emplace_back(*original);
-        applyNodeEdits(*before, node, server);
+        // Without a configuration the node runs on an example, which must not hide that from the export.
+        if (original->prometheus || original->alertmanager)
+            applyNodeEdits(*before, node, server);
         const auto nodeCount = std::ranges::count_if(
             nodes->serverNameByNode, [&](const auto& entry) { return entry.second == original->name; });
         if (before->name != node.name || nodeCount > 1) {

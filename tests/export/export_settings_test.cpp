@@ -83,6 +83,27 @@ private Q_SLOTS:
             QCOMPARE(flagsOf(exportFiles(files, target).value(), "web.external-url"),
                 "https://east.example/ https://west.example/");
     }
+
+    static void leavesOutStandInJobOfChart()
+    {
+        const auto exported =
+            exportFiles({{"up.sh", "helm install quay prometheus-community/prometheus -f quay.yaml\n"},
+                            {"quay.yaml", "server: {replicaCount: 2}\n"}},
+                "kubernetes")
+                .value();
+        QVERIFY(!allTextOf(exported).contains("role: pod"));
+    }
+
+    static void openedClusterIsRefusedLikeItsFiles()
+    {
+        auto files = composePairFiles({});
+        files.erase("conf/prometheus.yml");
+        const auto source = deploy::readDeployment(files).deployment;
+        const auto lab = convert::toLabFolder(convert::makeNodesWithoutRejectedSettings(source).value(), "quay");
+        const auto opened = convert::applyClusterEdits(source, convert::readLabFiles(lab.files).value()).value();
+        QVERIFY(!exportFiles(files, "compose"));
+        QVERIFY(!exports::exportDeployment(opened, *exports::findExportTarget("compose"), {}));
+    }
 };
 
 HALAB_TEST(ExportSettingsTest, "export_settings")

@@ -2,6 +2,7 @@
 // compares its own resources with its input through them.
 
 #include "base/text.h"
+#include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/source.h"
 #include "export/plan.h"
 #include "export/targets/operator_fields.h"
@@ -167,6 +168,18 @@ void applyRetentionSettings(deploy::DeployedServer& server)
     }
 }
 
+/// On real servers, the reader's stand-in for the chart's jobs would scrape every port of every pod.
+void removeStandInChartJob(deploy::DeployedServer& server)
+{
+    for (deploy::ServerFile& file : server.files) {
+        if (&file != mainConfigFile(server))
+            continue;
+        yaml::Node root = parseResolvedYaml(file.document.text);
+        if (std::erase_if(ensureMember(root, "scrape_configs").items, deploy::kubernetes::isStandInChartJob) > 0)
+            file.document = deploy::makeDocument(formatYaml(root), file.document.location);
+    }
+}
+
 } // namespace
 
 Result<deploy::Deployment> withoutOperator(deploy::Deployment deployment)
@@ -174,6 +187,8 @@ Result<deploy::Deployment> withoutOperator(deploy::Deployment deployment)
     for (deploy::DeployedServer& server : deployment.servers) {
         if (server.platform.operatorSpec)
             HALAB_TRY(resolveOperatorServer(server));
+        if (server.syntax == deploy::ServerSyntax::PrometheusChart)
+            removeStandInChartJob(server);
         applyRetentionSettings(server);
     }
     return deployment;

@@ -8,6 +8,7 @@
 #include "export/plan.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
+#include "prometheus/config/skip_unsupported.h"
 #include "redact/field.h"
 
 #include <algorithm>
@@ -138,7 +139,8 @@ std::map<std::string, std::string> effectiveFlagsOf(const deploy::DeployedServer
     std::map<std::string, std::set<std::string>> values;
     for (const deploy::ServerFlag& flag : server.flags)
         for (const std::string& value : splitAt(flag.value.value, flag.name == "enable-feature" ? ',' : '\n'))
-            if (!containsValue(platformFlags, flag.name) && value != "expand-external-labels")
+            if (!containsValue(platformFlags, flag.name) && value != "expand-external-labels" &&
+                value != prometheus::skipUnsupportedFeature)
                 values[flag.name == "storage.tsdb.retention" ? flag.name + ".time" : flag.name].insert(
                     value.empty() ? "on" : value);
     std::map<std::string, std::string> out;

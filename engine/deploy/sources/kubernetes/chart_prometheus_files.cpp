@@ -90,6 +90,11 @@ void expandAlertGroups(Node& alerts)
 
 } // namespace
 
+bool isStandInChartJob(const yaml::Node& job)
+{
+    return memberText(&job, "job_name") == "kubernetes-pods" && memberOf(&job, "relabel_configs") == nullptr;
+}
+
 void addPrometheusChartFiles(const HelmRelease& unmerged, const std::string& name,
     const std::vector<std::string>& alertmanagers, ManifestCluster& cluster)
 {
