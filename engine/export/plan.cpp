@@ -1,6 +1,7 @@
 #include "export/plan.h"
 
 #include "base/ranges.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
@@ -167,6 +168,11 @@ std::string exportedRelativePath(
     const auto isInvalidInKey = [](char c) {
         return std::isalnum(static_cast<unsigned char>(c)) == 0 && !containsValue(std::string_view("._*?[]"), c);
     };
+    if (platform.encodesFileNames)
+        out = joined(out, "", [](unsigned char c) {
+            constexpr std::string_view digits = "0123456789abcdef";
+            return c < 0x80 ? std::string(1, static_cast<char>(c)) : std::string{digits[c / 16], digits[c % 16]};
+        });
     if (platform.isKubernetes)
         std::ranges::replace_if(out, isInvalidInKey, '-');
     return out;
@@ -237,6 +243,17 @@ Result<std::size_t> countShards(const deploy::Deployment& deployment, const Plat
         "your Prometheus has " + std::to_string(shards.size()) +
             " shards, which this export cannot keep: each server would scrape all targets; " +
             (resources.size() == 1 ? "use the target operator or helm" : "export each shard by itself"));
+}
+
+bool haveClashingFileNames(const deploy::Deployment& deployment, const PlatformTraits& platform)
+{
+    return std::ranges::any_of(deployment.servers, [&](const deploy::DeployedServer& server) {
+        const deploy::ServerFile* main = mainConfigFile(server);
+        std::set<std::string> paths;
+        return main != nullptr && std::ranges::any_of(filesReferencedBy(server, *main), [&](const auto* file) {
+            return !paths.insert(exportedRelativePath(platform, *main, file->path)).second;
+        });
+    });
 }
 
 /// Returns an error if two files of a server get the same path in the export.
@@ -312,6 +329,8 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
     plan.inputReleases = releasesOf(deployment);
     plan.options = &options;
     plan.platform = platform;
+    if (platform.isKubernetes && haveClashingFileNames(deployment, platform))
+        plan.platform.encodesFileNames = true;
     plan.redactor = std::move(redactor);
     plan.isLab = deployment.isLab && !deployment.hasRealIntervals;
     plan.hasLabNodes = deployment.isLab;

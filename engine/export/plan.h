@@ -53,6 +53,9 @@ struct PlatformTraits {
     bool hasMachines = false; ///< The user installs the export on each of several machines.
     /// True if the export includes a test receiver: a container that prints the notifications it gets.
     bool hasTestReceiver = false;
+    /// True if the bytes outside ASCII in a file name become hexadecimal digits, because dashes would make two names
+    /// equal.
+    bool encodesFileNames = false;
 
     bool isForChart() const { return !chartFullName.empty(); }
     /// Returns the value of app.kubernetes.io/instance on the pods. With the operator, it is the resource's name.

@@ -104,6 +104,17 @@ private Q_SLOTS:
         QVERIFY(!exportFiles(files, "compose"));
         QVERIFY(!exports::exportDeployment(opened, *exports::findExportTarget("compose"), {}));
     }
+
+    static void keepsFilesWhoseNamesAreNotAscii()
+    {
+        auto files = composePairFiles({.prometheusConfig = "rule_files: [кран*.yml]\n"});
+        files["conf/краны.yml"] = "groups: [{name: a, rules: [{alert: Slow, expr: lifts < 1}]}]\n";
+        files["conf/крана.yml"] = "groups: [{name: b, rules: [{alert: Fast, expr: lifts > 9}]}]\n";
+        for (const char* target : {"kubernetes", "operator", "helm"}) {
+            const auto verdicts = exportFiles(files, target).value().alertVerdicts;
+            QVERIFY2(verdicts.alerts.size() == 2 && !verdicts.hasLosses(), target);
+        }
+    }
 };
 
 HALAB_TEST(ExportSettingsTest, "export_settings")
