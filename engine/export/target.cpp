@@ -6,6 +6,7 @@
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
 #include "export/documents/markdown.h"
+#include "export/documents/promtool_features.h"
 #include "export/documents/route_examples.h"
 #include "export/documents/shipped_tests.h"
 #include "export/plan.h"
@@ -302,6 +303,7 @@ Result<ExportResult> exportDeployment(
     out.alertVerdicts = judgeAlerts(before, after, *plan,
         findSeriesSources(source, *exported, *plan, out.missingValues), out.trialPlan.unreachableReceivers);
     out.alertVerdicts.losesChartAlerts = !plan->platform.isForChart() && hasChartAlerts(source);
+    std::ranges::move(findRulesRefusedByPromtool(*plan, after), std::back_inserter(out.newErrors));
     out.notifiesNobody = notifiesNobody(*plan, *exported, after);
     dropResolvedPromiseIfUnsent(*plan, after, out.runbook);
     addPromises(*plan, out);

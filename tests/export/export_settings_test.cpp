@@ -115,6 +115,17 @@ private Q_SLOTS:
             QVERIFY2(verdicts.alerts.size() == 2 && !verdicts.hasLosses(), target);
         }
     }
+
+    static void reportsRuleThatItsPromtoolRefuses()
+    {
+        const auto files = composePairFiles({.prometheusFlags = ", '--enable-feature=promql-experimental-functions'",
+            .prometheusConfig = "rule_files: [rules.yml]\n",
+            .rules = "groups: [{name: a, rules: [{alert: Rough, expr: 'mad_over_time(tide[1h]) > 1'}]}]\n"});
+        QVERIFY(joined(exportFiles(files, "compose").value().newErrors).starts_with("The rule `Rough` needs"));
+        const auto newest = exportFiles(files, "compose", newestReleases("compose")).value();
+        QVERIFY(
+            newest.newErrors.empty() && allTextOf(newest).contains("promtool --enable-feature=promql-experimental"));
+    }
 };
 
 HALAB_TEST(ExportSettingsTest, "export_settings")

@@ -2,6 +2,7 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
+#include "export/documents/promtool_features.h"
 #include "export/documents/route_examples.h"
 #include "export/targets/writers.h"
 

@@ -188,12 +188,6 @@ std::string queryCommand(const ExportPlan& plan, const std::string& execPrefix, 
         "promtool query instant " + toolConnection(plan, group, member) + quotedForShell(query);
 }
 
-std::string promtoolFeatureFlag(const ExportPlan& plan)
-{
-    const std::string feature = "promql-experimental-functions";
-    return joined(plan.prometheus.arguments).find(feature) == std::string::npos ? "" : " --enable-feature=" + feature;
-}
-
 std::string describeServerCounts(const ExportPlan& plan)
 {
     std::string out;

@@ -113,8 +113,6 @@ bool needsCurl(const ServerGroup& group);
 std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member);
 /// Returns a command that sends `query` to the first Prometheus. `execPrefix` is as in PlatformCommands.
 std::string queryCommand(const ExportPlan& plan, const std::string& execPrefix, const std::string& query);
-/// Returns the flag that promtool needs to read the rules, after a space, or an empty string.
-std::string promtoolFeatureFlag(const ExportPlan& plan);
 
 /// The shell commands with which a user verifies an export on one platform.
 struct PlatformCommands {
