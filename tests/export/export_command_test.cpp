@@ -43,6 +43,20 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists("x"));
     }
 
+    void promptTakesTheSameFlags()
+    {
+        const QString flags = "--debian-release=13 --no-trial --machine 10.1.0.1 --machine=10.1.0.2";
+        QCOMPARE(runExport(flags.split(' ') << "2"
+                                            << "--target=debian"
+                                            << "--output=" + tempPath("direct"))
+                     .code,
+            0);
+        writeFile(tempPath("script"), ("export debian " + tempPath("at the prompt ") + flags + "\n").toUtf8());
+        const auto result = run(ourProgram(), {"run", "2", "--runtime=simulated", "--script=" + tempPath("script")});
+        const auto difference = run("diff", {"-r", tempPath("direct"), tempPath("at the prompt")});
+        QVERIFY2(difference.code == 0, (result.out + result.err + difference.out).constData());
+    }
+
     void listsTargets()
     {
         const auto result = runExport({"--list"});

@@ -1,19 +1,18 @@
 #include "base/text.h"
+#include "cli/console/command_reader.h"
 #include "cli/console/shared_commands.h"
+#include "cli/operate/export_request.h"
 #include "cluster/nodes/kinds.h"
-#include "common/export_folder.h"
+#include "common/command_line.h"
+#include "common/output_file.h"
 #include "convert/cluster.h"
 #include "convert/design_deployment.h"
-#include "convert/export_with_diagram.h"
 #include "convert/imported_cluster.h"
 #include "exercise/exercise.h"
-#include "export/documents/summary.h"
-#include "export_trial/export_trial.h"
 #include "host/world.h"
 #include "lab/design_state.h"
 
 #include <algorithm>
-#include <sstream>
 
 namespace halab::app {
 
@@ -77,39 +76,37 @@ CommandResponse runSaveCommand(const lab::Session& session, const std::string& f
 /// Exports the lab in its current state as files for real servers.
 CommandResponse runExportCommand(const lab::Session& session, const std::string& arguments)
 {
-    std::istringstream words(arguments);
-    std::string targetName, folder;
-    words >> targetName;
-    const bool acceptsLosses = targetName == "--accept-lost-alerts";
-    if (acceptsLosses)
-        words >> targetName;
-    std::getline(words >> std::ws, folder);
-    const auto* target = exports::findExportTarget(targetName);
-    if (!target || folder.empty())
+    ExportRequest request;
+    std::vector<std::string> words;
+    Flags flags("export", "Writes the cluster as files for real servers.");
+    request.registerFlags(flags);
+    flags.arguments("TARGET FOLDER", words, "How the servers will run, and the folder to write to.");
+    if (const auto status = parseCommandLine(flags, splitCommandWords(arguments), {{"--timings", "--timing"}}); !status)
+        return rejectCommand(status.error().toString() + ".");
+    if (flags.helpWanted())
+        return flags.help();
+    const auto* target = words.size() < 2 ? nullptr : exports::findExportTarget(words.front());
+    if (!target)
         return rejectCommand("Name a target and a folder: export " +
             joined(exports::exportTargets(), "|", &exports::ExportTarget::name) + " FOLDER.");
+    const std::string folder = joined(std::span(words).subspan(1), " ");
     const auto machine = makeMachineHost();
-    const auto& exercise = session.exercise();
-    const auto deployment = convert::restoreImportedSettings(machine->host().disk(), exercise.folder,
-        convert::makeDesignDeployment(session.designState({}).design, exercise.folder));
-    auto exported =
-        deployment ? convert::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
-    if (exported)
-        exported = export_trial::runExportTrial(std::move(*exported));
-    const auto saved = exported ? saveExport(*exported, folder, false) : tl::unexpected(exported.error());
-    if (!saved)
-        return rejectCommand(saved.error().toString() + ".");
-    if (!exported->newErrors.empty())
-        return rejectCommand(
-            "Do not apply the files in " + folder + ". They have new errors: " + joined(exported->newErrors, " "));
-    if (exported->alertVerdicts.hasLosses() && !acceptsLosses)
-        return rejectCommand(exports::describeLostAlerts(exported->alertVerdicts) + " " + folder +
-            "/REPORT.md says which. To do without them: export --accept-lost-alerts TARGET FOLDER.");
-    std::string out = "Exported " + std::to_string(exported->files.size()) + " files to " + folder + ".";
-    for (const exports::ExportSummaryLine& line : exports::summarizeExport(*exported))
-        if (line.tone == exports::ExportSummaryLine::Tone::Error)
-            out += " " + line.text + " " + joined(line.details, " ");
-    return out + " " + exports::describeNextStep(*exported, "README.md");
+    const Disk& disk = machine->host().disk();
+    const std::string& labFolder = session.exercise().folder;
+    auto inputs = deploy::splitLines(disk.read(labFolder + "/" + convert::importedFromFileName).value_or(""));
+    inputs.push_back(labFolder);
+    if (const auto status = checkIsNoInput(folder, inputs); !status)
+        return rejectCommand(status.error().toString() + ".");
+    const auto deployment = convert::restoreImportedSettings(
+        disk, labFolder, convert::makeDesignDeployment(session.designState({}).design, labFolder));
+    const auto written = deployment ? request.write(*deployment, *target, folder) : tl::unexpected(deployment.error());
+    if (!written)
+        return rejectCommand(written.error().toString() + ".");
+    std::string out = "Exported " + std::to_string(written->writtenCount) + " files to " + folder + ".";
+    for (const auto* lines : {&written->warnings, &written->summary})
+        for (const std::string& line : *lines)
+            out += "\n" + line;
+    return written->hasOpenLosses || !written->exported.newErrors.empty() ? rejectCommand(out) : CommandResponse(out);
 }
 
 CommandResponse runRestoreCommand(lab::Session& session, const std::string& node)
@@ -145,8 +142,8 @@ void addDesignCommands(CommandSet& commands)
     add("restore", "NODE", "Brings back a node that you have removed.", isClusterLab, Completion::None,
         runRestoreCommand);
     add("save", "FOLDER", "Saves the cluster as a lab.", isClusterLab, Completion::None, runSaveCommand);
-    add("export", "TARGET FOLDER", "Writes the cluster as files for real servers, as halab export does.", nullptr,
-        Completion::None, runExportCommand);
+    add("export", "TARGET FOLDER", "Writes the cluster as files for real servers, with the flags of halab export.",
+        nullptr, Completion::None, runExportCommand);
 }
 
 } // namespace halab::app

@@ -1,0 +1,147 @@
+#include "cli/operate/export_request.h"
+
+#include "convert/export_with_diagram.h"
+#include "convert/server_node.h"
+#include "export/documents/summary.h"
+#include "export/plan.h"
+#include "export_trial/export_trial.h"
+
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+Status validateExportOptions(const exports::ExportOptions& options)
+{
+    for (const std::string& machine : options.machineAddresses)
+        if (!exports::validateMachineAddress(machine))
+            return fail(ErrorKind::InvalidInput,
+                "--machine takes an IP address, such as 192.0.2.11 or 2001:db8::11, not '" + machine + "'");
+    if (const auto status = exports::validateExportName(options.name); !options.name.empty() && !status)
+        return fail(ErrorKind::InvalidInput, "--name: " + status.error().message);
+    if (const auto status = exports::validateNamespace(options.nameSpace); !options.nameSpace.empty() && !status)
+        return fail(ErrorKind::InvalidInput, "--namespace: " + status.error().message);
+    for (const auto& [flag, text] :
+        {std::pair{"--notifications", options.notificationUrl}, std::pair{"--heartbeat", options.heartbeatUrl}}) {
+        if (!text.empty() && !exports::validateReceiverUrl(text))
+            return fail(
+                ErrorKind::InvalidInput, std::string(flag) + " takes a URL that starts with http:// or https://");
+    }
+    return {};
+}
+
+std::string describeUnusedOption(const exports::UnusedOption& unused)
+{
+    using Option = exports::UnusedOption::Option;
+    const std::string flag = unused.option == Option::NotificationUrl ? "--notifications"
+        : unused.option == Option::HeartbeatUrl                       ? "--heartbeat"
+                                                                      : "--timing=lab";
+    return flag + " has no effect. " + unused.reason;
+}
+
+std::vector<std::string> summarizeSavedExport(
+    const exports::ExportResult& exported, const SavedExport& saved, const std::string& folder)
+{
+    std::vector<std::string> out = describePreservedEdits(saved.edits, folder);
+    if (!saved.leftovers.empty())
+        out.push_back("Other files in this folder, which are not part of this export: " +
+            convert::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
+    for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
+        out.push_back(line.text);
+        for (const std::string& detail : line.details)
+            out.push_back("  " + detail);
+    }
+    if (exported.outcomes.empty())
+        out.emplace_back("These files were not tried.");
+    return out;
+}
+
+} // namespace
+
+void ExportRequest::registerFlags(Flags& flags)
+{
+    flags.boolean("replace", m_mayReplace,
+        "Replace an older export. Your edits are kept or backed up. Other folders must be empty.");
+    flags.choice("timing", m_timing, {"production", "lab"},
+        "Use production intervals, or keep those in the files. Alias: --timings.");
+    flags.strings("machine", m_options.machineAddresses,
+        "The IPv4 or IPv6 address of a machine. Give one for each machine, with the targets debian and "
+        "compose-two-machines.");
+    flags.string("name", m_options.name,
+        "A name that tells this export from other monitoring in the same place. Not for the target debian.");
+    flags.string("namespace", m_options.nameSpace,
+        "The namespace, with the targets kubernetes, operator and helm. Empty: monitoring.");
+    flags.string("notifications", m_options.notificationUrl,
+        "A URL that replaces the lab's webhook. Your own receivers stay as they are. A secret URL is written to "
+        "secrets/.");
+    flags.string("heartbeat", m_options.heartbeatUrl,
+        "The URL of a service that alerts you when the heartbeat stops for 15 minutes. A secret URL is written to "
+        "secrets/.");
+    flags.string("prometheus-release", m_prometheusRelease,
+        "The release of Prometheus, such as 3.5.0, or newest. Empty: that of the input, if it can run the pair. "
+        "Not for the target debian.");
+    flags.string("alertmanager-release", m_alertmanagerRelease, "Likewise for Alertmanager, such as 0.28.1.");
+    flags.string("debian-release", m_debianRelease,
+        "With the target debian: 12 for files that suit Debian 12 and 13, or 13 for Debian 13 alone. Empty: 12, "
+        "unless the input or the replaced export needs 13.");
+    flags.boolean("trial", m_wantsTrial,
+        "Run the files in a simulation before they are written, and stop a Prometheus and an Alertmanager "
+        "there.");
+    flags.boolean("accept-lost-alerts", m_acceptsLosses,
+        "Exit with 0 even if alerts of the input can no longer fire or reach their receiver.");
+}
+
+Result<exports::ExportOptions> ExportRequest::options() const
+{
+    HALAB_TRY(validateExportOptions(m_options));
+    exports::ExportOptions options = m_options;
+    options.keepLabTimings = m_timing == "lab";
+    if (!m_debianRelease.empty() && m_debianRelease != "12" && m_debianRelease != "13")
+        return fail(ErrorKind::InvalidInput, "--debian-release takes 12 or 13");
+    options.needsDebian12 = m_debianRelease == "12";
+    options.releases.needsDebian13 = m_debianRelease == "13";
+    for (const auto kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager}) {
+        const bool isPrometheus = kind == deploy::ServerKind::Prometheus;
+        const std::string& text = isPrometheus ? m_prometheusRelease : m_alertmanagerRelease;
+        if (text.empty())
+            continue;
+        const auto version = exports::parseExportVersion(kind, text);
+        if (!version)
+            return fail(
+                ErrorKind::InvalidInput, "--" + exports::programName(kind) + "-release: " + version.error().message);
+        (isPrometheus ? options.releases.prometheus : options.releases.alertmanager) = *version;
+    }
+    return options;
+}
+
+Result<WrittenExport> ExportRequest::write(const deploy::Deployment& deployment, const exports::ExportTarget& target,
+    const std::string& folder, const export_trial::TrialProgress& progress) const
+{
+    auto chosen = options();
+    HALAB_TRY(chosen);
+    chosen->existingReleases = readExportedReleases(folder);
+    auto exported = convert::exportWithDiagram(deployment, target, *chosen);
+    HALAB_TRY(exported);
+    const ExportFolderState state = exportFolderState(folder);
+    const bool needsReplaceFlag = !m_mayReplace && state == ExportFolderState::HoldsExport;
+    // Skip the trial if saving is going to fail.
+    if (m_wantsTrial && !needsReplaceFlag && state != ExportFolderState::Occupied)
+        exported = export_trial::runExportTrial(std::move(*exported), progress);
+    auto saved = saveExport(*exported, folder, m_mayReplace);
+    if (!saved && needsReplaceFlag)
+        saved.error().message += "; add --replace to overwrite it";
+    HALAB_TRY(saved);
+    WrittenExport out{.exported = std::move(*exported)};
+    out.hasOpenLosses = out.exported.alertVerdicts.hasLosses() && !m_acceptsLosses;
+    out.writtenCount = out.exported.files.size() - saved->edits.kept.size();
+    out.summary = summarizeSavedExport(out.exported, *saved, folder);
+    out.summary.push_back(out.hasOpenLosses ? "Next: read which alerts are lost in " + folder +
+                "/REPORT.md. To do without them, export again with --replace --accept-lost-alerts."
+                                            : exports::describeNextStep(out.exported, folder + "/README.md"));
+    for (const exports::UnusedOption& unused : out.exported.unusedOptions)
+        out.warnings.push_back(describeUnusedOption(unused));
+    return out;
+}
+
+} // namespace halab::app

@@ -1,0 +1,37 @@
+#pragma once
+
+// The flags and the steps of an export, for `halab export` and for the command `export` of `halab run`.
+
+#include "base/flags.h"
+#include "common/export_folder.h"
+#include "export_trial/trial.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::app {
+
+struct WrittenExport {
+    exports::ExportResult exported;
+    bool hasOpenLosses = false; ///< Alerts may be lost, and the user has not accepted that.
+    std::size_t writtenCount = 0;
+    std::vector<std::string> summary = {}, warnings = {}; ///< Lines for the user.
+};
+
+class ExportRequest {
+public:
+    /// Adds all flags but those for the input, the target and the folder. This object must outlive `flags`.
+    void registerFlags(Flags& flags);
+    /// Returns the options that the parsed flags select, or an error that names the wrong flag.
+    Result<exports::ExportOptions> options() const;
+    /// Exports `deployment`, tries the files, and writes them to `folder`.
+    Result<WrittenExport> write(const deploy::Deployment& deployment, const exports::ExportTarget& target,
+        const std::string& folder, const export_trial::TrialProgress& progress = {}) const;
+
+private:
+    exports::ExportOptions m_options;
+    std::string m_timing = "production", m_prometheusRelease, m_alertmanagerRelease, m_debianRelease;
+    bool m_mayReplace = false, m_wantsTrial = true, m_acceptsLosses = false;
+};
+
+} // namespace halab::app
