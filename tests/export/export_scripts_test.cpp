@@ -1,4 +1,4 @@
-// Runs the scripts of the exports for Docker with fake tools. tests/systems/try_export.py runs them on real machines.
+// Runs the scripts of the exports for Docker with fake tools. tests/systems/try_export.sh runs them on real machines.
 
 #include "export/export_support.h"
 #include "oracle/processes.h"
