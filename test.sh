@@ -4,6 +4,7 @@
 #   ./test.sh                  the quick tier
 #   ./test.sh --all            every test; also unpacks the real programs into ~/.cache, and installs a browser
 #   ./test.sh -R '^lab\.'      the tests of both tiers that these arguments of ctest select
+#   ./test.sh --thorough       any of the above with every lab in each sweep, instead of a sample
 #   ./test.sh --preset=asan    any of the above with another preset than `quick`
 #
 # The last line is the summary. Before it, the run lists what was skipped and the command that would supply it.
@@ -36,4 +37,5 @@ esac
 build_preset "$preset" halab halab-window "${targets[@]}"
 
 [ "$tier" != quick ] || closing_note=$(describe_full_tier "$folder")
+$thorough || sample_sweeps
 run_tests "$folder" "${ctest_arguments[@]}"

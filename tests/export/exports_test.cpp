@@ -4,6 +4,7 @@
 #include "alertmanager/config/config.h"
 #include "export/export_support.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QRegularExpression>
 
@@ -44,7 +45,7 @@ private Q_SLOTS:
     void exportsEveryLabToEveryTarget_data()
     {
         QTest::addColumn<QString>("lab");
-        for (const auto& name : QDir(sourceFolder() + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        for (const auto& name : sweptLabs())
             QTest::newRow(qPrintable(name)) << name;
     }
     void exportsEveryLabToEveryTarget()

@@ -4,6 +4,7 @@
 
 #include "exercise/snapshot.h"
 #include "support.h"
+#include "support/sweep.h"
 
 #include <memory>
 
@@ -12,7 +13,8 @@ namespace halab::test::lab {
 enum class Timings { Classroom, Others, All };
 
 /// Adds a test data row for each lab and each of the selected timing presets. HALAB_LABS=all selects every preset.
-inline void addLabAndTimingRows(Timings timings = Timings::Classroom)
+inline void addLabAndTimingRows(
+    Timings timings = Timings::Classroom, bool (*isSelected)(const QString& folder) = nullptr)
 {
     QTest::addColumn<QString>("lab");
     QTest::addColumn<QString>("timing");
@@ -21,6 +23,8 @@ inline void addLabAndTimingRows(Timings timings = Timings::Classroom)
     QVERIFY(labs.size() >= 4);
     for (const auto& lab : labs) {
         QVERIFY2(lab.error.empty(), lab.error.c_str());
+        if (isSelected != nullptr && !isSelected(QString::fromStdString(lab.folder)))
+            continue;
         for (const auto& timing : lab.timings)
             if (timings == Timings::All || (timing == "classroom") == (timings == Timings::Classroom) ||
                 qEnvironmentVariable("HALAB_LABS") == u"all")
@@ -28,6 +32,9 @@ inline void addLabAndTimingRows(Timings timings = Timings::Classroom)
                     << QString::fromStdString(lab.folder) << QString::fromStdString(timing);
     }
 }
+
+/// Adds the same rows for a sweep.
+inline void addSweptLabAndTimingRows(Timings timings = Timings::Classroom) { addLabAndTimingRows(timings, isSwept); }
 
 /// Opens a simulated session in which automatically solved steps earn points. Logs a warning and returns nullptr on
 /// failure.

@@ -538,7 +538,7 @@ private Q_SLOTS:
         QVERIFY(period.to - period.from == 15s);
     }
 
-    void marksAgreeWithTheTrace_data() { lt::addLabAndTimingRows(); }
+    void marksAgreeWithTheTrace_data() { lt::addSweptLabAndTimingRows(); }
 
     /// Each received notification and each flush must appear exactly once in the step's timeline. Timeline entries for
     /// notifications, flushes, retries and peer waits must have the same node and time as their trace event.

@@ -1,15 +1,16 @@
 # Sourced by test.sh: decides from its arguments which tests are built and run. tests/tiers.cmake assigns the labels.
 # shellcheck shell=bash disable=SC2034
 
-# parse_test_arguments ARGUMENT...: sets `preset`, `ctest_arguments` and `tier`, which is quick, all or selection.
+# parse_test_arguments ARGUMENT...: sets `preset`, `thorough`, `ctest_arguments` and `tier`: quick, all or selection.
 parse_test_arguments() {
     local argument
-    preset=quick tier=quick ctest_arguments=()
+    preset=quick tier=quick thorough=false ctest_arguments=()
     while [ $# -gt 0 ]; do
         argument=$1
         shift
         case $argument in
         --all) tier=all ;;
+        --thorough) thorough=true ;;
         --preset=*) preset=${argument#*=} ;;
         --preset)
             preset=${1:?--preset needs the name of a preset}
@@ -23,6 +24,27 @@ parse_test_arguments() {
         esac
     done
     [ "$tier" != quick ] || ctest_arguments+=(-L '^quick$')
+}
+
+# Prints the names of the labs and test deployments that have changed since the commit in .ci/last_full_sweep, which has
+# passed the whole sweeps. Prints nothing without that commit, as in a source archive.
+list_touched_inputs() {
+    local file
+    while IFS= read -r file; do
+        case $file in
+        labs/*/*) cut -d/ -f2 <<<"$file" ;;
+        conf/*) { grep -lF "$file" labs/*/lab.yaml || true; } | cut -d/ -f2 ;;
+        tests/lab/near_misses/*) basename "$file" .yaml ;;
+        tests/deploy/*/*/*) cut -d/ -f4 <<<"$file" ;;
+        esac
+    done < <({ git diff --name-only "$(<.ci/last_full_sweep)" -- && git ls-files --others --exclude-standard; } 2>/dev/null) |
+        sort -u
+}
+
+# Limits the sweeps to a sample (sweep.h), which always has the workshop's two exercises and what the change touches.
+sample_sweeps() {
+    HALAB_SAMPLE="silence-sync lose-one-prometheus $(list_touched_inputs | tr '\n' ' ')"
+    export HALAB_SAMPLE
 }
 
 # select_ci_stage STAGE: sets `stage_arguments` to the arguments of test.sh that select the tests of a stage of .ci/run.

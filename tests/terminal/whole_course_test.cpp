@@ -10,6 +10,7 @@
 #include "lab/checks/judge.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 #include "terminal/typed_lesson.h"
 
 #include <QFile>
@@ -175,13 +176,13 @@ class WholeCourseTest : public QObject {
     }
 
 private Q_SLOTS:
-    static void typedCommandsEarnAllPoints_data() { addCourseRows(); }
+    static void typedCommandsEarnAllPoints_data() { halab::test::addSweptLabRows(); }
 
     static void typedCommandsEarnAllPoints()
     {
-        QFETCH(const QString, folder);
+        QFETCH(const QString, lab);
         const QTemporaryDir files;
-        TypedLesson lesson({.labFolder = folder.toStdString()});
+        TypedLesson lesson({.labFolder = lab.toStdString()});
         SolutionTypist typist(lesson, files);
         const auto& steps = lesson.session().exercise().steps;
         const auto& navigation = lesson.lesson().screen().navigation();

@@ -2,9 +2,8 @@
 
 #include "oracle/processes.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 #include "web/built_page.h"
-
-#include <QDir>
 
 using namespace halab::test;
 
@@ -33,7 +32,7 @@ private Q_SLOTS:
     void wasmGradeMatchesDesktop_data()
     {
         QTest::addColumn<QString>("lab");
-        for (const auto& lab : QDir(courseLabsDir()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        for (const auto& lab : sweptLabs())
             QTest::newRow(qPrintable(lab)) << lab;
     }
     void wasmGradeMatchesDesktop()

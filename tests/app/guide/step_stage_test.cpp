@@ -12,6 +12,7 @@
 #include "lab/loading/loader.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
+#include "support/sweep.h"
 
 #include <QDir>
 
@@ -186,7 +187,7 @@ private Q_SLOTS:
     void everyStepFits_data()
     {
         QTest::addColumn<QString>("name");
-        for (const auto& name : QDir(test::LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        for (const auto& name : test::sweptLabs())
             QTest::newRow(qPrintable(name)) << name;
     }
 

@@ -10,6 +10,7 @@
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QDir>
 
@@ -66,7 +67,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
-        for (const auto& lab : QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        for (const auto& lab : test::sweptLabs()) {
             QTest::addRow("%s, large", qPrintable(lab)) << lab << QSize(1060, 600) << 1.0;
             QTest::addRow("%s, beside a node's panel", qPrintable(lab)) << lab << QSize(700, 600) << 1.0;
             QTest::addRow("%s, small", qPrintable(lab)) << lab << QSize(690, 330) << 1.0;

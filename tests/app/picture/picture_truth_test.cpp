@@ -15,6 +15,7 @@
 #include "lab/words/step_story.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
+#include "support/sweep.h"
 
 #include <QDir>
 
@@ -228,7 +229,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("seed"); // of the mistakes; 0 for none
         for (const auto& name :
             QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-            QTest::newRow(qPrintable(name)) << name << 0;
+            if (test::isSwept(name))
+                QTest::newRow(qPrintable(name)) << name << 0;
             const bool isAlwaysTried =
                 QStringList{"silence-sync", "lose-one-prometheus", "split-brain", "lost-silences", "rolling-upgrade"}
                     .contains(name);

@@ -14,6 +14,7 @@
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
 #include "support/small_lab.h"
+#include "support/sweep.h"
 #include "support/teachers_lab.h"
 
 #include <QDir>
@@ -136,7 +137,7 @@ private Q_SLOTS:
     void scenesSuitAnAudience_data()
     {
         QTest::addColumn<QString>("folder");
-        for (const auto& name : labNames())
+        for (const auto& name : test::sweptLabs())
             QTest::newRow(qPrintable(name)) << folderOf(name);
     }
 

@@ -2,6 +2,7 @@
 
 #include "lab/random_mistakes.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 class AnyWayTest : public QObject {
     Q_OBJECT
@@ -9,7 +10,7 @@ class AnyWayTest : public QObject {
 private Q_SLOTS:
     void finishesEveryExerciseDespiteMistakes_data()
     {
-        halab::test::lab::any_way::addLabRows([](const auto& /*lab*/) { return true; });
+        halab::test::lab::any_way::addLabRows([](const auto& lab) { return halab::test::isSwept(lab.c_str()); });
     }
     void finishesEveryExerciseDespiteMistakes() { halab::test::lab::any_way::playCurrentRow("simulated"); }
 };

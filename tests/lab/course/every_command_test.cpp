@@ -7,6 +7,7 @@
 #include "lab/runner/solver.h"
 #include "lab/student.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <algorithm>
 #include <set>
@@ -137,7 +138,7 @@ class EveryCommandTest : public QObject {
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            if (withChallenges || !lab.isChallenge)
+            if ((withChallenges || !lab.isChallenge) && halab::test::isSwept(lab.folder.c_str()))
                 QTest::newRow(lab.folder.substr(lab.folder.rfind('/') + 1).c_str())
                     << QString::fromStdString(lab.folder);
     }

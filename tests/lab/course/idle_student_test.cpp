@@ -11,7 +11,7 @@ class IdleStudentTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void idleStudentEarnsAlmostNoPoints_data() { lt::addLabAndTimingRows(); }
+    void idleStudentEarnsAlmostNoPoints_data() { lt::addSweptLabAndTimingRows(); }
     void idleStudentEarnsAlmostNoPoints()
     {
         QFETCH(QString, lab);

@@ -13,6 +13,7 @@
 #include "lab/student.h"
 #include "support/forked.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <algorithm>
 #include <array>
@@ -219,7 +220,7 @@ private Q_SLOTS:
         QVERIFY(m_labs.size() >= 24);
     }
 
-    void nearMissesDoNotPass_data() { addLabRows(); }
+    void nearMissesDoNotPass_data() { halab::test::addSweptLabRows(); }
     void nearMissesDoNotPass()
     {
         QFETCH(QString, lab);
@@ -238,7 +239,7 @@ private Q_SLOTS:
         }
     }
 
-    void absenceCheckDoesNotPassWhileNodesAreDown_data() { addLabRows(); }
+    void absenceCheckDoesNotPassWhileNodesAreDown_data() { halab::test::addSweptLabRows(); }
     void absenceCheckDoesNotPassWhileNodesAreDown()
     {
         QFETCH(QString, lab);

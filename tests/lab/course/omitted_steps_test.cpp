@@ -39,7 +39,7 @@ class OmittedStepsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void noStepPassesWithoutItsCommand_data() { lt::addLabAndTimingRows(); }
+    void noStepPassesWithoutItsCommand_data() { lt::addSweptLabAndTimingRows(); }
 
     /// Solves the lab up to each later step that needs an action, and checks that waiting does not pass the step. Waits
     /// ten minutes, or only one minute if requiresStudentAction() is true.

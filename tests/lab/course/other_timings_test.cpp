@@ -11,7 +11,7 @@ class OtherTimingsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void passesWithOwnSolution_data() { lt::addLabAndTimingRows(lt::Timings::Others); }
+    static void passesWithOwnSolution_data() { lt::addSweptLabAndTimingRows(lt::Timings::Others); }
 
     static void passesWithOwnSolution()
     {

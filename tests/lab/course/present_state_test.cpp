@@ -192,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(guide.obstacles[0].repairAction.empty());
     }
 
-    void recoversFromReversedMistake_data() { lt::addLabAndTimingRows(); }
+    void recoversFromReversedMistake_data() { lt::addSweptLabAndTimingRows(); }
 
     /// In each step that asks for an action, stops and starts a random node, and then performs the solution.
     void recoversFromReversedMistake()

@@ -94,7 +94,7 @@ class RepairMutantsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void flawedSolutionsDoNotPass_data() { lt::addLabAndTimingRows(); }
+    void flawedSolutionsDoNotPass_data() { lt::addSweptLabAndTimingRows(); }
 
     void flawedSolutionsDoNotPass()
     {

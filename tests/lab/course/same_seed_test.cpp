@@ -25,7 +25,7 @@ class SameSeedTest : public QObject {
 private Q_SLOTS:
     void cleanup() { useOtherConditions(false); }
 
-    void sameSeedGivesSameTrace_data() { lt::addLabAndTimingRows(); }
+    void sameSeedGivesSameTrace_data() { lt::addSweptLabAndTimingRows(); }
 
     /// Verifies that two runs of a lab with the same seed produce the same trace. Uses the seeds 5 and 6. With
     /// HALAB_SEEDS=200, also runs the seeds from 7 to 199.

@@ -4,6 +4,7 @@
 #include "exercise/question.h"
 #include "lab/student.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <set>
 #include <sstream>
@@ -15,8 +16,6 @@ namespace lt = halab::test::lab;
 
 class MistakeFeedbackTest : public QObject {
     Q_OBJECT
-
-    std::vector<std::string> m_labFolders;
 
     static std::unique_ptr<Session> openSession(const std::string& folder)
     {
@@ -104,23 +103,8 @@ class MistakeFeedbackTest : public QObject {
         return {};
     }
 
-    void addLabRows() const
-    {
-        QTest::addColumn<QString>("lab");
-        for (const auto& folder : m_labFolders)
-            QTest::newRow(folder.substr(folder.rfind('/') + 1).c_str()) << QString::fromStdString(folder);
-    }
-
 private Q_SLOTS:
-    void initTestCase()
-    {
-        const auto machine = halab::makeMachineHost();
-        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            m_labFolders.push_back(lab.folder);
-        QVERIFY(m_labFolders.size() > 10);
-    }
-
-    void givesFeedbackForEachWrongAnswer_data() { addLabRows(); }
+    void givesFeedbackForEachWrongAnswer_data() { halab::test::addSweptLabRows(); }
     /// Each wrong choice must fail its check and show its own feedback. Each lab must also have at least three distinct
     /// messages for mistakes. These may be wrong-answer feedback, conditional check feedback, or reasons for losing a
     /// challenge.

@@ -7,6 +7,7 @@
 #include "lab/support.h"
 #include "support/installed.h"
 #include "support/real_time.h"
+#include "support/sweep.h"
 
 #include <QProcess>
 #include <QRegularExpression>
@@ -83,7 +84,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("folder");
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            if (!lab.isChallenge)
+            if (!lab.isChallenge && halab::test::isSwept(lab.folder.c_str()))
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 

@@ -1,0 +1,47 @@
+#pragma once
+
+// Selects the labs or other inputs of a sweep, which is a slow test function with a row for each of them.
+//
+// test.sh sets HALAB_SAMPLE to the names that every sweep must include (select_tests.sh). Each sweep then adds a fixed
+// share of the others. Without the variable, as with `./test.sh --thorough`, a sweep has all its rows.
+
+#include <QDir>
+#include <QTest>
+
+namespace halab::test {
+
+inline constexpr int sweepShareCount = 6;
+
+/// Returns whether `input` is in the share of `sweep`. This depends only on the two names, so a new lab moves no other.
+inline bool isInShare(const QString& input, QByteArrayView sweep)
+{
+    return (qChecksum(input.toUtf8()) + qChecksum(sweep)) % sweepShareCount == 0;
+}
+
+/// Returns whether the current test function takes the input with this name, or in this folder.
+inline bool isSwept(const QString& input)
+{
+    const QString name = input.section(u'/', -1);
+    return !qEnvironmentVariableIsSet("HALAB_SAMPLE") ||
+        qEnvironmentVariable("HALAB_SAMPLE").split(u' ').contains(name) ||
+        isInShare(name, QTest::currentTestFunction());
+}
+
+/// Returns the folder names of the course's labs that the current test function takes.
+inline QStringList sweptLabs()
+{
+    auto names =
+        QDir(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    names.removeIf([](const QString& name) { return !isSwept(name); });
+    return names;
+}
+
+/// Adds the column "lab", and a row with the folder of each of sweptLabs().
+inline void addSweptLabRows()
+{
+    QTest::addColumn<QString>("lab");
+    for (const QString& name : sweptLabs())
+        QTest::newRow(qPrintable(name)) << qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs/" + name;
+}
+
+} // namespace halab::test
