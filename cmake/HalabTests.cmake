@@ -82,25 +82,30 @@ function(halab_test_class folder file)
         ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=${timeout}000")
 endfunction()
 
-# halab_tests(NAME [SPLIT] [PCH name] [BATCH_SIZE files] [DEPENDS target...]): builds tests/NAME as the executable
+# halab_tests(NAME [SPLIT] [GUI] [PCH name] [BATCH_SIZE files] [DEPENDS target...]): builds tests/NAME as the program
 # test_NAME. Each *_test.cpp in it holds one class. PCH names the shared precompiled header, by default pch_tests.
 #
 # With SPLIT, the quick tier runs test_NAME_quick instead, so that it does not compile the classes of the other tiers.
+# With GUI, the classes get a QApplication.
 function(halab_tests name)
-    cmake_parse_arguments(ARG "SPLIT" "PCH;BATCH_SIZE" "DEPENDS" ${ARGN})
+    cmake_parse_arguments(ARG "SPLIT;GUI" "PCH;BATCH_SIZE" "DEPENDS" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp)
     set(classes ${sources})
     list(FILTER classes INCLUDE REGEX "_test\\.cpp$")
     set(options DEPENDS ${ARG_DEPENDS} PCH ${ARG_PCH} BATCH_SIZE ${ARG_BATCH_SIZE})
-    list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/support/main.cpp)
+    set(main $<IF:$<BOOL:${ARG_GUI}>,test_gui_main,test_main>)
 
     add_executable(test_${name})
+    target_link_libraries(test_${name} PRIVATE ${main})
     if(ARG_SPLIT)
         foreach(source ${classes})
             string(REGEX REPLACE ".*/([^/]+)_test\\.cpp$" "${name}.\\1" test ${source})
             halab_find_tier(tier ${test})
             get_directory_property(subsets HALAB_SUBSETS_${test})
-            if(NOT tier STREQUAL quick AND NOT subsets)
+            if(subsets)
+                halab_find_tier(tier ${test}.quick)
+            endif()
+            if(NOT tier STREQUAL quick)
                 list(APPEND other_sources ${source})
             endif()
         endforeach()
@@ -108,7 +113,7 @@ function(halab_tests name)
         add_library(test_${name}_objects OBJECT)
         halab_compile_tests(test_${name}_objects ${name} ${options} SOURCES ${sources})
         add_executable(test_${name}_quick)
-        target_link_libraries(test_${name}_quick PRIVATE test_${name}_objects)
+        target_link_libraries(test_${name}_quick PRIVATE test_${name}_objects ${main})
         target_link_libraries(test_${name} PRIVATE test_${name}_objects)
         add_dependencies(test_${name} test_${name}_quick)
         set(sources ${other_sources})

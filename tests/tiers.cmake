@@ -37,7 +37,26 @@ halab_exclude_from_quick_tier(slow
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
 halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)
 
-# Parts of the classes above that the quick tier does run.
+# These take a few seconds each to build and run, and other classes of their module stay in the quick tier. Nightly, they
+# run with it in the builds with sanitizers and with optimisation.
+halab_exclude_from_quick_tier(extended
+    alertmanager.cluster_tls alertmanager.gossip_spread app.charts app.code_in_texts app.configuration_pieces
+    app.editing app.expression_answer app.expression_completion app.fault_commands app.fire_alert app.foreign_texts
+    app.glossary app.group_cards app.kind_looks app.lab_pictures app.lab_search app.lane_layout app.lesson_notes
+    app.links app.linted app.looks app.new_lab app.notifications app.one_count app.opening app.outputs app.pack
+    app.page_tree app.panes app.past app.platform app.presentation app.progress_file app.run_comparison app.scrape_cost
+    app.scripts app.scripts_on_paper app.sequence app.serve app.small_screen app.spread app.spread_theory
+    app.state_history app.step_story_view app.time_line app.touch app.view_history app.zips convert.draw_command
+    convert.kept_faults convert.placement deploy.command_line deploy.saved_files drill.drill drill.drill_command
+    explain.random_faults explain.surprises export.export_again export.export_command export.export_losses
+    export.export_practice export.export_releases export.export_runbook export.exports files.many_keys host.https
+    host.tls host.web_config lab.advice lab.again lab.clusters lab.held_alerts lab.journal lab.lab_bundle lab.lab_files
+    lab.labs lab.like_originals lab.notification_kinds lab.readable lab.still_true lab.think_first lint.apart
+    lint.scraps observe.twin prometheus.storage_life rootcause.causes scripts.compare_builds scripts.systems share.links
+    terminal.lesson tsdb.wal_faults tsdb.wal_log
+    app.demo.quick export.export_meaning.quick installed.foreign_files.quick installed.programs.quick)
+
+# Parts of the classes above that the quick tier does run, unless they are `extended`. --all runs the classes instead.
 halab_quick_subset(alertmanager api_datetime_vector aDateAlone otherForms)
 halab_quick_subset(alertmanager dedup_vector everyRowHasItsReason)
 halab_quick_subset(app demo terminalNarratesBothWorkshopExercises)
@@ -46,7 +65,9 @@ halab_quick_subset(app exercises silenceTravelsByMouse)
 halab_quick_subset(app lesson spaceAloneLeadsToTheEnd:lose-one-prometheus)
 halab_quick_subset(base timezone localTimeAccountsForDaylightSaving browserBackendRejectsUnknownZones)
 halab_quick_subset(base workbook everyPartIsXml encodesCells sheetNamesAreValidAndUnique)
+halab_quick_subset(drill drill detectsFlaw:none reportsOneFindingPerCause)
 halab_quick_subset(export export_meaning writesPlatformSettings listsWhatItCannotCarryOver usesNameAndNamespace)
+halab_quick_subset(export exports exportsEveryLabToEveryTarget:lose-one-prometheus omitsSecrets)
 halab_quick_subset(export_trial export_trial reportsUntriedPromises)
 halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMachine twoWorldsDoNotMeet
     eachHostCallsFromItsOwnAddress aHalfClosedClientGetsItsAnswer nothingIsLeftBehind)
@@ -56,5 +77,7 @@ halab_quick_subset(lab drawing editsOnlyTheLinesOfTheLink drawnPairNotifiesOnceW
 halab_quick_subset(lab near_misses nearMissesDoNotPass:silence-sync nearMissesDoNotPass:lose-one-prometheus)
 halab_quick_subset(prometheus api_vector whatLaterReleasesAnswer writesValuesAsTheRealOne)
 halab_quick_subset(promql series_vector notation endlessRepetitionsAreRefused)
+halab_quick_subset(rootcause causes diagnosesReplicaLabelAcrossTwoAlertmanagers marksInsufficientRepairAsNotWorking)
+halab_quick_subset(share links opensVersion1Links randomLinksRoundTrip)
 halab_quick_subset(terminal whole_course typedCommandsEarnAllPoints:silence-sync
     typedCommandsEarnAllPoints:lose-one-prometheus)

@@ -14,19 +14,19 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {name: sanitizers, command: ./test.sh --preset=asan}
+          - {name: sanitizers, command: "./test.sh --preset=asan --thorough -L 'quick|extended'"}
           - {name: fuzzing, command: tests/fuzz/run.sh 120}
           - {name: thorough, command: .ci/run --thorough}
           # The released programs are compiled by GCC, and all other tests by Clang. CI=false allows warnings.
-          - {name: release-build, command: CI=false ./test.sh --preset=release}
-          - {name: install-build, command: ./test.sh --preset=install}
+          - {name: release-build, command: "CI=false ./test.sh --preset=release --thorough -L 'quick|extended'"}
+          - {name: install-build, command: "./test.sh --preset=install --thorough -L 'quick|extended'"}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:
       image: debian:12
       options: --privileged
     env:
-      HALAB_EXPECTED_SKIPS: '^$' # the quick tier must not skip anything on a new system
+      HALAB_EXPECTED_SKIPS: '^$' # these tests must not skip anything on a new system
     steps:
       - name: Install git
         run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'

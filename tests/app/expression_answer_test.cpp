@@ -21,7 +21,7 @@ using namespace halab::app;
 
 namespace {
 
-QueryAnswerPtr answerOf(QByteArray json, QueryQuestion question = {.expression = QStringLiteral("up")}, int status = 200)
+QueryAnswerPtr queryAnswerOf(QByteArray json, QueryQuestion question = {.expression = QStringLiteral("up")}, int status = 200)
 {
     return readAnswer(question, status, json.replace('\'', '"'), 0.25);
 }
@@ -109,23 +109,23 @@ private Q_SLOTS:
 
     void answers()
     {
-        const auto vector = answerOf(twoSeries);
+        const auto vector = queryAnswerOf(twoSeries);
         QCOMPARE(vector->series.size(), 3);
         QCOMPARE(vector->series[1].text, QStringLiteral("up{job=\"a\", x=\"q\\\"z\"}"));
         QCOMPARE(vector->series[2].text, QStringLiteral("{}"));
         QVERIFY(std::isnan(vector->series[2].points[0].y()));
         QCOMPARE(vector->labelNames, (QStringList{"__name__", "job", "x"}));
         QCOMPARE(summaryText(*vector), QStringLiteral("3 series in 250 ms"));
-        const auto scalar = answerOf("{'status':'success','data':{'resultType':'scalar','result':[1,'+Inf']}}");
+        const auto scalar = queryAnswerOf("{'status':'success','data':{'resultType':'scalar','result':[1,'+Inf']}}");
         QCOMPARE(scalar->series[0].values, QStringList{"+Inf"});
-        const auto stats = answerOf("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{},'values':[[1,'1'],[2,'2']]}],"
+        const auto stats = queryAnswerOf("{'status':'success','data':{'resultType':'matrix','result':[{'metric':{},'values':[[1,'1'],[2,'2']]}],"
                                     "'stats':{'timings':{'evalTotalTime':0.00042},'samples':{'totalQueryableSamples':12345,'peakSamples':7}}}}");
         QCOMPARE(summaryText(*stats), QStringLiteral("1 series in 0.4 ms, 12,345 sample reads"));
         QVERIFY2(detailText(*stats).contains(QStringLiteral("result: 2\n")) &&
                 detailText(*stats).contains(QStringLiteral("at once: 7\n")),
             qPrintable(detailText(*stats)));
-        QCOMPARE(answerOf("{'status':'error','errorType':'bad_data','error':'no'}", {}, 400)->error, QStringLiteral("no"));
-        QCOMPARE(answerOf("gateway", {}, 502)->error, QStringLiteral("HTTP 502 gateway"));
+        QCOMPARE(queryAnswerOf("{'status':'error','errorType':'bad_data','error':'no'}", {}, 400)->error, QStringLiteral("no"));
+        QCOMPARE(queryAnswerOf("gateway", {}, 502)->error, QStringLiteral("HTTP 502 gateway"));
         const auto unreachable = readAnswer({}, 0, "connection refused", 0);
         lab::NodeView view;
         view.state = lab::NodeState::Stopped;
@@ -162,7 +162,7 @@ private Q_SLOTS:
     void sorting()
     {
         AnswerModel model;
-        model.show(answerOf(twoSeries), zeroTime);
+        model.show(queryAnswerOf(twoSeries), zeroTime);
         const auto column = [&](int c) {
             QStringList out;
             for (int row = 0; row < model.rowCount(); ++row)

@@ -34,8 +34,8 @@ private Q_SLOTS:
         row("--preset=asan -V", quick);
         row("--preset asan -Q", quick);
         row("-E ^app", "lab.every_lab");
-        row("--all", "app.exercises.quick app.lesson.quick lab.any_way lab.every_lab oracle.amtool");
-        row("--all -E ^app", "lab.any_way lab.every_lab oracle.amtool");
+        row("--all", "lab.any_way lab.every_lab oracle.amtool");
+        row("--all --thorough -E ^oracle", "lab.any_way lab.every_lab");
         row("-R ^lab", "lab.any_way lab.every_lab");
         row("-R ^lab -L quick", "lab.every_lab");
         row("-L external", "oracle.amtool");
@@ -74,8 +74,8 @@ private Q_SLOTS:
     static void everyTestHasExactlyOneTierLabel()
     {
         QStringList labelled;
-        for (const QString label : {"quick", "slow", "external", "vectors"})
-            labelled << selectedBy("-L " + label);
+        for (const QString label : {"quick", "extended", "slow", "external", "vectors"})
+            labelled << selectedBy("--all -L " + label);
         labelled.sort();
         QCOMPARE(labelled, selectedBy("--all", "LC_ALL=C sort"));
     }

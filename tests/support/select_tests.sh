@@ -1,9 +1,11 @@
 # Sourced by test.sh: decides from its arguments which tests are built and run. tests/tiers.cmake assigns the labels.
 # shellcheck shell=bash disable=SC2034
 
+subset_tests='[.]quick[0-9]*$' # each repeats some functions of a class outside the quick tier
+
 # parse_test_arguments ARGUMENT...: sets `preset`, `thorough`, `ctest_arguments` and `tier`: quick, all or selection.
 parse_test_arguments() {
-    local argument
+    local argument excluded=''
     preset=quick tier=quick thorough=false ctest_arguments=()
     while [ $# -gt 0 ]; do
         argument=$1
@@ -20,10 +22,16 @@ parse_test_arguments() {
             [ "$tier" = all ] || tier=selection
             ctest_arguments+=("$argument")
             ;;
+        -E | --exclude-regex)
+            excluded+="|${1:?$argument needs a regular expression}"
+            shift
+            ;;
         *) ctest_arguments+=("$argument") ;;
         esac
     done
     [ "$tier" != quick ] || ctest_arguments+=(-L '^quick$')
+    [ "$tier" != all ] || excluded+="|$subset_tests"
+    [ -z "$excluded" ] || ctest_arguments+=(-E "${excluded#|}")
 }
 
 # Prints the names of the labs and test deployments that have changed since the commit in .ci/last_full_sweep, which has
@@ -51,7 +59,7 @@ sample_sweeps() {
 # Every test belongs to exactly one stage.
 select_ci_stage() {
     case $1 in
-    native) stage_arguments=(-L '^(quick|slow|vectors)$') ;;
+    native) stage_arguments=(-L '^(quick|extended|slow|vectors)$' -E "$subset_tests") ;;
     web) stage_arguments=(-R '^web\.') ;;
     oracle) stage_arguments=(-L '^external$' -E '^web\.') ;;
     *) stage_arguments=() ;;
@@ -79,8 +87,9 @@ targets_of_tests() {
 describe_full_tier() {
     cat <<END
 This was the quick tier. ./test.sh --all adds:
+  $(list_tests "$1" -L '^extended$' -E "$subset_tests" | wc -l) tests of a few seconds each, such as the manual's commands and most views of the window
   $(list_tests "$1" -L '^slow$' | wc -l) slow tests, such as every lab with mistakes and every state of the window
   $(list_tests "$1" -L '^external$' | wc -l) tests that need other programs, such as the real Prometheus and Alertmanager, or a browser
-  $(list_tests "$1" -L '^vectors$' | wc -l) tests against recorded answers of the real programs, if you have them (see CONTRIBUTING.md)
+  $(list_tests "$1" -L '^vectors$' | wc -l) tests against recorded answers of the real programs, if you have them (see docs/developing.md)
 END
 }
