@@ -35,7 +35,11 @@ halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
 set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
 # Half of the sources are outputs of moc, most of them empty.
-set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE 128)
+if(CMAKE_BUILD_TYPE STREQUAL Debug) # shortens the build after an edit, and lengthens the first one
+    set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
+else()
+    set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE 128)
+endif()
 halab_embed(halab_app resources/note_headings.txt)
 halab_precompile(halab_app cmake/pch/window.h)
 add_dependencies(halab_app generated_sources_of_engine)
