@@ -51,6 +51,7 @@ endforeach()
 # The documentation keeps its directory layout so that relative links work.
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE resources/copyright DESTINATION ${doc})
 install(DIRECTORY docs DESTINATION ${doc} OPTIONAL)
+install(FILES tests/README.md DESTINATION ${doc}/tests)
 install(FILES tests/benchmarks/README.md DESTINATION ${doc}/tests/benchmarks)
 install(FILES labs/course.yaml DESTINATION ${doc}/labs)
 foreach(lab drained-together fewest-lines page-twice silence-sync)

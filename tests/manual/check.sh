@@ -91,7 +91,7 @@ check_commands() {
     done <<<"$(<"$page")"
 }
 
-for page in ./*.md docs/*.md; do
+for page in ./*.md docs/*.md tests/*.md; do
     check_links "$page"
 done
 for page in README.md docs/*.md; do
