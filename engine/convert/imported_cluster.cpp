@@ -17,18 +17,41 @@ namespace halab::convert {
 
 namespace {
 
-/// Applies the top-level sections in which `opened` and `current` differ to `original`. The other sections of a node's
-/// generated prometheus.yml name files and labels that exist only in the simulation.
-std::string applyEditedSections(const std::string& original, const std::string& opened, const std::string& current)
+/// Applies the members in which the maps `opened` and `current` differ to `original`.
+void applyEditedMembers(yaml::Node& original, yaml::Node opened, const yaml::Node& current)
 {
-    yaml::Node out = exports::parseResolvedYaml(original), before = exports::parseResolvedYaml(opened);
-    const yaml::Node after = exports::parseResolvedYaml(current);
-    for (const auto& [key, value] : after.members)
-        if (deploy::canonicalYaml(exports::takeMember(before, key.scalar)) != deploy::canonicalYaml(value))
-            exports::ensureMember(out, key.scalar) = value;
-    for (const yaml::Member& removed : before.members)
-        exports::takeMember(out, removed.key.scalar);
-    return after.isNull() ? current : exports::formatYaml(out);
+    for (const auto& [key, value] : current.members) {
+        yaml::Node before = exports::takeMember(opened, key.scalar);
+        if (deploy::canonicalYaml(before) == deploy::canonicalYaml(value))
+            continue;
+        if (value.members.empty())
+            exports::ensureMember(original, key.scalar) = value;
+        else
+            applyEditedMembers(exports::ensureMember(original, key.scalar), std::move(before), value);
+    }
+    for (const yaml::Member& removed : opened.members)
+        exports::takeMember(original, removed.key.scalar);
+}
+
+/// Applies the edits of a node's generated prometheus.yml to the operator's. The rest of the node's file names jobs,
+/// files and labels that exist only in the simulation.
+std::string applyGeneratedConfigEdits(
+    const std::string& original, const std::string& opened, const std::string& current)
+{
+    yaml::Node out = exports::parseResolvedYaml(original), before = exports::parseResolvedYaml(opened),
+               after = exports::parseResolvedYaml(current);
+    if (after.isNull())
+        return current;
+    std::set<std::string> simulatedJobs;
+    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&before, "scrape_configs")))
+        simulatedJobs.insert(exports::memberText(&job, "job_name"));
+    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&out, "scrape_configs")))
+        simulatedJobs.erase(exports::memberText(&job, "job_name"));
+    for (yaml::Node* config : {&before, &after})
+        std::erase_if(exports::ensureMember(*config, "scrape_configs").items,
+            [&](const yaml::Node& job) { return simulatedJobs.contains(exports::memberText(&job, "job_name")); });
+    applyEditedMembers(out, std::move(before), after);
+    return exports::formatYaml(out);
 }
 
 /// Applies the differences between `opened` and `current`, two states of a node, to the server that it stands for.
@@ -59,7 +82,7 @@ void applyNodeEdits(
         else if (before != nullptr && server.isOperatorManaged && server.prometheus &&
             &file == exports::mainConfigFile(current))
             original->document = deploy::makeDocument(
-                applyEditedSections(original->document.text, before->document.text, file.document.text),
+                applyGeneratedConfigEdits(original->document.text, before->document.text, file.document.text),
                 original->document.location);
         else
             *original = file;

@@ -43,6 +43,20 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists("x"));
     }
 
+    void pairOfOpenedChartHasNothingOfTheSimulation()
+    {
+        writeTexts({{"up.sh", "helm install quay prometheus-community/kube-prometheus-stack -f values.yaml\n"},
+                       {"values.yaml", "prometheus: {prometheusSpec: {replicas: 1}}\n"}},
+            tempPath("chart"));
+        writeFile(
+            tempPath("script"), ("add prometheus\nexport --no-trial helm " + tempPath("chart-pair") + "\n").toUtf8());
+        run(ourProgram(), {"run", tempPath("chart"), "--runtime=simulated", "--script=" + tempPath("script")});
+        const QByteArray values =
+            run("cat", {tempPath("chart-pair/values.yaml"), tempPath("chart-pair/README.md")}).out;
+        QVERIFY2(values.contains("replicas: 2") && !values.contains("monitor/") && !values.contains("further-rules"),
+            values.constData());
+    }
+
     void promptTakesTheSameFlags()
     {
         const QString flags = "--debian-release=13 --no-trial --machine 10.1.0.1 --machine=10.1.0.2";
