@@ -71,6 +71,17 @@ private Q_SLOTS:
         QVERIFY2(difference.code == 0, (result.out + result.err + difference.out).constData());
     }
 
+    void namesNoAbsolutePathOfInput()
+    {
+        for (const QString name : {"script", "thanos", "victoria-metrics"}) {
+            const QString input = sourceFolder() + "/tests/deploy/deployments/" + name,
+                          output = tempPath("from-" + name);
+            runExport({input, "--no-trial", "--output=" + output});
+            const auto found = run("grep", {"-rF", input, output});
+            QVERIFY2(found.code == 1, (found.out + found.err).constData());
+        }
+    }
+
     void listsTargets()
     {
         const auto result = runExport({"--list"});

@@ -1,6 +1,7 @@
 #include "export/review/changes.h"
 
 #include "base/text.h"
+#include "deploy/paths.h"
 #include "export/documents/markdown.h"
 #include "export/review/effective_settings.h"
 #include "lint/server_facts.h"
@@ -23,10 +24,39 @@ bool isDescribedByChildren(const std::string& parentPath, const EffectiveSetting
             name == "alertmanagers" || (name.starts_with('#') && !setting.children.empty()));
 }
 
+/// Returns the absolute path of the folder that holds the files of all servers, or an empty string.
+std::string findInputFolder(const deploy::Deployment& input)
+{
+    std::string out = folderOf(input.servers.front().location.file);
+    const auto widenTo = [&](const std::string& file) {
+        while (out.size() > 1 && file.starts_with('/') && !file.starts_with(out + "/"))
+            out = folderOf(out);
+    };
+    for (const deploy::DeployedServer& server : input.servers) {
+        widenTo(server.location.file);
+        if (const deploy::ServerFile* main = mainConfigFile(server))
+            widenTo(main->document.location.file);
+    }
+    for (const deploy::Gap& gap : input.gaps)
+        widenTo(gap.location.file);
+    return out.size() > 1 && out.starts_with('/') ? out : "";
+}
+
+/// Makes the paths in `text` relative, so that an export does not depend on where its input was.
+std::string withoutInputFolder(std::string text, const std::string& folder)
+{
+    if (!folder.empty()) {
+        replaceAll(text, folder + "/", "./");
+        replaceAll(text, folder + " ", ". ");
+    }
+    return text;
+}
+
 /// Describes how the settings of an exported server differ from those of the original.
 struct SettingsComparison {
     EffectiveSettingsReader& reader;
     bool isLab = false; ///< A lab's timing can set what its files leave out, so a default may not be the old value.
+    std::string inputFolder;
     std::vector<std::string> sentences = {};
 
     /// Returns the value, or an empty string if it cannot be shown.
@@ -85,7 +115,9 @@ struct SettingsComparison {
         if (before.isOrdered && !std::ranges::is_sorted(kept))
             parts.emplace_back("the order has changed");
         if (!parts.empty())
-            sentences.push_back((path.empty() ? "" : ", " + markdownCode(path)) + ": " + joined(parts, "; ") + ".");
+            sentences.push_back((path.empty() ? "" : ", " + markdownCode(path)) + ": " +
+                withoutInputFolder(joined(parts, "; "), path.starts_with("platform settings") ? inputFolder : "") +
+                ".");
     }
 };
 
@@ -104,6 +136,7 @@ const deploy::DeployedServer* findExportedServer(
 
 void reportUnreadInput(const deploy::Deployment& input, const ExportPlan& plan, ExportResult& out)
 {
+    const std::string folder = findInputFolder(input);
     for (const auto& [gap, servers] : deploy::gapsOf(input)) {
         const bool affectsSettings = gap.aspect == deploy::ServerAspect::Flags ||
             gap.aspect == deploy::ServerAspect::Environment || gap.aspect == deploy::ServerAspect::Configuration ||
@@ -111,7 +144,8 @@ void reportUnreadInput(const deploy::Deployment& input, const ExportPlan& plan, 
             gap.aspect == deploy::ServerAspect::Replicas || gap.aspect == deploy::ServerAspect::All;
         if ((affectsSettings && !gap.key.ends_with("-address")) || servers.empty() || gap.key == "defaultRules")
             addNoteOnce(out.omissionNotes,
-                "Not compared in your input: " + redact::redactMessage(gap.text, plan.redactor.secrets()));
+                "Not compared in your input: " +
+                    redact::redactMessage(withoutInputFolder(gap.text, folder), plan.redactor.secrets()));
     }
 }
 
@@ -134,7 +168,8 @@ void reportChanges(
                 out.changeNotes.push_back(program + ": added the replica " + markdownCode(member.name) + ".");
             } else {
                 ++comparedCount;
-                SettingsComparison comparison{.reader = reader, .isLab = plan.isLab};
+                SettingsComparison comparison{
+                    .reader = reader, .isLab = plan.isLab, .inputFolder = findInputFolder(input)};
                 const EffectiveSetting before = reader.read(input, *member.server);
                 comparison.compare({}, before, reader.read(exported, *server));
                 for (const std::string& change : comparison.sentences)
