@@ -5,6 +5,7 @@
 #include "deploy/production_pair.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <random>
 
@@ -107,8 +108,9 @@ private Q_SLOTS:
     static void shippedTestsFindMistakes_data()
     {
         QTest::addColumn<std::string>("target");
-        for (const auto& target : exports::exportTargets())
-            QTest::newRow(std::string(target.name).c_str()) << std::string(target.name);
+        for (const auto& target : exports::exportTargets()) // The others get test.sh as `compose` does.
+            if (isWholeSweep() || QStringList{"compose", "debian", "operator", "helm"}.contains(target.name.data()))
+                QTest::newRow(std::string(target.name).c_str()) << std::string(target.name);
     }
     static void shippedTestsFindMistakes()
     {

@@ -1,11 +1,12 @@
 // Tests that no decision of the command line reads a translated sentence. Each case runs `halab` and `halab_nonsense`,
 // whose translated texts are nonsense. Only those texts may differ.
 //
-// Each input is exported to one target, and drilled with a part of its failures. With HALAB_CASES=all, each goes to all
-// targets, and gets all failures.
+// Each input is checked. Those of the sweep are exported to one target, and drilled with a part of their failures. With
+// HALAB_CASES=all, each goes to all targets, and gets all failures.
 
 #include "support/nonsense_language.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QDirIterator>
 #include <QJsonArray>
@@ -96,7 +97,10 @@ private Q_SLOTS:
         qsizetype number = 0;
         for (const QFileInfo& input : deployments + listFolders("labs")) {
             row(input, "check --format=json");
-            for (const QString& target : triesAll ? targets : QStringList{targets[number++ % targets.size()]})
+            const QString& ownTarget = targets[number++ % targets.size()];
+            if (!triesAll && !halab::test::isSwept(input.fileName()))
+                continue;
+            for (const QString& target : triesAll ? targets : QStringList{ownTarget})
                 row(input, "export --to=files --target=" + target);
             if (triesAll || deployments.contains(input))
                 row(input, triesAll ? "drill --format=json" : "drill --format=json --cores=1 --shard=1/16");

@@ -12,6 +12,9 @@ namespace halab::test {
 
 inline constexpr int sweepShareCount = 6;
 
+/// Returns false if sweeps take a sample. A short table chooses its own.
+inline bool isWholeSweep() { return !qEnvironmentVariableIsSet("HALAB_SAMPLE"); }
+
 /// Returns whether `input` is in the share of `sweep`. This depends only on the two names, so a new lab moves no other.
 inline bool isInShare(const QString& input, QByteArrayView sweep)
 {
@@ -22,8 +25,7 @@ inline bool isInShare(const QString& input, QByteArrayView sweep)
 inline bool isSwept(const QString& input)
 {
     const QString name = input.section(u'/', -1);
-    return !qEnvironmentVariableIsSet("HALAB_SAMPLE") ||
-        qEnvironmentVariable("HALAB_SAMPLE").split(u' ').contains(name) ||
+    return isWholeSweep() || qEnvironmentVariable("HALAB_SAMPLE").split(u' ').contains(name) ||
         isInShare(name, QTest::currentTestFunction());
 }
 

@@ -15,6 +15,7 @@
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QDialog>
 #include <QPushButton>
@@ -250,7 +251,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("text");
         for (const auto& language : availableLanguages())
             for (const int text : {100, 150})
-                QTest::addRow("%s-%d", qPrintable(language.code), text) << language.code << text;
+                if (test::isWholeSweep() || (text == 100) == (language.code == u"en")) // translations are longer
+                    QTest::addRow("%s-%d", qPrintable(language.code), text) << language.code << text;
     }
 
     void nothingIsClipped()

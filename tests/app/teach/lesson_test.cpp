@@ -12,6 +12,7 @@
 #include "lab/loading/loader.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
+#include "support/sweep.h"
 
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -124,10 +125,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("labs");
         QTest::addColumn<bool>("usesClicker");
-        const auto machine = makeMachineHost();
-        QStringList labIds;
-        for (const auto& exercise : lab::listExercises(machine->host().disk(), test::LabWindow::labs().toStdString()))
-            labIds << QString::fromStdString(exercise.folder).section(u'/', -1);
+        QStringList labIds = test::sweptLabs();
         const auto talk = planTrackTalk(test::LabWindow::labs().toStdString(), "half-day", {}).value();
         for (const auto& part : talk.parts) // talk_test.cpp presents these
             labIds.removeOne(QString::fromStdString(part.labFolder).section(u'/', -1));
