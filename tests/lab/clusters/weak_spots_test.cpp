@@ -113,7 +113,8 @@ private Q_SLOTS:
                     (void)cluster.session().perform(
                         {.fault = "stop", .node = node.name, .otherNode = {}}, Actor::Student);
             const int before = cluster.count(kind::notificationSent);
-            cluster.runFor(300s);
+            for (auto left = 300s; left > 0s && cluster.count(kind::notificationSent) == before; left -= 10s)
+                cluster.runFor(10s);
             QVERIFY2(cluster.count(kind::notificationSent) > before,
                 (fault.fault + " " + fault.node + fault.machineOrZone + "\n" + cluster.labYaml()).c_str());
             ++m_survivedFaultCount;

@@ -6,6 +6,7 @@
 #include "cluster/nodes/faults.h"
 #include "lab/runner/solver.h"
 #include "lab/student.h"
+#include "support/forked.h"
 #include "support/registry.h"
 #include "support/sweep.h"
 
@@ -166,6 +167,16 @@ class EveryCommandTest : public QObject {
         return {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true};
     }
 
+    static void verifyPassesNoCheck(const QString& lab, Session& session, const Candidate& candidate)
+    {
+        (void)session.perform(candidate.command, halab::lab::Actor::Student);
+        const auto passed = runAndListPassedChecks(session, *candidate.step);
+        QVERIFY2(passed.empty() ||
+                std::ranges::includes(
+                    runAndListPassedChecks(*openSessionAtStep(lab, candidate.step->id), *candidate.step), passed),
+            (candidate.name() + "\n" + lt::describe(session).toStdString()).c_str());
+    }
+
 private Q_SLOTS:
     void wrongCommandsPassNoCheck_data() { addLabRows(false); } // a challenge accepts any approach
     void wrongCommandsPassNoCheck()
@@ -176,20 +187,17 @@ private Q_SLOTS:
         QVERIFY(!candidates.empty());
         const int caseCount = qEnvironmentVariableIntValue("HALAB_CASES");
         halab::Random random(std::uint64_t(std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"))));
+        std::vector<Candidate> sample;
         for (int left = caseCount > 0 ? caseCount : 4; left > 0 && !candidates.empty(); --left) {
             const auto chosen = candidates.begin() + std::ptrdiff_t(random.below(candidates.size()));
-            const auto candidate = *chosen;
+            sample.push_back(*chosen);
             candidates.erase(chosen);
-            const auto session = openSessionAtStep(lab, candidate.step->id);
-            QVERIFY(session);
-            (void)session->perform(candidate.command, halab::lab::Actor::Student);
-            const auto passed = runAndListPassedChecks(*session, *candidate.step);
-            if (passed.empty())
-                continue;
-            const auto passedWithoutCommand =
-                runAndListPassedChecks(*openSessionAtStep(lab, candidate.step->id), *candidate.step);
-            QVERIFY2(std::ranges::includes(passedWithoutCommand, passed),
-                (candidate.name() + "\n" + lt::describe(*session).toStdString()).c_str());
+        }
+        std::ranges::stable_sort(sample, {}, &Candidate::step);
+        const auto session = openSessionAtStep(lab, sample.front().step->id);
+        for (const Candidate& candidate : sample) {
+            QVERIFY(session && lt::advanceToStep(*session, candidate.step->id));
+            halab::test::verifyInFork([&] { verifyPassesNoCheck(lab, *session, candidate); });
         }
     }
 
