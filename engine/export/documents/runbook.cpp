@@ -93,11 +93,24 @@ std::string describeReleases(const ExportPlan& plan)
             releases.push_back(lint::kindName(group->kind, 1) + " " + group->release.imageTag());
     return "These files are for " + lint::joinWithAnd(releases) +
         ". HA Lab has not run these images. Its own tests let Prometheus 2.53 and 3.5 and Alertmanager 0.28 and 0.33 "
-        "check files and flags like these. They run none of the recipes for this target." +
+        "check files and flags like these." +
         (plan.platform.hasOperator
                 ? " They also apply such files with prometheus-operator 0.87.1, without running the pods."
                 : "") +
         "\n";
+}
+
+/// Says what tests/systems/try_export.sh has shown for the target. Keep it in step with docs/export.md.
+std::string describeRealRuns(const PlatformTraits& platform)
+{
+    if (platform.isKubernetes)
+        return "No such export has run under a kubelet, and none of its recipes was tried.\n";
+    if (platform.usesCompose && platform.hasMachines)
+        return "A sample export ran under Docker on two emulated Debian 13 machines, behind a firewall, with Debian's "
+               "builds in its images. It went through Install, Verify, Reload, Remove, the recipes for TLS and for an "
+               "upgrade, reboots and power cuts.\n";
+    return "Exports of HA Lab 1.4 were installed on emulated Debian 13 machines. The scripts and recipes have changed "
+           "since, and have not run there again.\n";
 }
 
 } // namespace
@@ -110,7 +123,7 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
         runbook.heartbeat = "The alert " + escapeMarkdownLine(markdownCode(plan.heartbeatAlert)) +
             " always fires. It is the heartbeat: a service outside your network should get it regularly, and warn you "
             "when it stops. Check there that it arrives.\n";
-    runbook.releases = describeReleases(plan);
+    runbook.releases = describeReleases(plan) + "\n" + describeRealRuns(plan.platform);
     runbook.recipes = renderRecipes(plan, runbook);
     runbook.prerequisites = allPrerequisites(target, plan, std::move(runbook.prerequisites));
     if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||
