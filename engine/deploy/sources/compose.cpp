@@ -435,6 +435,9 @@ bool connectMachines(
     }
     for (DeployedServer& server : servers) {
         const auto& machineNames = names[server.machine];
+        for (const auto& [name, address] : extraHosts) // A hosts entry hides an alias, and this one leads nowhere.
+            if (address.starts_with("127.") && name != server.name)
+                std::erase(server.names, name);
         // If the machine has a name such as "alertmanager-1", use it for the machine's "alertmanager" service.
         const auto alias = std::ranges::find_if(machineNames,
             [&](const std::string& name) { return name.starts_with(server.name) && name != server.name; });
