@@ -116,7 +116,7 @@ private Q_SLOTS:
     void deletedFileNeverTurnsFailureIntoPass_data() { addDeployments(); }
     void deletedFileNeverTurnsFailureIntoPass()
     {
-        for (int i = 0; i < m_cases && currentFiles().size() > 1 && currentOutcome() == Outcome::Broken; ++i) {
+        for (int i = 0; i < m_cases && currentFiles().size() > 1 && currentOutcome() != Outcome::NothingFound; ++i) {
             Texts files = currentFiles();
             const std::string name = files.extract(pickFile(files)).key();
             QVERIFY2(outcomeOf(files) != Outcome::NothingFound, name.c_str());
