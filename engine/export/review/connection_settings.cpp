@@ -12,7 +12,7 @@ namespace halab::exports {
 namespace {
 
 using SettingNames = std::set<std::string>;
-/// By the name of the receiver or job, and the type of the integration.
+/// The settings of each client. The key is a job's name, or a receiver's name and an integration type.
 using SettingsByClient = std::map<std::pair<std::string, std::string>, SettingNames>;
 
 /// Adds the names of the client settings in `node`. A secret has the same name inline and in a file.

@@ -10,7 +10,7 @@
 
 namespace halab::exports {
 
-/// Returns a translated sentence for each such job or receiver of `group`, by its name.
+/// Maps each job or receiver of `group` that loses a connection setting to a translated sentence that names it.
 std::map<std::string, std::string> findDroppedConnectionSettings(const ServerGroup& group);
 
 } // namespace halab::exports
