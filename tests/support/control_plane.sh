@@ -11,13 +11,14 @@
 # label ready=no, and removes deleted pods. Claims bind to one of 20 dummy volumes.
 #
 #   NODES=3    worker-1, worker-2 …, each in a zone of its own. With 0 only the API server runs, to validate files
+#   ADDRESS=IP listens there, in the caller's network, for real kubelets. Then there are no fake nodes or volumes
 set -euo pipefail
 [ -x "${1:-}/kube-apiserver" ] || { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
-[ "${CONTROL_PLANE_PID:-}" = $$ ] || CONTROL_PLANE_PID=$$ exec unshare --map-root-user --net bash "$0" "$@"
+[[ ${ADDRESS:-} || ${CONTROL_PLANE_PID:-} == "$$" ]] || CONTROL_PLANE_PID=$$ exec unshare --map-root-user --net bash "$0" "$@"
 ip link set lo up
 PATH=$(realpath "$1"):$PATH
 shift
-nodes=${NODES:-3} work=$(mktemp -d) pids=()
+nodes=${NODES:-3} address=${ADDRESS:-127.0.0.1} work=$(mktemp -d) pids=()
 export KUBECONFIG=$work/kubeconfig KUBECACHEDIR=$work/cache
 trap '{ kill -KILL "${pids[@]}" || true; wait; } 2>/dev/null; rm -rf "$work"' EXIT
 
@@ -35,17 +36,18 @@ start_api() {
     token=$(openssl rand -hex 16)
     echo "$token,admin,1,system:masters" >"$work/tokens"
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test \
-        -addext subjectAltName=IP:127.0.0.1 -keyout "$work/key" -out "$work/cert" 2>/dev/null
+        -addext "subjectAltName=IP:$address" -keyout "$work/key" -out "$work/cert" 2>/dev/null
     cat >"$KUBECONFIG" <<END
 apiVersion: v1
 kind: Config
-clusters: [{name: test, cluster: {server: "https://127.0.0.1:6443", certificate-authority: cert}}]
+clusters: [{name: test, cluster: {server: "https://$address:6443", certificate-authority: cert}}]
 users: [{name: test, user: {token: "$token"}}]
 contexts: [{name: test, context: {cluster: test, user: test}}]
 current-context: test
 END
     start etcd --data-dir "$work/etcd" --unsafe-no-fsync
-    start kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1 --advertise-address 127.0.0.1 \
+    start kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address "$address" --advertise-address "$address" \
+        --kubelet-preferred-address-types InternalIP \
         --endpoint-reconciler-type none --service-cluster-ip-range 127.1.0.0/16 --allow-privileged \
         --tls-cert-file "$work/cert" --tls-private-key-file "$work/key" --token-auth-file "$work/tokens" \
         --authorization-mode RBAC --service-account-issuer test --service-account-key-file "$work/cert" \
@@ -97,8 +99,10 @@ if ((nodes > 0)); then
     flags=(--kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0)
     start kube-scheduler "${flags[@]}"
     start kube-controller-manager "${flags[@]}" --node-monitor-grace-period 24h --flex-volume-plugin-dir "$work/flex"
-    print_nodes_and_volumes | kubectl create --filename - >/dev/null
     await kubectl get serviceaccount default
+fi
+if ((nodes > 0)) && [ -z "${ADDRESS:-}" ]; then
+    print_nodes_and_volumes | kubectl create --filename - >/dev/null
     start fake_kubelet
 fi
 ps -o rss=,times= -p "${pids[*]}" |

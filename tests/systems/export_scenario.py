@@ -60,6 +60,10 @@ def control_guest(guest: int, *actions: str) -> None:
 
 
 class Scenario:
+    firewall = FIREWALL
+    jobs = '["servers"]'
+    target_count = 4
+
     def __init__(self, folder: ExportFolder, guests: list[int], programs: str) -> None:
         self.folder, self.guests, self.programs = folder, guests, programs
         self.containers = folder.container_file()
@@ -105,20 +109,23 @@ class Scenario:
 
     def wait_until_healthy(self) -> None:
         query = "/api/v1/query?query=sum(up)%2Bsum(alertmanager_cluster_members)"
-        wait_for("four servers and one cluster", lambda: self.all_answer(9090, query, '"8"'))
+        wait_for("four servers and one cluster", lambda: self.all_answer(9090, query, f'"{self.target_count + 4}"'))
         wait_for("the end of ServerDown", lambda: self.all_answer(9093, "/api/v2/alerts?filter=alertname=ServerDown", "[]\n"))
 
     def prepare(self) -> None:
         self.copy_folder()
-        self.run_block(Block(FIREWALL, []))
+        self.run_block(Block(self.firewall, []))
         self.run_block(Block("echo 'APT::Get::Assume-Yes true;' | sudo tee /etc/apt/apt.conf.d/yes", []))
         if not self.containers:
             return
         self.run_block(Block("sudo systemctl enable --now docker", []))
+        self.load_images("docker load")
+
+    def load_images(self, command: str) -> None:
         for program, image in IMAGES.items():
             archive = subprocess.check_output([HERE / "stand_in_image.sh", self.programs, program, image])
             for guest in self.guests:
-                subprocess.run(["ssh", f"guest{guest}", "docker load"], input=archive, check=True)
+                subprocess.run(["ssh", f"guest{guest}", command], input=archive, check=True)
 
     def install(self) -> None:
         self.run_section("Install")
@@ -129,6 +136,8 @@ class Scenario:
     def verify(self) -> None:
         for block in self.folder.blocks("Verify"):
             since = len(self.received)
+            if "port-forward" in block.text:  # never ends
+                continue
             if "poweroff" in block.text:
                 self.attempt(block.machines[0], block.text)  # may end the connection
                 self.survive_without(block.machines[0])
@@ -136,9 +145,9 @@ class Scenario:
             self.run_block(block)
             for alert in re.findall(r"alertname=\"?(\w+)", block.text):
                 self.wait_for_page(alert, since)
-            if re.search(r" stop prometheus(-2)?$", block.text):
+            if re.search(r" stop prometheus(-2)?$|prometheus --replicas=1", block.text):
                 self.wait_for_page("ServerDown", since)
-            elif " start " in block.text:
+            elif re.search(" start |--replicas=2", block.text):
                 self.wait_until_healthy()
         wait_for("each receiver", lambda: {item.receiver for item in self.received} == {"pager", "chat", "heartbeat"})
 
@@ -206,7 +215,7 @@ class Scenario:
         problems = [f"false page for {alert}" for alert in counts.keys() - {"Flood", "Watchdog", *allowed_pages}]
         if "resolved" in self.statuses("Flood", since):
             problems.append("Flood was falsely resolved")
-        if not self.all_answer(9090, "/api/v1/label/job/values", '["servers"]'):
+        if not self.all_answer(9090, "/api/v1/label/job/values", self.jobs):
             problems.append("a server has run with the jobs of another configuration")
         if not self.all_answer(9093, "/api/v2/silences", '"active"'):
             problems.append("the silence is lost")
@@ -214,23 +223,47 @@ class Scenario:
         return problems
 
 
+class KubernetesScenario(Scenario):
+    """Runs the commands on the host, which has kubectl and routes to the pods."""
+
+    def attempt(self, guest: int, script: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(["bash", "-ec", f"PATH={self.programs}:$PATH\n{script}"], cwd=self.folder.path,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=HANG_SECONDS)
+
+    def run_block(self, block: Block) -> None:
+        self.run(0, block.text)
+
+    def copy_folder(self) -> None:
+        """Only the host reads the folder."""
+
+    def all_answer(self, port: int, path: str, expected: str) -> bool:
+        pod = f"/api/v1/namespaces/monitoring/pods/{'prometheus' if port == 9090 else 'alertmanager'}"
+        return all(expected in self.attempt(0, f"kubectl get --raw '{pod}-{number}:{port}/proxy{path}'").stdout
+                   for number in (1, 2))
+
+    def prepare(self) -> None:
+        self.load_images("sudo ctr --namespace k8s.io images import -")
+
+
 def main(target: str, guest_count: str, halab: str, programs: str) -> int:
     guests = list(range(1, int(guest_count) + 1))
+    has_machines = len(guests) > 1 and target != "kubernetes"
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([halab, "export", str(HERE / "export_input"), f"--target={target}", f"--output={folder}",
                         f"--notifications=http://{HOST}:8080/", f"--heartbeat=http://{HOST}:8080/",
-                        *(f"--machine={HOST}{guest}" for guest in guests if len(guests) > 1)], check=True)
-        scenario = Scenario(ExportFolder(Path(folder)), guests, programs)
+                        *(f"--machine={HOST}{guest}" for guest in guests if has_machines)], check=True)
+        scenario = (KubernetesScenario if target == "kubernetes" else Scenario)(ExportFolder(Path(folder)), guests, programs)
         scenario.prepare()
         # ServerDown is true while one machine waits for the installation or the TLS of the other.
         waiting = ["ServerDown"] if len(guests) > 1 else []
         results = [scenario.play(scenario.install, "Fog", *waiting),
                    scenario.play(scenario.verify, "TryIt", "TryAgain", "Example", "ServerDown"),
-                   scenario.play(scenario.reload),
-                   scenario.play(scenario.switch_on_tls, "ServerDown"),
-                   scenario.play(scenario.upgrade),
-                   scenario.play(scenario.remove_and_install, *waiting),
-                   scenario.play(scenario.reboot, *waiting)]
+                   scenario.play(scenario.reload)]
+        if target != "kubernetes":
+            results += [scenario.play(scenario.switch_on_tls, "ServerDown"), scenario.play(scenario.upgrade)]
+        results.append(scenario.play(scenario.remove_and_install, *waiting))
+        if target != "kubernetes":
+            results.append(scenario.play(scenario.reboot, *waiting))
         if len(guests) > 1:
             results.append(scenario.play(scenario.cut_power, "ServerDown"))
     print(f"{results.count([])} passed, {len(results) - results.count([])} failed")

@@ -32,7 +32,7 @@ build() {
     # shellcheck disable=SC2016 # mmdebstrap passes the root as $1
     mmdebstrap --variant=minbase --include="$packages" --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
         --customize-hook='mkdir -p "$1/srv/repo/partial" && chroot "$1" apt-get install -qq --download-only \
-            --install-recommends -o Dir::Cache::archives=/srv/repo prometheus prometheus-alertmanager' \
+            --install-recommends -o Dir::Cache::archives=/srv/repo prometheus prometheus-alertmanager ca-certificates' \
         trixie "$root" "deb $mirror trixie main"
     ssh-keygen -q -t ed25519 -N '' -C guests -f "$cache/key"
     install -D "$cache/key.pub" -m 644 "$root/etc/skel/.ssh/authorized_keys"

@@ -25,7 +25,7 @@ install -d -m 1777 "$root/tmp"
 mkdir -p "$root/etc"
 printf 'root:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/home:/bin/false\n' >"$root/etc/passwd"
 printf 'root:x:0:\nnobody:x:65534:\n' >"$root/etc/group"
-settings='"Cmd": ["sh"]'
+settings='"Cmd": ["sleep", "inf"]'
 case $kind in
 prometheus) add "$programs/prometheus" prometheus && add "$programs/promtool" promtool ;;
 alertmanager)
