@@ -6,11 +6,10 @@
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
+#include "export/configuration/heartbeat_routes.h"
+#include "export/configuration/pair_needs.h"
 #include "export/file_index.h"
-#include "lint/heartbeats.h"
 #include "lint/server_facts.h"
-#include "prometheus/rules/heartbeat.h"
-#include "promql/engine.h"
 
 #include <algorithm>
 #include <cctype>
@@ -269,30 +268,6 @@ Status verifyDistinctPaths(const ServerGroup& group)
     return {};
 }
 
-/// Returns the name of the user's heartbeat alert. Without one, returns a name that none of their alerts has.
-std::string chooseHeartbeatName(const ServerGroup& group)
-{
-    const deploy::DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
-    std::set<std::string> ordinary;
-    std::vector<std::string> heartbeats;
-    for (std::size_t i = 0; server != nullptr && server->prometheus && i < server->prometheus->alerts.size(); ++i) {
-        const deploy::AlertRule& alert = server->prometheus->alerts[i];
-        if (lint::isHeartbeatOf(*server->prometheus, promql::parseOfAnyRelease(alert.expression.value).get()))
-            heartbeats.push_back(alert.name.value);
-        else
-            ordinary.insert(alert.name.value);
-    }
-    std::erase_if(heartbeats, [&](const std::string& name) { return ordinary.contains(name); }); // routes go by name
-    if (const auto named = std::ranges::find_if(heartbeats, prometheus::mentionsHeartbeat); named != heartbeats.end())
-        return *named;
-    if (!heartbeats.empty())
-        return heartbeats.back();
-    std::string out = "Watchdog";
-    while (ordinary.contains(out))
-        out.insert(0, "Pair");
-    return out;
-}
-
 } // namespace
 
 const deploy::DeployedServer& originalSender(const ExportPlan& plan)
@@ -344,7 +319,7 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
     if (plan.machineCount() == 0)
         return fail(ErrorKind::InvalidInput, "there is no Prometheus and no Alertmanager to export");
     HALAB_TRY(assignMachineAddresses(plan, options));
-    plan.heartbeatAlert = chooseHeartbeatName(plan.prometheus);
+    plan.heartbeatAlert = chooseHeartbeatName(firstPrometheusSetup(plan));
     plan.severity = findPagingSeverity(deployment);
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
         HALAB_TRY(verifyConfigsAreKnown(*group));

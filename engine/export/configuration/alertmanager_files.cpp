@@ -163,7 +163,8 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     HALAB_TRY(addSecurityFiles(plan, server, ownFolder, out));
     HALAB_TRY(moveSecretsToFiles(*file, plan, server.kind, ownFolder));
     HALAB_TRY(dropStartTlsInsideTls(*file, plan.alertmanager.release));
-    const HeartbeatRouting heartbeats = findHeartbeatRouting(*file, plan);
+    const HeartbeatRouting heartbeats =
+        findHeartbeatRouting(file->root(), firstPrometheusSetup(plan), plan.heartbeatAlert);
     if (!plan.options->keepLabTimings) {
         HALAB_TRY(applyProductionTimings(*file, plan, heartbeats));
         const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));

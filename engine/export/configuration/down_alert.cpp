@@ -1,7 +1,7 @@
 // Determines whether the user's rules alert anybody when a Prometheus stops. The rules are evaluated against synthetic
 // `up` series in which that server's value drops to 0.
 
-#include "deploy/yaml_values.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/static_targets.h"
 #include "export/configuration/target_selector.h"
 #include "export/plan.h"
@@ -73,56 +73,51 @@ private:
 
 /// Returns whether the alert is routed to a receiver with an integration. Returns true if the routing is unknown.
 bool reachesIntegration(
-    const ExportPlan& plan, const std::string& alert, const yaml::Node* ruleLabels, const model::Labels& seriesLabels)
+    const deploy::AlertmanagerSetup* setup, const deploy::AlertRule& alert, const model::Labels& seriesLabels)
 {
-    std::map<std::string, std::string> labels;
+    if (setup == nullptr)
+        return true;
+    std::map<std::string, std::string> labels = alert.labels;
     for (const auto& [name, value] : seriesLabels)
         labels.emplace(name, value);
-    for (const auto& [name, value] : deploy::stringMapOf(ruleLabels))
-        labels[name] = value;
-    labels["alertname"] = alert;
+    labels["alertname"] = alert.name.value;
     labels.erase(model::metricNameLabel);
-    const deploy::DeployedServer* server =
-        plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
-    if (server == nullptr || !server->alertmanager)
-        return true;
-    const auto routes = server->alertmanager->matchingRoutes(labels);
+    const auto routes = setup->matchingRoutes(labels);
     return routes.empty() || std::ranges::any_of(routes, [&](const deploy::DeployedRoute* route) {
-        const deploy::DeployedReceiver* receiver = server->alertmanager->receiver(route->receiver.value);
+        const deploy::DeployedReceiver* receiver = setup->receiver(route->receiver.value);
         return receiver == nullptr || !receiver->integrations.empty();
     });
 }
 
-/// Returns the name of the first alert that would notify somebody of the simulated outage, or an empty string. Ignores
-/// alerts whose `for` exceeds `maxDownAlertFor`.
-std::string firstNotifyingAlert(const ExportPlan& plan, const OutageSimulation& simulation, const ConfigFiles& files)
+} // namespace
+
+std::string findDownAlert(const std::vector<StaticTarget>& targets, const std::string& address,
+    const std::vector<deploy::AlertRule>& alerts, const deploy::AlertmanagerSetup* routes)
 {
-    for (const ExportedFile& file : files) {
-        const auto root = yaml::load(deploy::textOf(file.lines), file.path, yaml::Dialect::GoV2);
-        for (const yaml::Node& group : deploy::itemsOf(root ? deploy::memberOf(&*root, "groups") : nullptr))
-            for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
-                const yaml::Node *alert = deploy::memberOf(&rule, "alert"),
-                                 *expression = deploy::memberOf(&rule, "expr");
-                if (alert == nullptr || expression == nullptr ||
-                    deploy::durationOf(deploy::memberOf(&rule, "for")).value_or(Duration{}) > maxDownAlertFor)
-                    continue;
-                for (const model::Labels& seriesLabels : simulation.newResultsDuringOutage(expression->scalar))
-                    if (reachesIntegration(plan, alert->scalar, deploy::memberOf(&rule, "labels"), seriesLabels))
-                        return alert->scalar;
-            }
+    const OutageSimulation simulation(targets, address);
+    for (const deploy::AlertRule& alert : alerts) {
+        if (alert.forDuration.value_or(Duration{}) > maxDownAlertFor)
+            continue;
+        for (const model::Labels& seriesLabels : simulation.newResultsDuringOutage(alert.expression.value))
+            if (reachesIntegration(routes, alert, seriesLabels))
+                return alert.name.value;
     }
     return {};
 }
 
-} // namespace
-
 std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files)
 {
+    deploy::PrometheusSetup rules;
+    for (const ExportedFile& file : files)
+        if (const auto root = yaml::load(deploy::textOf(file.lines), file.path, yaml::Dialect::GoV2))
+            deploy::addRules(*root, file.path, rules);
+    const deploy::DeployedServer* server =
+        plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
+    const auto* routes = server != nullptr && server->alertmanager ? &*server->alertmanager : nullptr;
     const auto targets = listStaticTargets(configuration);
     std::string alertName;
     for (const PlannedServer& member : plan.prometheus.members) {
-        const OutageSimulation simulation(targets, plan.prometheus.addressOf(member));
-        alertName = firstNotifyingAlert(plan, simulation, files);
+        alertName = findDownAlert(targets, plan.prometheus.addressOf(member), rules.alerts, routes);
         if (alertName.empty())
             return {};
     }

@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "base/ranges.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/rule_tests.h"
 #include "export/plan.h"
 
@@ -279,12 +280,16 @@ std::string findPagingSeverity(const deploy::Deployment& deployment)
     return known.empty() ? std::string(severitiesByUrgency.front()) : *known.begin(); // "s1" before "s2"
 }
 
-AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
+std::string formatHeartbeatRule(const std::string& alert)
 {
-    const std::size_t members = plan.alertmanager.size();
-    std::string out(haRulesHeader);
-    out.append(plan.hasOwnHeartbeat || members == 0 ? "" : watchdogRule)
-        .append(options.needsDownAlert ? prometheusDownRuleTemplate : "")
+    return fillPlaceholders(watchdogRule, {{"HEARTBEAT", yaml::quoteScalar(alert)}});
+}
+
+std::string formatSelfMonitoringRules(const WatchedServers& servers, const HaRuleOptions& options)
+{
+    const std::size_t members = servers.alertmanagerCount;
+    std::string out;
+    out.append(options.needsDownAlert ? prometheusDownRuleTemplate : "")
         .append(members > 1 ? alertmanagerRulesTemplate : "")
         .append(members > 0 ? alertmanagerReloadRuleTemplate : "")
         .append(options.alertmanagerCount > 0 ? prometheusRulesTemplate : "")
@@ -292,14 +297,24 @@ AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
     while (out.ends_with("\n\n"))
         out.pop_back();
     // A shard scrapes only some of the servers, so it cannot count them.
-    const bool countsServers = plan.prometheus.size() > 1 && plan.prometheus.shardCount == 1;
-    out = fillPlaceholders(out,
+    const bool countsServers = servers.prometheusCount > 1 && !servers.isSharded;
+    return fillPlaceholders(out,
         {{"UNLESS-PROMETHEUS-DOWN", std::string(countsServers ? unlessPrometheusDown : "")},
             {"UNLESS-MEMBER-MISSING", std::string(members > 1 ? unlessMemberMissing : "")},
-            {"N", std::to_string(options.alertmanagerCount)}, {"SERVERS", std::to_string(plan.prometheus.size())},
-            {"SEVERITY", yaml::quoteScalar(plan.severity)}, {"HOLDS", formatDuration(options.forDuration)},
-            {"HEARTBEAT", yaml::quoteScalar(plan.heartbeatAlert)}, {"PROMETHEUS", options.prometheus.matchers},
-            {"ALERTMANAGER", options.alertmanager.matchers}});
+            {"N", std::to_string(options.alertmanagerCount)}, {"SERVERS", std::to_string(servers.prometheusCount)},
+            {"SEVERITY", yaml::quoteScalar(servers.severity)}, {"HOLDS", formatDuration(options.forDuration)},
+            {"PROMETHEUS", options.prometheus.matchers}, {"ALERTMANAGER", options.alertmanager.matchers}});
+}
+
+AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
+{
+    const std::string out = std::string(haRulesHeader) +
+        (plan.hasOwnHeartbeat || plan.alertmanager.empty() ? "" : formatHeartbeatRule(plan.heartbeatAlert)) +
+        formatSelfMonitoringRules({.prometheusCount = plan.prometheus.size(),
+                                      .alertmanagerCount = plan.alertmanager.size(),
+                                      .isSharded = plan.prometheus.shardCount > 1,
+                                      .severity = plan.severity},
+            options);
     const Duration duration = std::max<Duration>(ruleTestDuration, options.forDuration + std::chrono::minutes{2});
     return {.path = {}, .text = out, .tests = renderRuleTests(listRuleScenarios(plan, options, out), duration)};
 }

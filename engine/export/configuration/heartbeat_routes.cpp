@@ -17,17 +17,15 @@ using RouteSet = std::set<const deploy::DeployedRoute*>;
 
 /// The routes at which the alerts of a deployment arrive.
 struct RouteUsage {
-    RouteSet heartbeat = {}; ///< Those of ExportPlan::heartbeatAlert.
+    RouteSet heartbeat = {}; ///< Those of the heartbeat alert.
     RouteSet renamedHeartbeat = {}; ///< Those that it would take under another name.
     RouteSet anyHeartbeat = {}, ordinary = {};
     bool isHeartbeatAdded = true;
 };
 
-RouteUsage routeAllAlerts(const deploy::AlertmanagerSetup& setup, const ExportPlan& plan)
+RouteUsage routeAllAlerts(
+    const deploy::AlertmanagerSetup& setup, const deploy::PrometheusSetup& sender, const std::string& heartbeatAlert)
 {
-    const deploy::DeployedServer* server = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
-    const deploy::PrometheusSetup empty;
-    const deploy::PrometheusSetup& sender = server != nullptr && server->prometheus ? *server->prometheus : empty;
     const auto send = [&](const std::string& name, AlertLabelMap labels, RouteSet& routes) {
         labels["alertname"] = name;
         for (const auto& [label, value] : sender.externalLabels)
@@ -41,12 +39,12 @@ RouteUsage routeAllAlerts(const deploy::AlertmanagerSetup& setup, const ExportPl
     for (const deploy::AlertRule& alert : sender.alerts) {
         const bool isHeartbeat = lint::isHeartbeatOf(sender, promql::parseOfAnyRelease(alert.expression.value).get());
         send(alert.name.value, alert.labels, isHeartbeat ? out.anyHeartbeat : out.ordinary);
-        if (alert.name.value == plan.heartbeatAlert) {
+        if (alert.name.value == heartbeatAlert) {
             heartbeatLabels = alert.labels;
             out.isHeartbeatAdded = false;
         }
     }
-    send(plan.heartbeatAlert, heartbeatLabels, out.heartbeat);
+    send(heartbeatAlert, heartbeatLabels, out.heartbeat);
     send(unknownName, heartbeatLabels, out.renamedHeartbeat);
     out.anyHeartbeat.insert(out.heartbeat.begin(), out.heartbeat.end());
     if (out.isHeartbeatAdded) // The user cannot have meant labels that the export chooses.
@@ -73,11 +71,19 @@ void collectHeartbeatPaths(const deploy::DeployedRoute& route, const deploy::Yam
 
 } // namespace
 
-HeartbeatRouting findHeartbeatRouting(const deploy::YamlEditor& file, const ExportPlan& plan)
+const deploy::PrometheusSetup& firstPrometheusSetup(const ExportPlan& plan)
+{
+    static const deploy::PrometheusSetup empty;
+    const deploy::DeployedServer* server = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
+    return server != nullptr && server->prometheus ? *server->prometheus : empty;
+}
+
+HeartbeatRouting findHeartbeatRouting(
+    const yaml::Node& configuration, const deploy::PrometheusSetup& sender, const std::string& heartbeatAlert)
 {
     const auto setup = deploy::readAlertmanagerSetup(
-        {.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(file.root())});
-    const RouteUsage usage = routeAllAlerts(setup, plan);
+        {.text = {}, .location = {}, .root = std::make_shared<const yaml::Node>(configuration)});
+    const RouteUsage usage = routeAllAlerts(setup, sender, heartbeatAlert);
     const auto discards = [&](const deploy::DeployedRoute* route) {
         const deploy::DeployedReceiver* receiver = setup.receiver(route->receiver.value);
         return receiver != nullptr && receiver->integrations.empty();

@@ -11,7 +11,7 @@
 namespace halab::exports {
 
 struct HeartbeatRouting {
-    /// True if the user's routes take care of ExportPlan::heartbeatAlert. For a heartbeat that the export adds, this
+    /// True if the user's routes take care of the heartbeat alert. For a heartbeat that the export adds, this
     /// requires that it notifies nobody on a route of ordinary alerts.
     bool hasOwnRoute = false;
     /// None of its receivers has an integration, as with the defaults of kube-prometheus-stack.
@@ -20,6 +20,11 @@ struct HeartbeatRouting {
     std::set<deploy::YamlPath> routes = {}; ///< The routes that only heartbeats enter.
 };
 
-HeartbeatRouting findHeartbeatRouting(const deploy::YamlEditor& file, const ExportPlan& plan);
+/// Routes the alerts of `sender`, and `heartbeatAlert` even if it has no such rule, through an alertmanager.yml.
+HeartbeatRouting findHeartbeatRouting(
+    const yaml::Node& configuration, const deploy::PrometheusSetup& sender, const std::string& heartbeatAlert);
+
+/// Returns the setup of the first Prometheus of the input, or an empty one.
+const deploy::PrometheusSetup& firstPrometheusSetup(const ExportPlan& plan);
 
 } // namespace halab::exports

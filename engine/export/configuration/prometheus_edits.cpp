@@ -1,10 +1,10 @@
 #include "export/configuration/prometheus_edits.h"
 
 #include "base/ranges.h"
-#include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "deploy/yaml_values.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/file_index.h"
 #include "export/targets/operator_translator.h"
@@ -331,32 +331,6 @@ Status PrometheusConfigEditor::ensureReplicaLabel(bool isShared)
         reasons::replicaLabel);
 }
 
-Status PrometheusConfigEditor::dropReplicaLabelsFromAlerts()
-{
-    const deploy::YamlPath path{"alerting", "alert_relabel_configs"};
-    const yaml::Node* list = file.at(path);
-    std::string missing;
-    for (const std::string& label : replicaLabelNames) {
-        const auto drops = [&](const yaml::Node& rule) {
-            const std::string* action = findScalarMember(rule, "action");
-            const std::string* pattern = findScalarMember(rule, "regex");
-            const auto regex = Regex::compileAnchored(pattern != nullptr ? *pattern : ".*");
-            return action != nullptr && *action == "labeldrop" && regex && regex->matches(label);
-        };
-        if (list == nullptr || std::ranges::none_of(list->items, drops))
-            missing.append(missing.empty() ? "" : "|").append(label);
-    }
-    if (missing.empty())
-        return {};
-    const std::string item =
-        "# Removes the label from alerts. Otherwise Alertmanager sees two different alerts, and notifies twice.\n"
-        "- regex: " +
-        missing + "\n  action: labeldrop\n";
-    return list != nullptr ? file.addItem(path, item, reasons::labelDrop, deploy::YamlEditor::InsertAt::First)
-                           : file.addMembers({"alerting"}, "alert_relabel_configs:\n" + item, reasons::labelDrop,
-                                 deploy::YamlEditor::InsertAt::First);
-}
-
 std::vector<std::string> PrometheusConfigEditor::missingAddresses(
     const ServerGroup& group, const std::set<std::string>& listedAddresses) const
 {
@@ -451,7 +425,7 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
                 file.addCommentAbove(deploy::YamlPath(bestList->begin(), bestList->end() - 1), commentText + ".",
                     reasons::selfMonitoring);
         } else if (!addresses.empty()) {
-            std::string name = isFirst ? "high-availability" : "high-availability-alertmanagers";
+            std::string name = selfMonitoringName + std::string(isFirst ? "" : "-alertmanagers");
             const auto hasName = [&](const yaml::Node& job) {
                 return deploy::scalarOf(deploy::memberOf(&job, "job_name"), {}).value == name;
             };

@@ -41,7 +41,6 @@ struct PrometheusConfigEditor {
     /// Ensures that an external label distinguishes the Prometheus replicas. `isShared` means that the replicas share
     /// this configuration file. The label's value is then ${REPLICA}.
     Status ensureReplicaLabel(bool isShared);
-    Status dropReplicaLabelsFromAlerts();
     Status addMissingAlertmanagers(); ///< Ensures that alerts are sent to every Alertmanager.
     Status addSelfMonitoringTargets(); ///< Ensures that every exported server is scraped.
     /// Keeps the label `instance` of servers that get another address. See instance_labels.cpp.

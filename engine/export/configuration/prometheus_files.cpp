@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "deploy/yaml_editor.h"
 #include "deploy/yaml_values.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/configuration/rule_migrations.h"
@@ -137,7 +138,7 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
         HALAB_TRY(editor.ensureReplicaLabel(ownFolder.empty()));
     // the operator drops the pod name label even for a single server
     if (plan.prometheus.size() > 1 || server.isOperatorManaged)
-        HALAB_TRY(editor.dropReplicaLabelsFromAlerts());
+        HALAB_TRY(dropLabelsFromAlerts(editor.file, editor.replicaLabelNames));
     if (!plan.alertmanager.empty())
         HALAB_TRY(editor.addMissingAlertmanagers());
     HaRuleOptions ruleOptions{.alertmanagerCount = countConfiguredAlertmanagers(editor.file, plan),

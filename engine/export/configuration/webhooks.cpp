@@ -1,11 +1,11 @@
 // Connects an exported alertmanager.yml to the outside: replaces the lab's webhooks with the URLs that the user gave,
 // and routes the heartbeat.
 
-#include "base/gotext.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "export/configuration/heartbeat_routes.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
 #include "export/targets/yaml_nodes.h"
@@ -89,33 +89,6 @@ WebhookAddress chooseHeartbeatAddress(ExportPlan& plan, const std::string& ownFo
     return {"url", url};
 }
 
-Status addHeartbeatRoute(deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder)
-{
-    plan.addsHeartbeatRoute = true;
-    std::string name = "heartbeat";
-    const auto hasName = [&](const yaml::Node& receiver) { return memberText(&receiver, "name") == name; };
-    while (std::ranges::any_of(deploy::itemsOf(file.at({"receivers"})), hasName))
-        name += "-of-the-pair";
-    const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than the last member's peer wait
-    std::string matcher = "alertname = " + goQuote(plan.heartbeatAlert);
-    replaceAll(matcher, "'", "''");
-    const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
-        "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
-    if (file.at({"route", "routes"}) == nullptr) // the key may be there without a value
-        HALAB_TRY(file.removeMember({"route", "routes"}));
-    HALAB_TRY(file.at({"route", "routes"}) != nullptr
-            ? file.addItem({"route", "routes"}, item, reasons::heartbeat, deploy::YamlEditor::InsertAt::First)
-            : file.addMembers({"route"}, "routes:\n" + item, reasons::heartbeat));
-    const std::string comment = plan.options->heartbeatUrl.empty()
-        ? "Use a service outside your network here. It must alert you when no heartbeat has come for 15 minutes."
-        : "This service must alert you when no heartbeat has come for 15 minutes.";
-    const auto [key, value] = chooseHeartbeatAddress(plan, ownFolder);
-    return file.addItem({"receivers"},
-        "\n- name: " + name + "\n  webhook_configs:\n  # " + comment + "\n  - " + key + ": '" + value +
-            "'\n    send_resolved: false\n",
-        reasons::heartbeat);
-}
-
 } // namespace
 
 Status connectWebhooks(
@@ -125,7 +98,16 @@ Status connectWebhooks(
         return {};
     HALAB_TRY(replaceLabWebhooks(file, plan, ownFolder, routing));
     const bool needsRoute = !routing.hasOwnRoute || (routing.isDiscarded && !plan.options->heartbeatUrl.empty());
-    return needsRoute && !plan.prometheus.empty() ? addHeartbeatRoute(file, plan, ownFolder) : Status();
+    if (!needsRoute || plan.prometheus.empty())
+        return {};
+    plan.addsHeartbeatRoute = true;
+    const auto [key, value] = chooseHeartbeatAddress(plan, ownFolder);
+    return addHeartbeatRoute(file, {},
+        {.alert = plan.heartbeatAlert,
+            .urlKey = key,
+            .url = value,
+            .alertmanagerCount = plan.alertmanager.size(),
+            .isPlaceholder = plan.options->heartbeatUrl.empty()});
 }
 
 std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan)

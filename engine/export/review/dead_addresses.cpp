@@ -2,41 +2,21 @@
 
 #include "base/ranges.h"
 #include "base/url.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
 #include "export/targets/yaml_nodes.h"
+#include "lint/address_resolver.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 namespace halab::exports {
 
 namespace {
-
-/// Adds the "host:port" or "host" of each setting below `node` to which the server connects. `key` is that of `node`.
-void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std::string>& out)
-{
-    static constexpr auto addressKeys = std::to_array<std::string_view>(
-        {"api_server", "host", "names", "replacement", "server", "servers", "smarthost", "smtp_smarthost", "targets"});
-    static constexpr auto linkKeys = std::to_array<std::string_view>({"actions", "annotations", "avatar_url",
-        "client_url", "details", "groups", "icon_url", "image_url", "labels", "thumb_url"});
-    if (containsValue(linkKeys, key) || memberText(&node, "target_label") == "instance") // only people read these
-        return;
-    for (const yaml::Node& item : node.items)
-        collectAddresses(item, key, out);
-    for (const auto& [name, value] : node.members)
-        collectAddresses(value, name.scalar, out);
-    const bool isUrl = node.scalar.find("://") != std::string::npos;
-    // A probe's exporter is in a replacement. The URLs that it probes are its own business.
-    if (key == "replacement" ? lint::parseHostAndPort(node.scalar).port != 0 && !isUrl
-            : isUrl          ? key.ends_with("url") || key == "server" || key == "api_server"
-                             : !node.scalar.empty() && containsValue(addressKeys, key))
-        out.insert(authorityOf(node.scalar));
-}
 
 /// Returns the addresses that the exported servers of `group` connect to, including those that become secrets.
 std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup& group)
@@ -45,7 +25,7 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
     for (const ConfigFiles& files : group.files)
         for (const ExportedFile& file : files) {
             deploy::AnnotatedLines lines = file.lines;
-            collectAddresses(parseResolvedYaml(deploy::textOf(lines)), {}, out);
+            out.merge(listConnectedAddresses(parseResolvedYaml(deploy::textOf(lines))));
             bool hasSecrets = false;
             for (deploy::AnnotatedLine& line : lines)
                 if (line.reason.text == reasons::secret.text) {
@@ -53,7 +33,7 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
                     hasSecrets = true;
                 }
             if (hasSecrets)
-                collectAddresses(parseResolvedYaml(deploy::textOf(lines)), {}, out);
+                out.merge(listConnectedAddresses(parseResolvedYaml(deploy::textOf(lines))));
         }
     if (group.kind == deploy::ServerKind::Alertmanager)
         for (const GivenSecret& secret : plan.givenSecrets)
@@ -102,9 +82,20 @@ std::string explainDeadAddress(
         (wasInCluster && !isGivenUrl && !plan.platform.isKubernetes && host.find_first_of(".:$") == std::string::npos &&
             host != secretPlaceholder))
         return plan.platform.isKubernetes ? "" : " is a name inside a Kubernetes cluster.";
-    for (const deploy::DeployedServer* other : input.serversOfKind(deploy::ServerKind::Other))
-        if (other->name == host || containsValue(other->names, host))
-            return " is not part of the export, which has only Prometheus servers and Alertmanagers.";
+    const auto isLeftBehind = [](const deploy::DeployedServer* other) {
+        return other->kind == deploy::ServerKind::Other;
+    };
+    const auto resolved =
+        plan.originalAddresses->resolve(server, {.value = address, .location = {}}, deploy::ServerKind::Other);
+    // A name that did not resolve in the input, or only through an external network.
+    const auto isMeant = [&host = host](const deploy::DeployedServer* other) {
+        return other->name == host || containsValue(other->names, host);
+    };
+    const bool isInSameCluster = wasInCluster && plan.platform.isKubernetes; // its Services remain
+    if (std::ranges::any_of(resolved.servers, isLeftBehind)
+            ? !isInSameCluster
+            : std::ranges::any_of(input.serversOfKind(deploy::ServerKind::Other), isMeant))
+        return " is not part of the export, which has only Prometheus servers and Alertmanagers.";
     return {};
 }
 

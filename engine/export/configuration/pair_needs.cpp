@@ -1,0 +1,126 @@
+#include "export/configuration/pair_needs.h"
+
+#include "base/gotext.h"
+#include "base/ranges.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "export/configuration/reasons.h"
+#include "export/review/missing_values.h"
+#include "export/targets/yaml_nodes.h"
+#include "lint/heartbeats.h"
+#include "lint/server_facts.h"
+#include "prometheus/rules/heartbeat.h"
+#include "promql/engine.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::exports {
+
+namespace {
+
+/// Adds the "host:port" or "host" of each setting below `node` to which the server connects. `key` is that of `node`.
+void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std::string>& out)
+{
+    static constexpr auto addressKeys = std::to_array<std::string_view>(
+        {"api_server", "host", "names", "replacement", "server", "servers", "smarthost", "smtp_smarthost", "targets"});
+    static constexpr auto linkKeys = std::to_array<std::string_view>({"actions", "annotations", "avatar_url",
+        "client_url", "details", "groups", "icon_url", "image_url", "labels", "thumb_url"});
+    if (containsValue(linkKeys, key) || memberText(&node, "target_label") == "instance") // only people read these
+        return;
+    for (const yaml::Node& item : node.items)
+        collectAddresses(item, key, out);
+    for (const auto& [name, value] : node.members)
+        collectAddresses(value, name.scalar, out);
+    const bool isUrl = node.scalar.find("://") != std::string::npos;
+    // A probe's exporter is in a replacement. The URLs that it probes are its own business.
+    if (key == "replacement" ? lint::parseHostAndPort(node.scalar).port != 0 && !isUrl
+            : isUrl          ? key.ends_with("url") || key == "server" || key == "api_server"
+                             : !node.scalar.empty() && containsValue(addressKeys, key))
+        out.insert(authorityOf(node.scalar));
+}
+
+} // namespace
+
+std::string chooseHeartbeatName(const deploy::PrometheusSetup& sender)
+{
+    std::set<std::string> ordinary;
+    std::vector<std::string> heartbeats;
+    for (const deploy::AlertRule& alert : sender.alerts) {
+        if (lint::isHeartbeatOf(sender, promql::parseOfAnyRelease(alert.expression.value).get()))
+            heartbeats.push_back(alert.name.value);
+        else
+            ordinary.insert(alert.name.value);
+    }
+    std::erase_if(heartbeats, [&](const std::string& name) { return ordinary.contains(name); }); // routes go by name
+    if (const auto named = std::ranges::find_if(heartbeats, prometheus::mentionsHeartbeat); named != heartbeats.end())
+        return *named;
+    if (!heartbeats.empty())
+        return heartbeats.back();
+    std::string out = "Watchdog";
+    while (ordinary.contains(out))
+        out.insert(0, "Pair");
+    return out;
+}
+
+Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, const HeartbeatRoute& route)
+{
+    using edit::operator/;
+    const edit::YamlPath receivers = root / "receivers", routes = root / "route" / "routes";
+    std::string name = "heartbeat";
+    const auto hasName = [&](const yaml::Node& receiver) { return memberText(&receiver, "name") == name; };
+    while (std::ranges::any_of(deploy::itemsOf(file.at(receivers)), hasName))
+        name += "-of-the-pair";
+    const std::string interval = route.alertmanagerCount > 4 ? "5m" : "1m"; // longer than the last member's peer wait
+    std::string matcher = "alertname = " + goQuote(route.alert);
+    replaceAll(matcher, "'", "''");
+    const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
+        "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
+    if (file.at(routes) == nullptr) // the key may be there without a value
+        HALAB_TRY(file.removeMember(routes));
+    HALAB_TRY(file.at(routes) != nullptr
+            ? file.addItem(routes, item, reasons::heartbeat, edit::YamlEditor::InsertAt::First)
+            : file.addMembers(root / "route", "routes:\n" + item, reasons::heartbeat));
+    const std::string comment = route.isPlaceholder
+        ? "Use a service outside your network here. It must alert you when no heartbeat has come for 15 minutes."
+        : "This service must alert you when no heartbeat has come for 15 minutes.";
+    return file.addItem(receivers,
+        "\n- name: " + name + "\n  webhook_configs:\n  # " + comment + "\n  - " + route.urlKey + ": '" + route.url +
+            "'\n    send_resolved: false\n",
+        reasons::heartbeat);
+}
+
+Status dropLabelsFromAlerts(edit::YamlEditor& file, const std::set<std::string>& labels)
+{
+    const deploy::YamlPath path{"alerting", "alert_relabel_configs"};
+    const yaml::Node* list = file.at(path);
+    std::string missing;
+    for (const std::string& label : labels) {
+        const auto drops = [&](const yaml::Node& rule) {
+            const yaml::Node* pattern = deploy::memberOf(&rule, "regex");
+            const auto regex = Regex::compileAnchored(pattern != nullptr ? pattern->scalar : ".*");
+            return memberText(&rule, "action") == "labeldrop" && regex && regex->matches(label);
+        };
+        if (list == nullptr || std::ranges::none_of(list->items, drops))
+            missing.append(missing.empty() ? "" : "|").append(label);
+    }
+    if (missing.empty())
+        return {};
+    const std::string item =
+        "# Removes the label from alerts. Otherwise Alertmanager sees two different alerts, and notifies twice.\n"
+        "- regex: " +
+        missing + "\n  action: labeldrop\n";
+    return list != nullptr ? file.addItem(path, item, reasons::labelDrop, deploy::YamlEditor::InsertAt::First)
+                           : file.addMembers({"alerting"}, "alert_relabel_configs:\n" + item, reasons::labelDrop,
+                                 deploy::YamlEditor::InsertAt::First);
+}
+
+std::set<std::string> listConnectedAddresses(const yaml::Node& configuration)
+{
+    std::set<std::string> out;
+    collectAddresses(configuration, {}, out);
+    return out;
+}
+
+} // namespace halab::exports

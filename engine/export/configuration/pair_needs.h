@@ -1,0 +1,56 @@
+#pragma once
+
+// What the configuration of a pair needs beyond that of a single server. An export and `halab pair` both take it from
+// here, so nothing in this file depends on an ExportPlan.
+
+#include "base/edit/yaml_editor.h"
+#include "deploy/deployment.h"
+#include "export/configuration/static_targets.h"
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace halab::exports {
+
+struct HaRuleOptions;
+
+/// The name of the added scrape job, and of the added rule group.
+inline constexpr char selfMonitoringName[] = "high-availability";
+
+/// The servers that the added rules watch.
+struct WatchedServers {
+    std::size_t prometheusCount = 0, alertmanagerCount = 0;
+    bool isSharded = false;
+    std::string severity; ///< See findPagingSeverity().
+};
+
+/// Returns the rules with which the servers watch each other, as items of `rules` that are indented by two spaces.
+std::string formatSelfMonitoringRules(const WatchedServers& servers, const HaRuleOptions& options);
+/// Returns a rule that always fires, in the same form.
+std::string formatHeartbeatRule(const std::string& alert);
+
+/// Returns the first of `alerts` that notifies somebody when the target at `address` stops, or an empty string.
+/// `routes` is nullptr if they are unknown.
+std::string findDownAlert(const std::vector<StaticTarget>& targets, const std::string& address,
+    const std::vector<deploy::AlertRule>& alerts, const deploy::AlertmanagerSetup* routes);
+
+/// Returns the name of the user's heartbeat alert. Without one, returns a name that none of their alerts has.
+std::string chooseHeartbeatName(const deploy::PrometheusSetup& sender);
+
+struct HeartbeatRoute {
+    std::string alert;
+    std::string urlKey, url; ///< The webhook's `url` or `url_file`, and its value.
+    std::size_t alertmanagerCount = 0;
+    bool isPlaceholder = false; ///< True if the user has yet to choose a service.
+};
+/// Adds a first route and its receiver to the Alertmanager configuration at `root`.
+Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, const HeartbeatRoute& route);
+
+/// Makes a prometheus.yml remove `labels` from its alerts, unless it already does.
+Status dropLabelsFromAlerts(edit::YamlEditor& file, const std::set<std::string>& labels);
+
+/// Returns the "host:port" or "host" of each setting below `configuration` to which a server connects.
+std::set<std::string> listConnectedAddresses(const yaml::Node& configuration);
+
+} // namespace halab::exports
