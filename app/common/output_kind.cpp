@@ -23,7 +23,7 @@ bool isEarlierOutput(OutputKind kind, std::string_view prefix)
     case OutputKind::Svg:
         return prefix.starts_with("<svg xmlns=") && contains("font-family=\"Inter, ");
     case OutputKind::Patch:
-        return prefix.starts_with("--- a/") || prefix.starts_with("--- \"a/");
+        return prefix.starts_with("--- a/") || prefix.starts_with("--- /dev/null") || prefix.starts_with("--- \"a/");
     case OutputKind::Png:
         return prefix.starts_with("\x89PNG");
     case OutputKind::Link:

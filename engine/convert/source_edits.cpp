@@ -41,19 +41,37 @@ struct WrittenFlag {
     void write() const { *file = joined(lines, "\n"); }
 };
 
+/// Returns the range of `flag` in `line`, in any of its spellings. It begins at npos if the line lacks the flag.
+std::pair<std::size_t, std::size_t> findFlagInLine(const std::string& line, const deploy::ServerFlag& flag)
+{
+    const std::string name = "--" + flag.name, &value = flag.value.value;
+    for (const std::string& text : {name + "=\"" + value + '"', name + "='" + value + "'", name + "=" + value,
+             value.empty() ? name : name + " " + value})
+        if (const auto begin = findWholeWord(line, text); begin != std::string::npos)
+            return {begin, begin + text.size()};
+    return {std::string::npos, 0};
+}
+
+/// Returns false if `argument` has a character that could mean something in YAML, in a shell or in a unit.
+bool isHarmlessArgument(const std::string& argument)
+{
+    return std::ranges::all_of(argument, [](unsigned char c) {
+        return std::isalnum(c) != 0 || std::string_view("-_.:/=[]").find(char(c)) != std::string::npos;
+    });
+}
+
 std::optional<WrittenFlag> findWrittenFlag(edit::FileTexts& texts, const deploy::ServerFlag& flag)
 {
     constexpr std::size_t linesSearchedMax = 40; // The location of a flag in a folded text is that of its start.
     const auto file = texts.find(flag.value.location.file);
-    if (file == texts.end() || flag.value.location.line <= 0)
+    if (file == texts.end() || flag.value.location.line <= 0 || flag.value.origin() == deploy::ValueOrigin::Default)
         return std::nullopt;
     auto lines = splitAt(file->second, '\n');
-    const std::string argument = argumentOf(flag);
     const auto first = std::size_t(flag.value.location.line - 1);
     for (std::size_t i = first; i < std::min(lines.size(), first + linesSearchedMax); ++i) {
         const std::string& line = lines[i];
-        const std::size_t begin = findWholeWord(line, argument), end = begin + argument.size();
-        if (begin == std::string::npos)
+        const auto [begin, end] = findFlagInLine(line, flag);
+        if (begin == std::string::npos || trimmed(line).starts_with('#'))
             continue;
         const bool isQuoted = begin > 0 && (line[begin - 1] == '"' || line[begin - 1] == '\'') &&
             line[end] == line[begin - 1] && (begin < 2 || line[begin - 2] != '=');
@@ -150,14 +168,10 @@ bool hasArgument(const deploy::DeployedServer& server, const std::string& argume
 
 bool addArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument)
 {
-    // Anything else could mean something in YAML, in a shell or in a unit.
-    const auto isHarmless = [](unsigned char c) {
-        return std::isalnum(c) != 0 || std::string_view("-_.:/=").find(char(c)) != std::string::npos;
-    };
     std::optional<WrittenFlag> anchor;
     for (auto flag = server.flags.rbegin(); !anchor && flag != server.flags.rend(); ++flag)
         anchor = findWrittenFlag(texts, *flag);
-    if (!anchor || !std::ranges::all_of(argument, isHarmless))
+    if (!anchor || !isHarmlessArgument(argument))
         return false;
     std::string& line = anchor->lines[anchor->line];
     const std::string quote = anchor->isQuoted ? line.substr(anchor->begin, 1) : "", head = anchor->before(),
@@ -169,11 +183,25 @@ bool addArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, c
                 (!isListItem                   ? tail
                         : tail.ends_with('\r') ? "\r"
                                                : ""));
+    else if (anchor->isAlone() && anchor->line > 0 && anchor->lines[anchor->line - 1].ends_with('\\'))
+        line.insert(anchor->end, " \\\n" + head + quote + argument + quote);
     else if (anchor->isInFlowList() || (anchor->isAlone() && anchor->isQuoted))
         line.insert(anchor->end, ", \"" + argument + '"');
     else
         line.insert(anchor->end - quote.size(), " " + argument);
     anchor->write();
+    return true;
+}
+
+bool replaceArgument(edit::FileTexts& texts, const deploy::ServerFlag& flag, const std::string& argument)
+{
+    auto written = findWrittenFlag(texts, flag);
+    if (!written || !isHarmlessArgument(argument))
+        return false;
+    const std::size_t quotes = written->isQuoted ? 1 : 0;
+    written->lines[written->line].replace(
+        written->begin + quotes, written->end - written->begin - 2 * quotes, argument);
+    written->write();
     return true;
 }
 

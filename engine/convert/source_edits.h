@@ -27,6 +27,7 @@ std::optional<std::string> replaceDocument(
 bool hasArgument(const deploy::DeployedServer& server, const std::string& argument);
 /// Writes `argument` after another flag of the server, in the same style. Returns false if none stands in `texts`.
 bool addArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument);
+bool replaceArgument(edit::FileTexts& texts, const deploy::ServerFlag& flag, const std::string& argument);
 bool removeArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument);
 
 } // namespace halab::convert

@@ -1,6 +1,7 @@
 #include "base/edit/line_diff.h"
 
 #include "base/text.h"
+#include "base/text_file.h"
 
 #include <algorithm>
 
@@ -73,14 +74,36 @@ std::optional<std::string> mergeLineChanges(
     return joined(lines, "\n");
 }
 
-std::string formatUnifiedDiff(const std::string& path, const std::string& before, const std::string& after)
+std::optional<std::string> encodeLikeOriginal(const std::string& text, const std::string& original)
+{
+    std::string out = original.starts_with("\xEF\xBB\xBF") ? original.substr(0, 3) : "";
+    std::string decoded = original.substr(out.size());
+    const auto raw = splitKeepingBreaks(decoded), lines = splitKeepingBreaks(text);
+    replaceAll(decoded, "\r\n", "\n");
+    if (decoded != decodeTextFile(original))
+        return std::nullopt;
+    const bool usesCrLf = !raw.empty() && raw.front().ends_with("\r\n");
+    auto next = raw.begin();
+    for (const DiffHunk& hunk : findHunks(lines, splitKeepingBreaks(decoded))) {
+        std::string added = joined(DiffLines(lines.begin() + hunk.from, lines.begin() + hunk.to), "");
+        if (usesCrLf)
+            replaceAll(added, "\n", "\r\n");
+        out += joined(DiffLines(next, raw.begin() + hunk.originalFrom), "") + added;
+        next = raw.begin() + hunk.originalTo;
+    }
+    return out + joined(DiffLines(next, raw.end()), "");
+}
+
+std::string formatUnifiedDiff(
+    const std::string& path, const std::optional<std::string>& before, const std::string& after)
 {
     constexpr int context = 3;
-    const auto old = splitKeepingBreaks(before), updated = splitKeepingBreaks(after);
+    const auto old = splitKeepingBreaks(before.value_or("")), updated = splitKeepingBreaks(after);
     const auto hunks = findHunks(updated, old);
     if (hunks.empty())
         return {};
-    std::string out = "--- " + quoteDiffPath("a/" + path) + "\n+++ " + quoteDiffPath("b/" + path) + "\n";
+    std::string out =
+        "--- " + (before ? quoteDiffPath("a/" + path) : "/dev/null") + "\n+++ " + quoteDiffPath("b/" + path) + "\n";
     for (std::size_t first = 0, last = 0; first < hunks.size(); first = ++last) {
         while (last + 1 < hunks.size() && hunks[last + 1].originalFrom - hunks[last].originalTo <= 2 * context)
             ++last;

@@ -70,7 +70,13 @@ template <class Lines> std::vector<DiffHunk> findHunks(const Lines& lines, const
 std::optional<std::string> mergeLineChanges(
     const std::string& target, const std::string& before, const std::string& after);
 
+/// Returns `text`, an edited decodeTextFile() of `original`, with the byte order mark and the line endings of
+/// `original`. Returns std::nullopt for UTF-16, and for lines that end with CR alone.
+std::optional<std::string> encodeLikeOriginal(const std::string& text, const std::string& original);
+
 /// Returns a unified diff of the file at the relative `path`, as `git apply` reads it. Empty if the texts are equal.
-std::string formatUnifiedDiff(const std::string& path, const std::string& before, const std::string& after);
+/// `before` is std::nullopt for a new file.
+std::string formatUnifiedDiff(
+    const std::string& path, const std::optional<std::string>& before, const std::string& after);
 
 } // namespace halab::edit

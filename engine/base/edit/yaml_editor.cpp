@@ -243,7 +243,7 @@ Status YamlEditor::addMembers(const YamlPath& map, std::string_view block, const
             m_file + ":" + std::to_string(value.line) + ": write this out as a map, then something can be added to it");
     if (isFlowStyle(value))
         return addToFlowCollection(value, block, reason, where);
-    const TextPosition first = positionOf(value.members.front().key);
+    const TextPosition first = firstKeyOf(value);
     std::size_t line = endLineOf(value);
     if (where == InsertAt::First && indentOf(m_lines[first.line].text) == first.byte) {
         line = first.line;

@@ -117,6 +117,8 @@ private:
     PathMatch find(const YamlPath& path) const;
     static PathMatch findChild(const yaml::Node& parent, const std::string& name);
     TextPosition positionOf(const yaml::Node& node) const;
+    /// Returns where the first key of a block mapping is written. That may be a merge key, which has no node.
+    TextPosition firstKeyOf(const yaml::Node& map) const;
     char charAt(TextPosition position) const;
     /// Returns where the node's value begins, after any anchor and tag.
     TextPosition valueStart(const yaml::Node& node) const;

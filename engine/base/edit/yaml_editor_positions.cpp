@@ -74,6 +74,17 @@ YamlEditor::TextPosition YamlEditor::positionOf(const yaml::Node& node) const
     return position;
 }
 
+YamlEditor::TextPosition YamlEditor::firstKeyOf(const yaml::Node& map) const
+{
+    if (map.members.front().key.part == 0)
+        return positionOf(map.members.front().key);
+    TextPosition position = valueStart(map);
+    while (
+        (charAt(position) == '\n' || charAt(position) == '#') && position.line + 1 < m_lines.size()) // after an anchor
+        position = {.line = position.line + 1, .byte = indentOf(m_lines[position.line + 1].text)};
+    return position;
+}
+
 char YamlEditor::charAt(TextPosition position) const
 {
     const bool isInside = position.line < m_lines.size() && position.byte < m_lines[position.line].text.size();
@@ -132,9 +143,8 @@ std::size_t YamlEditor::endLineOf(const yaml::Node& node) const
 {
     assert(!node.items.empty() || !node.members.empty());
     const bool isList = node.kind == yaml::Node::Kind::Sequence;
-    const PathMatch first{
-        .key = isList ? nullptr : &node.members.front().key, .value = isList ? &node.items.front() : nullptr};
-    const std::size_t indent = isList ? indentOf(m_lines[firstLineOf(first)].text) : positionOf(*first.key).byte;
+    const std::size_t indent =
+        isList ? indentOf(m_lines[firstLineOf({.value = &node.items.front()})].text) : firstKeyOf(node).byte;
     auto end = static_cast<std::size_t>(lastStartLine(node));
     for (std::size_t i = end; i < m_lines.size(); ++i) {
         const std::string_view line = m_lines[i].text;
