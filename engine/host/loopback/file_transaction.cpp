@@ -8,10 +8,12 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
+#include <deque>
 #include <fcntl.h>
 #include <mutex>
 #include <set>
 #include <sys/stat.h>
+#include <tuple>
 #include <unistd.h>
 #include <vector>
 
@@ -101,6 +103,8 @@ public:
             ::open(entry.temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, permissions.value_or(0666)));
         if (!file)
             return FileError{"open", path, errno};
+        if (entry.exists) // only root may give a file away
+            std::ignore = ::fchown(file.get(), previous.st_uid, previous.st_gid);
         if (permissions) // overrides the umask; fails on file systems without permissions, such as FAT
             ::fchmod(file.get(), *permissions);
         // A network file system may report a full disk only when the file is closed.
@@ -183,7 +187,56 @@ private:
     std::vector<std::string> m_newFolders;
 };
 
+/// An existing file that is open for overwriting.
+struct OverwrittenFile {
+    std::string path;
+    Descriptor descriptor;
+    std::string previous = {};
+
+    bool readPrevious()
+    {
+        struct stat status { };
+        if (!descriptor || ::fstat(descriptor.get(), &status) != 0)
+            return false;
+        previous.resize(std::size_t(status.st_size));
+        return ::read(descriptor.get(), previous.data(), previous.size()) == std::ssize(previous);
+    }
+
+    bool overwrite(std::string_view content) const
+    {
+        const int file = descriptor.get();
+        return ::lseek(file, 0, SEEK_SET) == 0 && writeAll(file, content) &&
+            ::ftruncate(file, std::ssize(content)) == 0 && ::fsync(file) == 0;
+    }
+};
+
 } // namespace
+
+std::optional<FileError> applyFileChangesInPlace(const FileChanges& changes)
+{
+    const SignalDelay delay;
+    FileTransaction others(changes.syncs);
+    std::deque<OverwrittenFile> files;
+    for (const auto& [path, change] : changes.files) {
+        if (change.content && ::access(path.c_str(), F_OK) == 0) {
+            files.push_back({path, Descriptor(::open(path.c_str(), O_RDWR | O_CLOEXEC))});
+            if (!files.back().readPrevious())
+                return FileError{"open", path, errno};
+        } else if (auto error = others.stage(path, path, change)) {
+            return error;
+        }
+    }
+    std::optional<FileError> error;
+    for (const OverwrittenFile& file : files)
+        if (!error && !file.overwrite(changes.files.at(file.path).content.value_or("")))
+            error = FileError{"write", file.path, errno};
+    if (!error)
+        error = others.commit();
+    if (error)
+        for (const OverwrittenFile& file : files)
+            file.overwrite(file.previous);
+    return error;
+}
 
 std::optional<FileError> applyFileChanges(
     const FileChanges& changes, const std::function<std::string(const std::string&)>& resolve)

@@ -25,4 +25,8 @@ struct FileError {
 std::optional<FileError> applyFileChanges(
     const FileChanges& changes, const std::function<std::string(const std::string&)>& resolve);
 
+/// Like applyFileChanges(), but overwrites existing files. They keep their owner, their hard links and their place in a
+/// container that mounts them alone. A power failure can leave one half written, so the caller needs a backup.
+std::optional<FileError> applyFileChangesInPlace(const FileChanges& changes);
+
 } // namespace halab::loopback
