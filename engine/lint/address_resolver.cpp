@@ -175,7 +175,7 @@ ResolvedAddress AddressResolver::resolveHost(const Request& request) const
         return withObstacle(out, AddressObstacle::NoServer);
     }
     if (request.port != 0) {
-        ResolvedAddress out = resolveOnMachine(request, m_machines.findServers(request.host));
+        ResolvedAddress out = resolveOnMachine(request, m_machines.findServers(addressOfName(from, request.host)));
         const auto isOnOtherMachine = [&](const DeployedServer* server) {
             return globalMachineKey(*server) != globalMachineKey(*out.servers.front());
         };

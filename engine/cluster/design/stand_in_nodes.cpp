@@ -92,7 +92,9 @@ std::optional<std::string> relabelledExporterAddress(const yaml::Node& job)
 {
     for (const yaml::Node& rule : itemsAtKey(job, "relabel_configs")) {
         const auto* address = rule.find("replacement");
-        if (address && scalarAtKey(rule, "target_label") == "__address__" &&
+        const bool isForSomeTargets = rule.find("source_labels") != nullptr && rule.find("regex") != nullptr &&
+            scalarAtKey(rule, "regex").find_first_of("*+") == std::string::npos;
+        if (address && !isForSomeTargets && scalarAtKey(rule, "target_label") == "__address__" &&
             address->scalar.find('$') == std::string::npos)
             return address->scalar;
     }

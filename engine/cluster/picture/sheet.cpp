@@ -68,16 +68,17 @@ DiagramMetrics estimateMetrics(const DiagramPlan& plan)
     return out;
 }
 
-void addCard(const DiagramScene& scene, const NodeView& node, Figures& out)
+void addCard(const DiagramScene& scene, const NodeView& node, bool isNew, Figures& out)
 {
     const auto& box = scene.layout.cards.at(node.name).card;
     const bool isUp = node.state == NodeState::Running || node.state == NodeState::Settling;
     const double radius = 9;
     out.push_back({.box = box, .fill = isUp ? DiagramColor::Panel : DiagramColor::Canvas, .radius = radius});
     out.push_back({.box = box,
-        .color = DiagramColor::Muted,
-        .opacity = 0.45,
-        .stroke = isUp ? Figure::Stroke::Solid : Figure::Stroke::Dashed,
+        .color = isNew ? DiagramColor::Ok : DiagramColor::Muted,
+        .opacity = isNew ? 1 : 0.45,
+        .width = isNew ? 2.0 : 1.0,
+        .stroke = isUp && !isNew ? Figure::Stroke::Solid : Figure::Stroke::Dashed,
         .radius = radius});
     if (scene.plan.jobOf(node.name))
         return addJobCardContent(scene, node, {}, out);
@@ -148,7 +149,8 @@ void addFaultNotes(const DiagramPlan& plan, DiagramSheet& sheet)
 
 } // namespace
 
-DiagramSheet buildDiagramSheet(const Snapshot& snapshot, const std::string& title)
+DiagramSheet buildDiagramSheet(
+    const Snapshot& snapshot, const std::string& title, const std::set<std::string>& newNodes)
 {
     DiagramScene scene{.plan = planDiagram(snapshot), .layout = {}, .em = sheetEm};
     for (const auto& [card, job] : scene.plan.jobs)
@@ -161,7 +163,7 @@ DiagramSheet buildDiagramSheet(const Snapshot& snapshot, const std::string& titl
     addFrames(scene, focus, sheet.figures);
     addLines(scene, focus, sheet.figures);
     for (const auto& node : scene.plan.nodes)
-        addCard(scene, node, sheet.figures);
+        addCard(scene, node, newNodes.contains(node.name), sheet.figures);
     addLegend(scene.plan, sheet);
     addFaultNotes(scene.plan, sheet);
     sheet.size.height += sheetPadding;

@@ -14,6 +14,8 @@ struct DiagramSheet {
     Figures figures;
 };
 
-DiagramSheet buildDiagramSheet(const Snapshot& snapshot, const std::string& title);
+/// The cards of `newNodes` get a dashed green outline.
+DiagramSheet buildDiagramSheet(
+    const Snapshot& snapshot, const std::string& title, const std::set<std::string>& newNodes = {});
 
 } // namespace halab::lab::picture

@@ -12,6 +12,7 @@
 #include "deploy/sources/readers.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/yaml_values.h"
+#include "host/address.h"
 #include "host/standard_input.h"
 
 #include <algorithm>
@@ -334,8 +335,11 @@ private:
         server.syntax = ServerSyntax::Compose;
         if (container.needsPublishedPorts)
             server.dockerNetworks = networkNamesOf(service);
-        for (const auto& [name, address] : service.extraHosts)
+        for (const auto& [name, address] : service.extraHosts) {
             server.extraHostNames.insert(name);
+            if (IpAddress::parse(address))
+                server.addressByName.emplace(name, address);
+        }
         if (server.kind != ServerKind::Other && mayLackAccessToData(service, server))
             server.gaps.push_back({.location = service.user.location,
                 .text = formatText(I18n::tr("The image's data folder belongs to nobody. The user %1 may be unable to "

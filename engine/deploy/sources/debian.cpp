@@ -230,8 +230,25 @@ private:
                 if (auto name = resolvePath(folder, rest); m_input.files.contains(name))
                     return name;
             if (folder.empty() || folder == "/")
-                return {};
+                break;
         }
+        // It may also be the only such file in a folder such as "configs/prometheus".
+        const std::string ending = "/" + resolvePath(fileNameOf(folderOf(path)), fileNameOf(path));
+        std::vector<std::string> found;
+        for (const auto& [name, text] : m_input.files)
+            if (name.ends_with(ending) && !isSamplePath(m_input.files, name))
+                found.push_back(name);
+        return found.size() == 1 ? found.front() : std::string();
+    }
+
+    /// Returns the input folder that a `configurationFolderComment` names, or std::nullopt.
+    std::optional<std::string> findDeclaredFolder() const
+    {
+        const std::string file = primaryLocation().file;
+        for (const std::string& line : splitAt(m_input.files.at(file), '\n'))
+            if (line.starts_with(systemd::configurationFolderComment))
+                return resolvePath(folderOf(file), trimSpace(line.substr(systemd::configurationFolderComment.size())));
+        return std::nullopt;
     }
 
     /// Adds the configuration file and everything else in its folder to `server`.
@@ -242,11 +259,15 @@ private:
         const std::string defaultPath =
             isPrometheus ? "/etc/prometheus/prometheus.yml" : "/etc/prometheus/alertmanager.yml";
         const std::string path = configFlag == nullptr ? defaultPath : configFlag->value;
-        const std::string file = m_key.etcFolder == "-" ? findNearbyCopy(path) : toInputPath(path);
+        const auto declared = findDeclaredFolder();
+        const bool isGuessed = !declared && m_key.etcFolder == "-";
+        const std::string file = declared ? resolvePath(*declared, fileNameOf(path))
+            : isGuessed                   ? findNearbyCopy(path)
+                                          : toInputPath(path);
         if (!m_input.files.contains(file))
             return;
         const std::string folder = folderOf(file);
-        if (m_key.etcFolder == "-")
+        if (isGuessed)
             server.gaps.push_back(
                 assumedCopyGap(path, file, configFlag == nullptr ? server.location : configFlag->location));
         if (configFlag == nullptr)

@@ -184,7 +184,8 @@ std::vector<ComposeProject> groupIntoProjects(
         const auto sharesService = [&](const std::string& file) {
             return haveCommonKey(services, *servicesOf(input, file));
         };
-        if (!std::ranges::any_of(mainProject.files, sharesService)) {
+        if (!std::ranges::any_of(mainProject.files, sharesService) &&
+            memberOf(rootOf(input, name), otherMachineKey) == nullptr) {
             if (!mainProject.files.empty())
                 mainProject.assumedFiles.push_back(name);
             mainProject.files.push_back(name);

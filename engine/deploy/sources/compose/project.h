@@ -9,6 +9,9 @@
 
 namespace halab::deploy::compose {
 
+/// The top-level key with which a Compose file says that it runs on another machine than the rest of its folder.
+inline constexpr char otherMachineKey[] = "x-halab-machine";
+
 /// A set of compose files that are started together.
 struct ComposeProject {
     std::string folder;
@@ -28,7 +31,7 @@ struct ComposeProject {
 /// - In each folder, the default Compose file and its override file form the main project.
 /// - Another file joins the main project if all its services are new.
 /// - A partial override file joins the main project if the user named that file.
-/// - A self-contained file that redefines services forms a separate project.
+/// - A self-contained file that redefines services, or has `otherMachineKey`, forms a separate project.
 std::vector<ComposeProject> findProjects(DeploymentInput& input);
 
 /// Returns the project's services, merged from all its files, `extends` and `include`. Fills `topLevel`, and adds the

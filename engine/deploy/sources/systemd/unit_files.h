@@ -21,6 +21,10 @@ struct DebianPackage {
 /// Returns the Debian package that provides `unit`, or nullptr.
 const DebianPackage* packageOf(std::string_view unit);
 
+/// Starts a comment in a unit or in /etc/default. It names the folder, relative to that file, of which the server's
+/// configuration folder is a copy. Two machines can thus share one set of files, and their secrets.
+inline constexpr std::string_view configurationFolderComment = "# halab: configuration in ";
+
 /// The files of one systemd unit on one machine.
 struct UnitFiles {
     std::string unitFile; ///< Path of the .service file; empty if it is not in the input.
