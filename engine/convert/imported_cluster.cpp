@@ -143,7 +143,10 @@ Result<deploy::Deployment> applyClusterEdits(const deploy::Deployment& source, c
         const auto nodeCount = std::ranges::count_if(
             nodes->serverNameByNode, [&](const auto& entry) { return entry.second == original->name; });
         if (before->name != node.name || nodeCount > 1) {
-            server.name = node.name;
+            // A name that the lab has derived from a qualifier stays qualified, so that an export chooses another.
+            server.name = original->baseName() != original->name && node.name.starts_with(before->name)
+                ? original->name + node.name.substr(before->name.size())
+                : node.name;
             server.names.clear();
             server.publishedPorts.clear();
         }
