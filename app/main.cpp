@@ -51,6 +51,7 @@ constexpr Subcommand subcommands[] = {
     {"Teach", "pack", "write the web app with the exercises you choose, as a folder or a SCORM package", halab::app::packPage, Loop::Plain},
     {"Operate", "check", "find what keeps a deployment from being highly available", halab::app::checkDeployment, Loop::Plain},
     {"Operate", "drill", "try each failure on a simulated copy, and find the one that loses an alert", halab::app::drillDeployment, Loop::Plain},
+    {"Operate", "pair", "make a pair of your single servers, as a patch for your own files", halab::app::pairDeployment, Loop::Plain},
     {"Operate", "test", "run unit tests: test rules FILE..., as promtool does, or test notifications FILE...", halab::app::testRules, Loop::Plain},
     {"Operate", "explain", "explain duplicate or missing notifications from your Alertmanagers' logs", halab::app::explainMessages, Loop::Plain},
     {"Operate", "watch", "show what happens in a running cluster", halab::app::watchCluster, Loop::Plain},

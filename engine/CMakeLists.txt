@@ -70,9 +70,10 @@ halab_module(share PCH pch_labs DEPENDS halab::lab COLD .*)
 halab_module(convert PCH pch_labs DEPENDS halab::lab halab::export COLD .*)
 halab_module(rootcause PCH pch_labs DEPENDS halab::convert COLD .*)
 halab_module(export_trial PCH pch_labs DEPENDS halab::rootcause COLD .*)
+halab_module(pairing PCH pch_labs DEPENDS halab::rootcause COLD .*)
 halab_module(observe PCH pch_labs DEPENDS halab::rootcause COLD .*)
 
 # All modules that the command line uses.
 add_library(halab_engine INTERFACE)
 add_library(halab::engine ALIAS halab_engine)
-target_link_libraries(halab_engine INTERFACE halab::observe halab::export_trial halab::share halab::routetest)
+target_link_libraries(halab_engine INTERFACE halab::observe halab::export_trial halab::pairing halab::share halab::routetest)

@@ -25,6 +25,11 @@ void DeploymentFileOptions::registerRenderFlag(Flags& flags)
 void DeploymentFileOptions::registerFlags(Flags& flags)
 {
     registerRenderFlag(flags);
+    registerDeploymentFlag(flags);
+}
+
+void DeploymentFileOptions::registerDeploymentFlag(Flags& flags)
+{
     flags.string("deployment", deploymentName,
         "If the files hold several deployments: the main file of the one to take. Default: the most complete one.");
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-// Reads the deployment that a command line names, for check, drill, draw, run and export.
+// Reads the deployment that a command line names, for check, drill, draw, run, pair and export.
 
 #include "base/flags.h"
 #include "deploy/sources/source.h"
@@ -16,6 +16,7 @@ struct DeploymentFileOptions {
     std::string deploymentName = {};
 
     void registerRenderFlag(Flags& flags);
+    void registerDeploymentFlag(Flags& flags);
     /// Registers --render and --deployment.
     void registerFlags(Flags& flags);
 };

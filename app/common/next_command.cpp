@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "common/deployment_files.h"
+#include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/scraps.h"
 #include "explain/logs/file_names.h"
@@ -9,6 +10,7 @@
 #include "export/targets/writers.h"
 #include "host/standard_input.h"
 #include "host/world.h"
+#include "pairing/pair.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -117,6 +119,17 @@ std::string suggestNextCommand(const deploy::DeploymentInput& input, const Error
         return options.command + " " + options.arguments + " --render";
     const std::string command = findCommandFor(input, options.command);
     return !command.empty() ? command : options.command + " http://PROMETHEUS:9090 http://ALERTMANAGER:9093 --follow";
+}
+
+std::string suggestPair(const deploy::DeploymentInput& input)
+{
+    const auto isUnstarted = [](const deploy::DeployedServer& server) { return server.site == deploy::standaloneSite; };
+    if (!pairing::hasSingleServer(input.deployment) || input.files.empty() || input.files.contains(standardInputName) ||
+        std::ranges::any_of(input.deployment.servers, isUnstarted))
+        return {};
+    const std::string folder = folderOf(deploy::rootFolderOf(input.files));
+    return "To make it a pair in your own files: halab pair " + exports::quotedForShell(folder.empty() ? "." : folder) +
+        "\n";
 }
 
 bool isServerLogFile(const std::string& path)

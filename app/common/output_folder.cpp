@@ -49,7 +49,32 @@ std::string findUnusedBackupFolder(const Disk& disk, const std::string& root)
             return name;
 }
 
+/// Applies `changes`, and writes `backups` below the backup folder of `root`, which only its owner can read.
+Status applyWithBackups(Disk& disk, const std::string& root, FileChanges changes, const TextsByPath& backups)
+{
+    if (backups.empty())
+        return disk.apply(changes);
+    const std::string backupRoot = root + std::string(outputBackupName);
+    changes.files[backupRoot + "/.gitignore"] = {"*\n", 0600};
+    for (const auto& [path, content] : backups)
+        changes.files[path] = {content, 0600};
+    HALAB_TRY(disk.apply(changes));
+    QFile::setPermissions(QString::fromStdString(backupRoot), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    return {};
+}
+
 } // namespace
+
+Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files)
+{
+    const auto machine = makeMachineHost();
+    const std::string root = folder + '/', name = findUnusedBackupFolder(machine->host().disk(), root);
+    TextsByPath backups;
+    for (const auto& [path, content] : files)
+        backups[root + name + '/' + path] = content;
+    HALAB_TRY(applyWithBackups(machine->host().disk(), root, {}, backups));
+    return name;
+}
 
 Result<PreservedEdits> writeOutputFolder(
     const std::string& folder, const FileChanges& files, std::string_view secretsFolder)
@@ -83,17 +108,9 @@ Result<PreservedEdits> writeOutputFolder(
         changes.files[root + path] = change;
     }
 
-    const std::string backupRoot = root + std::string(outputBackupName);
-    if (!backups.empty())
-        backups[backupRoot + "/.gitignore"] = "*\n";
-    for (const auto& [path, content] : backups)
-        changes.files[path] = {content, 0600};
     for (const auto& [path, content] : lists)
         changes.files[path] = {content, path == publicList ? 0644 : 0600};
-    HALAB_TRY(disk.apply(changes));
-    if (!backups.empty())
-        QFile::setPermissions(
-            QString::fromStdString(backupRoot), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    HALAB_TRY(applyWithBackups(disk, root, std::move(changes), backups));
     return out;
 }
 

@@ -26,6 +26,9 @@ struct PreservedEdits {
 Result<PreservedEdits> writeOutputFolder(
     const std::string& folder, const FileChanges& files, std::string_view secretsFolder = {});
 
+/// Writes `files` into a new backup below `folder`, and returns its path. All paths are relative to `folder`.
+Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files);
+
 /// Returns true if `path`, relative to the folder, is a list of checksums or a part of a backup.
 bool isOutputMetadata(std::string_view path);
 

@@ -143,6 +143,12 @@ void page(std::string_view text)
     write(stdout, escapeForDisplay(text));
 }
 
+void fileContent(std::string_view bytes)
+{
+    clearStatusLine();
+    write(stdout, columns() ? escapeForDisplay(bytes) : std::string(bytes));
+}
+
 void status(std::string_view text)
 {
     write(stdout, fitStatusLine(text, STDOUT_FILENO));
@@ -183,6 +189,8 @@ bool supportsColour()
 }
 
 std::optional<int> columns() { return columnsOf(STDOUT_FILENO); }
+
+std::optional<int> errorColumns() { return columnsOf(STDERR_FILENO); }
 
 bool hasOutputFailed() { return stdoutErrno != 0; }
 

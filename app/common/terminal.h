@@ -29,6 +29,8 @@ void line(std::string_view text);
 void lines(std::string_view indent, std::string_view text);
 /// Prints preformatted multi-line text, such as help or a test report, to standard output.
 void page(std::string_view text);
+/// Prints the content of a file, such as a patch, to standard output. Escapes it only if that is a terminal.
+void fileContent(std::string_view bytes);
 /// Shows a temporary status line, which the next output replaces. It is cut to one row. Call it only if standard output
 /// is a terminal.
 void status(std::string_view text);
@@ -51,6 +53,8 @@ bool supportsColour();
 
 /// Returns the width of the terminal in columns, or std::nullopt if standard output is not a terminal.
 std::optional<int> columns();
+
+std::optional<int> errorColumns(); ///< Likewise for standard error.
 
 /// Returns true if a write to standard output has failed, for example on a closed pipe or a full disk.
 bool hasOutputFailed();

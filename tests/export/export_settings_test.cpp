@@ -1,11 +1,13 @@
 // Tests that an export keeps the settings and neighbours of its input, or names them, and adds nothing of a simulation.
 
+#include "cluster/design/cluster_design.h"
 #include "convert/cluster.h"
 #include "convert/cluster_nodes.h"
 #include "convert/design_deployment.h"
 #include "convert/imported_cluster.h"
 #include "deploy/production_pair.h"
 #include "export/documents/summary.h"
+#include "pairing/pair_inputs.h"
 #include "support/registry.h"
 
 using namespace halab;
@@ -103,6 +105,18 @@ private Q_SLOTS:
         const auto opened = convert::applyClusterEdits(source, convert::readLabFiles(lab.files).value()).value();
         QVERIFY(!exportFiles(files, "compose"));
         QVERIFY(!exports::exportDeployment(opened, *exports::findExportTarget("compose"), {}));
+    }
+
+    static void addedReplicaHasNoNameOfTheLab()
+    {
+        const auto source = deploy::readDeployment(test::readPairInput("debian")).deployment;
+        auto design =
+            lab::designOf(convert::loadLabFromFiles(convert::makeClusterFiles(source, "quay")->files).value());
+        QVERIFY(lab::applyDesignEdit(design, {.verb = lab::DesignEdit::addNode, .name = "prometheus"}));
+        const auto opened = convert::applyClusterEdits(source, convert::makeDesignDeployment(design, "quay")).value();
+        const auto text =
+            allTextOf(exports::exportDeployment(opened, *exports::findExportTarget("compose"), {}).value());
+        QVERIFY(text.contains("  prometheus-2:") && !text.contains("  prometheus-on-"));
     }
 
     static void keepsFilesWhoseNamesAreNotAscii()

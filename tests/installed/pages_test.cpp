@@ -45,9 +45,9 @@ private Q_SLOTS:
     void manPageListsEveryFlag_data()
     {
         QTest::addColumn<QStringList>("command");
-        for (const char* command :
-            {"run", "grade", "replay", "report", "new", "lint", "check", "drill", "export", "draw", "labs", "explain",
-                "prometheus", "alertmanager", "receiver", "serve", "pack", "test rules", "test notifications"})
+        for (const char* command : {"run", "grade", "replay", "report", "new", "lint", "check", "drill", "pair",
+                 "export", "draw", "labs", "explain", "prometheus", "alertmanager", "receiver", "serve", "pack",
+                 "test rules", "test notifications"})
             QTest::newRow(command) << QString(command).split(' ');
     }
     void manPageListsEveryFlag()

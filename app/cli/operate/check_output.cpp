@@ -3,9 +3,11 @@
 #include "base/text.h"
 #include "base/text_file.h"
 #include "base/unzip.h"
+#include "common/next_command.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
 #include "lint/formats.h"
+#include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "observe/address.h"
 
@@ -188,6 +190,8 @@ int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<l
         terminal::line("Accepted in " + suppressed.acceptFileName + ": " + suppressed.accepted + ".");
     if (!suppressed.intentional.empty() && isText)
         terminal::line("The lab breaks these rules on purpose: " + suppressed.intentional + ".");
+    if (isText && std::ranges::count(findings, lint::singleReplica.id, &lint::CheckFinding::rule) > 0)
+        terminal::page(suggestPair(input));
     const std::string reasons = formatFindingCounts(findings, output.failOn);
     if (reasons.empty() && input.errors.empty())
         return 0;

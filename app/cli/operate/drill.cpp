@@ -293,7 +293,7 @@ int runDrill(const DrillArguments& request)
     const auto saved = request.recordingFolder.empty() || !scenario
         ? Status()
         : saveRecordings(*scenario, request.recordingFolder, output);
-    terminal::page(output.render(request.format));
+    terminal::page(output.render(request.format) + (request.format == "text" ? suggestPair(drill.input().source) : ""));
     const int code = output.exitCode();
     if (code == exitUnknown && output.isInterrupted)
         reportDrillError("interrupted");

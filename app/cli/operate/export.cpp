@@ -50,6 +50,7 @@ void printExportTargets()
 struct ExportSource {
     deploy::Deployment deployment;
     bool lacksBrokenFile = false;
+    std::string pairSuggestion = {};
 };
 
 /// Reads the deployment to export. `name` is tried first as a lab name or lab folder, and then as the path of
@@ -81,7 +82,9 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
     HALAB_TRY(selected);
     for (const Error& error : input->errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
-    return ExportSource{.deployment = std::move(selected->deployment), .lacksBrokenFile = !input->errors.empty()};
+    return ExportSource{.deployment = std::move(selected->deployment),
+        .lacksBrokenFile = !input->errors.empty(),
+        .pairSuggestion = suggestPair(*input)};
 }
 
 /// Returns a callback that names the promise under trial in a terminal's status line.
@@ -160,6 +163,7 @@ int exportLab(const Arguments& arguments)
         terminal::errorPage("warning: " + warning + "\n");
     terminal::line(
         "Wrote " + std::to_string(written->writtenCount) + " files to " + folder + ". " + exported.runbook.title + ".");
+    terminal::page(source->pairSuggestion);
     for (const std::string& line : written->summary)
         terminal::line(line);
     if (!exported.newErrors.empty())

@@ -1,0 +1,178 @@
+// halab pair FOLDER: prints or applies the patch that makes a pair of the user's single servers.
+
+#include "pairing/pair.h"
+
+#include "base/display_escape.h"
+#include "base/flags.h"
+#include "cli/commands.h"
+#include "common/command_line.h"
+#include "common/deployment_files.h"
+#include "common/file_patch.h"
+#include "common/terminal.h"
+#include "common/text_wrap.h"
+#include "deploy/paths.h"
+#include "export/targets/writers.h"
+#include "host/world.h"
+
+#include <QFileInfo>
+
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+constexpr char pairDescription[] =
+    "Makes a pair of your single Prometheus and Alertmanager, in your own files: Compose, Debian's packages, systemd "
+    "units, manifests, operator resources or Helm values. It prints a patch for git apply in FOLDER, and changes "
+    "nothing. What the patch does, and how to roll it out, goes to standard error. Exit code: 0 the pair works, 1 HA "
+    "Lab cannot make it work, 2 wrong use.";
+
+int reportPairError(const std::string& message, int exitCode)
+{
+    terminal::error("halab pair", message);
+    return exitCode;
+}
+
+void printWrapped(const std::string& prefix, const std::string& text)
+{
+    const std::string line = prefix + escapeLineForDisplay(text);
+    const auto width = terminal::errorColumns();
+    terminal::errorPage((width ? joined(wrapText(line, *width, int(prefix.size())), "\n") : line) + "\n");
+}
+
+void printPairSection(const std::string& title, const std::vector<std::string>& items)
+{
+    if (!items.empty())
+        terminal::errorPage("\n" + title + "\n");
+    for (const std::string& item : items)
+        printWrapped("- ", item);
+}
+
+/// Prints a command so that it can be copied. In a terminal, it is continued with backslashes between its words.
+void printRolloutCommand(const std::string& command)
+{
+    const auto width = terminal::errorColumns();
+    std::string line = "    ";
+    char quote = 0;
+    for (const std::string& word : splitAt(escapeLineForDisplay(command), ' ')) {
+        if (width && quote == 0 && displayWidth(line + word) + 3 > *width)
+            terminal::errorPage(std::exchange(line, "      ") + " \\\n");
+        line += " " + word;
+        for (const char c : word)
+            quote = c == quote ? '\0' : quote == 0 && (c == '\'' || c == '"') ? c : quote;
+    }
+    terminal::errorPage(line + "\n");
+}
+
+void printPairSummary(const pairing::PairResult& result, const FilePatch& patch)
+{
+    constexpr std::size_t assumptionsMax = 2;
+    printWrapped({}, result.headline);
+    if (!patch.files.empty())
+        printWrapped("  ", patch.summarize());
+    const auto printRow = [](const std::string& failure, const std::string& before, const std::string& after) {
+        terminal::errorPage(padText(failure, 30) + padText(before, 12) + after + "\n");
+    };
+    terminal::errorPage(result.failures.empty() ? "\nIt could not be tried in a simulation.\n" : "\n");
+    if (!result.failures.empty())
+        printRow("If this fails (simulated)", "Today", "As a pair");
+    for (const pairing::FailureComparison& row : result.failures)
+        printRow("  " + row.failure, describeOutcome(row.before), describeOutcome(row.after));
+    for (std::size_t i = 0; i < std::min(result.assumptions.size(), assumptionsMax); ++i)
+        printWrapped("  ", "Not certain: " + result.assumptions[i]);
+    printPairSection("Still single", result.stillSingle);
+    printPairSection("Warnings", result.warnings);
+}
+
+void printRollout(const std::vector<pairing::RolloutStep>& steps)
+{
+    int number = 0;
+    for (const pairing::RolloutStep& step : steps) {
+        printWrapped(
+            std::to_string(++number) + ". ", (step.machine.empty() ? "" : "On " + step.machine + ": ") + step.text);
+        for (const std::string& command : step.commands)
+            printRolloutCommand(command);
+    }
+}
+
+int printRefusal(const pairing::PairResult& result)
+{
+    printWrapped({}, "No patch. " + result.problem);
+    printPairSection("Warnings", result.warnings);
+    if (!result.manualLines.empty())
+        terminal::errorPage("\nBy hand\n");
+    for (const std::string& line : result.manualLines)
+        printWrapped("  ", line);
+    return 1;
+}
+
+int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& options, bool applies)
+{
+    const OriginalFiles originals{.folder = options.folder, .base = {}, .texts = input.files};
+    const auto result =
+        pairing::makePair(input, options, [shown = SIZE_MAX](std::size_t done, std::size_t total) mutable {
+            if (std::exchange(shown, done) != done && total > 0 && terminal::errorColumns())
+                terminal::statusOnStderr("Trying failures: " + std::to_string(done) + " of " + std::to_string(total));
+            return true;
+        });
+    if (!result.problem.empty())
+        return printRefusal(result);
+    const auto patch = makeFilePatch(originals, result.files);
+    const auto backup = !patch             ? tl::unexpected(patch.error())
+        : applies && !patch->files.empty() ? patch->apply()
+                                           : std::string();
+    if (!backup)
+        return reportPairError(backup.error().toString(), 1);
+    if (!applies)
+        terminal::fileContent(patch->toUnifiedDiff());
+    printPairSummary(result, *patch);
+    if (patch->files.empty())
+        return 0;
+    terminal::errorPage("\n");
+    printWrapped({},
+        applies ? "Your files are changed. The backup is in " + *backup + ". Next:"
+                : "Nothing is changed yet. Add --apply, or pipe the patch into git " +
+                (options.folder.empty() ? "" : "-C " + exports::quotedForShell(options.folder) + " ") + "apply. Then:");
+    printRollout(result.rollout);
+    return 0;
+}
+
+} // namespace
+
+int pairDeployment(const Arguments& arguments)
+{
+    pairing::PairOptions options;
+    DeploymentFileOptions fileOptions{.command = "halab pair"};
+    std::vector<std::string> paths;
+    bool applies = false;
+    Flags flags("halab pair", pairDescription);
+    flags.boolean(
+        "apply", applies, "Change the files instead of printing the patch. The old ones go to .halab-backup.");
+    flags.strings("machine", options.machines,
+        "Puts the new servers on a second machine. Give it twice: the IP address of your machine, then that of the new "
+        "one.");
+    flags.string("heartbeat", options.heartbeatUrl,
+        "The URL of a service that alerts you when the heartbeat stops for 15 minutes.");
+    fileOptions.registerDeploymentFlag(flags);
+    flags.arguments("FOLDER", paths, "The folder with your deployment.");
+    terminal::enableWrapping();
+    if (const auto status = parseCommandLine(flags, arguments); !status)
+        return reportPairError(status.error().toString() + ", try --help", 2);
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return 0;
+    }
+    if (paths.size() != 1)
+        return reportPairError("name one FOLDER, try --help", 2);
+    if (const auto status = pairing::validateOptions(options); !status)
+        return reportPairError(status.error().message + " Try --help.", 2);
+    const QFileInfo path(QString::fromStdString(paths.front()));
+    if (!path.isDir() && (!path.isFile() || path.suffix() == u"zip"))
+        return reportPairError(paths.front() + " is not a folder", 2);
+    options.folder = deploy::normalizePath(path.isDir() ? paths.front() : folderOf(paths.front()));
+    const auto input = readDeploymentFiles(makeMachineHost()->host().disk(), paths, fileOptions);
+    return input ? runPair(*input, options, applies) : reportPairError(input.error().toString(), 2);
+}
+
+} // namespace halab::app

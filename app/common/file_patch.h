@@ -1,0 +1,47 @@
+#pragma once
+
+// A change of the user's own files, byte for byte. `halab pair` and the window print, save and apply it. This is the
+// only code that writes to those files.
+
+#include "base/edit/text_edit.h"
+
+#include <map>
+#include <optional>
+#include <string>
+
+namespace halab::app {
+
+struct FilePatch {
+    struct File {
+        std::optional<std::string> before; ///< std::nullopt for a new file.
+        std::string after;
+    };
+
+    std::string folder;
+    std::map<std::string, File> files = {}; ///< By the path relative to `folder`.
+
+    /// Returns the patch as `git apply` reads it in `folder`.
+    std::string toUnifiedDiff() const;
+    /// Returns a line such as "compose.yaml +9 -1, ha.yml new".
+    std::string summarize() const;
+    /// Fails if a file has changed meanwhile, or is read-only.
+    Status checkFiles() const;
+    /// Changes all files or none. Returns the folder with the previous files.
+    Result<std::string> apply() const;
+};
+
+/// Returns the bytes of the files that decodeTextFile() has changed to get `texts`. Their names start at `base`.
+edit::FileTexts readEncodedOriginals(const std::string& base, const edit::FileTexts& texts);
+
+/// The decoded texts of the user's files, and the bytes of those that differ from them.
+struct OriginalFiles {
+    std::string folder; ///< The folder of the patch.
+    std::string base; ///< The folder at which relative names start. Empty for the working directory.
+    edit::FileTexts texts, encoded = readEncodedOriginals(base, texts);
+};
+
+/// Returns the patch to the `changed` texts. Fails if a file is outside the folder, or has an encoding that git cannot
+/// patch.
+Result<FilePatch> makeFilePatch(const OriginalFiles& originals, const edit::FileTexts& changed);
+
+} // namespace halab::app

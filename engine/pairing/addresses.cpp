@@ -1,0 +1,257 @@
+// Edits the addresses in the servers' configurations. The replicas go on sharing these files, so that they cannot drift
+// apart, and no secret is copied.
+
+#include "base/ranges.h"
+#include "base/text.h"
+#include "cluster/design/stand_in_nodes.h"
+#include "deploy/setups.h"
+#include "export/configuration/pair_needs.h"
+#include "export/review/missing_values.h"
+#include "export/targets/yaml_nodes.h"
+#include "pairing/steps.h"
+
+#include <algorithm>
+
+namespace halab::pairing {
+
+namespace {
+
+using deploy::itemsOf;
+using exports::memberText;
+
+/// Returns the address of the first server if the Service at `address` now balances between several, or else `address`.
+Result<std::string> bypassBalancer(const PairPlatform& platform, const PairMember& from, const std::string& address)
+{
+    const auto resolved = platform.draft().resolve(from, address);
+    if (resolved.frontend != nullptr && resolved.servers.size() > 1 && resolved.reach == lint::AddressReach::WebSocket)
+        for (const PairMember& member : platform.draft().members())
+            if (resolved.includes(*member.server))
+                return findWebAddress(platform, member);
+    return address;
+}
+
+Result<std::string> findCommonAddress(PairPlatform& platform, const PairMember& from, const std::string& address)
+{
+    return platform.draft().addsMachine() ? platform.shareAddress(from, address)
+                                          : bypassBalancer(platform, from, address);
+}
+
+/// Returns a list item for `address`, with the quotes of the item at `neighbour`.
+std::string formatItemLike(const PairDraft& draft, const SourceLocation& neighbour, const std::string& address)
+{
+    const std::string line(edit::SourceFiles(draft.input().files).lineAt(neighbour));
+    const char first = line[edit::byteOffsetOfColumn(line, neighbour.column)];
+    return "- " + (first == '"' || first == '\'' ? first + address + first : yaml::quoteScalar(address)) + "\n";
+}
+
+Status connectAlertsOf(PairPlatform& platform, const YamlPlace& configuration, const PairMember& sender,
+    const deploy::PrometheusSetup& setup)
+{
+    PairDraft& draft = platform.draft();
+    const std::string reason = I18n::tr("Each Prometheus sends to each Alertmanager.");
+    auto missing = draft.members(ServerKind::Alertmanager);
+    std::optional<std::pair<YamlPlace, SourceLocation>> neighbour;
+    for (const deploy::AlertmanagerTargets& entry : setup.alertmanagers) {
+        bool isKnown = entry.targets.discoveryKeys.empty();
+        for (const deploy::SourceValue& target : entry.targets.staticTargets) {
+            const auto place = draft.placeOf(target.location);
+            HALAB_TRY(place);
+            const auto address = findCommonAddress(platform, sender, target.value);
+            HALAB_TRY(address);
+            HALAB_TRY(draft.edit(
+                *place, reason, [&](edit::YamlEditor& editor) { return editor.replace(place->path, *address, {}); }));
+            const auto resolved = draft.resolve(sender, *address);
+            isKnown = isKnown && resolved.isKnown;
+            if (std::erase_if(missing, [&](const PairMember& member) { return resolved.includes(*member.server); }) >
+                    0 ||
+                !neighbour)
+                neighbour.emplace(place->parent(), target.location);
+        }
+        std::erase_if(missing, [&](const PairMember& member) { return !isKnown && !member.isNew; });
+        if (entry.scheme == "https" && !missing.empty())
+            return refuse(I18n::tr("%1 uses TLS. Its certificate may not fit the new address."), {"Alertmanager"});
+    }
+    for (const PairMember& member : missing) {
+        const auto address = findWebAddress(platform, member);
+        HALAB_TRY(address);
+        const std::string prefix = lint::webPathOf(*member.server);
+        HALAB_TRY(neighbour ? draft.append(neighbour->first, formatItemLike(draft, neighbour->second, *address), reason)
+                            : draft.append(configuration / "alerting" / "alertmanagers",
+                                  "- static_configs:\n  - targets: ['" + *address + "']\n" +
+                                      (prefix.empty() ? "" : "  path_prefix: " + yaml::quoteScalar(prefix) + "\n"),
+                                  reason));
+    }
+    return {};
+}
+
+std::string quoteAsRegex(std::string text)
+{
+    for (const std::string special : {".", "[", "]"})
+        replaceAll(text, special, "\\" + special);
+    return yaml::quoteScalar(text);
+}
+
+/// Makes the job at `job` scrape `to` in place of `from`. The target's labels stay.
+Status redirectTarget(
+    edit::YamlEditor& editor, const edit::YamlPath& job, const std::string& from, const std::string& to)
+{
+    const edit::YamlPath rules = job / "relabel_configs", groups = job / "static_configs";
+    const bool hasRules = deploy::memberOf(editor.at(job), "relabel_configs") != nullptr;
+    for (std::size_t i = 0; i < itemsOf(editor.at(rules)).size(); ++i) // an exporter that probes the targets
+        if (memberText(editor.at(rules / i), "target_label") == "__address__" &&
+            memberText(editor.at(rules / i), "replacement") == from &&
+            std::ranges::count(editor.at(rules)->items, "instance",
+                [](const yaml::Node& rule) { return memberText(&rule, "target_label"); }) > 0)
+            return editor.replace(rules / i / "replacement", to, {});
+    if (const auto& targets = itemsOf(editor.at(groups / "0" / "targets"));
+        !hasRules && targets.size() == 1 && targets.front().scalar == from && editor.at(groups)->items.size() == 1) {
+        HALAB_TRY(editor.replace(groups / "0" / "targets" / "0", to, {}));
+        const edit::YamlPath instance = groups / "0" / "labels" / "instance";
+        return editor.has(instance) ? Status() : setValue(editor, instance, yaml::quoteScalar(from));
+    }
+    return appendItems(editor, rules,
+        "# Both servers scrape " + from + " at " + to +
+            ". Its labels stay.\n"
+            "- source_labels: [instance, __address__]\n  regex: " +
+            quoteAsRegex(";(" + from + ")") +
+            "\n  target_label: instance\n"
+            "- source_labels: [__address__]\n  regex: " +
+            quoteAsRegex(from) + "\n  target_label: __address__\n  replacement: " + yaml::quoteScalar(to) + "\n");
+}
+
+/// Returns the addresses that a job scrapes. `node` is its configuration.
+std::set<std::string> listScrapedAddresses(const deploy::ScrapeJob& job, const yaml::Node& node)
+{
+    if (const auto exporter = lab::relabelledExporterAddress(node))
+        return {*exporter};
+    std::set<std::string> out = job.targets.fileSdTargets;
+    for (const deploy::SourceValue& target : job.targets.staticTargets)
+        out.insert(target.value);
+    return out;
+}
+
+bool discoversOnOwnMachine(const PairDraft& draft, const PairMember& scraper, const yaml::Node& job)
+{
+    for (const auto& [key, configs] : job.members)
+        for (const yaml::Node& config : configs.items) {
+            const auto isContainerName = [&](const yaml::Node& name) {
+                return !draft.resolve(scraper, name.scalar).servers.empty();
+            };
+            if (memberText(&config, "host").starts_with("unix:") ||
+                std::ranges::any_of(itemsOf(config.find("names")), isContainerName))
+                return true;
+        }
+    return false;
+}
+
+Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy::ScrapeJob& job, const yaml::Node& node)
+{
+    PairDraft& draft = platform.draft();
+    if (draft.addsMachine() && discoversOnOwnMachine(draft, scraper, node))
+        return refuse(
+            I18n::tr("The job %1 finds its targets on its own machine. A second machine would scrape other things."),
+            {job.name.value});
+    for (const std::string& address : listScrapedAddresses(job, node)) {
+        const auto common = findCommonAddress(platform, scraper, address);
+        HALAB_TRY(common);
+        if (*common == address)
+            continue;
+        if (memberText(&node, "scheme") == "https")
+            return refuse(I18n::tr("%1 uses TLS. Its certificate may not fit the new address."), {address});
+        const auto name = draft.placeOf(job.name.location);
+        HALAB_TRY(name);
+        HALAB_TRY(draft.edit(*name, I18n::tr("Both servers scrape the same target, and its labels stay."),
+            [&](edit::YamlEditor& editor) { return redirectTarget(editor, name->parent().path, address, *common); }));
+    }
+    return {};
+}
+
+Status shareJobs(PairPlatform& platform, const PairMember& scraper)
+{
+    const deploy::ServerFile* main = deploy::configurationFile(*scraper.server);
+    const auto& setup = scraper->prometheus;
+    if (main == nullptr || !setup)
+        return {};
+    auto documents = deploy::referencedDocuments(*scraper.server, *main, "scrape_config_files");
+    documents.push_back(&main->document);
+    std::map<std::string, const yaml::Node*> nodes;
+    for (const deploy::SourceDocument* document : documents)
+        for (const yaml::Node& node : itemsOf(deploy::memberOf(document->root.get(), "scrape_configs")))
+            nodes[memberText(&node, "job_name")] = &node;
+    for (const deploy::ScrapeJob& job : setup->jobs)
+        if (const auto node = nodes.find(job.name.value); node != nodes.end())
+            HALAB_TRY(shareJob(platform, scraper, job, *node->second));
+    return {};
+}
+
+/// Shares the receivers, proxies, stores and discovery servers that the configuration of `first` names.
+Status shareServices(PairPlatform& platform, const PairMember& first)
+{
+    PairDraft& draft = platform.draft();
+    const auto places = draft.configurations(first->kind);
+    HALAB_TRY(places);
+    const YamlPlace& place = places->begin()->first;
+    yaml::Node root = draft.read(place);
+    for (const char* key : {"alerting", "remote_write"})
+        exports::takeMember(root, key);
+    for (yaml::Node& job : exports::ensureMember(root, "scrape_configs").items)
+        for (const char* key : {"static_configs", "relabel_configs"})
+            exports::takeMember(job, key);
+    auto addresses = exports::listConnectedAddresses(root);
+    for (const char* name : {"HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"})
+        if (const auto proxy = first->environment.find(name); proxy != first->environment.end())
+            addresses.insert(exports::authorityOf(proxy->second.value));
+    for (const std::string& address : addresses) {
+        std::string text = draft.text(place.file);
+        const std::string url = "http://" + address;
+        const auto [host, port] = lint::parseHostAndPort(address);
+        if (lint::isLoopback(host) && (port == 0 || text.find(url) == std::string::npos)) { // mail, TLS, or a variable
+            draft.result().hasSingleReceiver |= first->kind == ServerKind::Alertmanager;
+            draft.warn(I18n::tr("%1 connects to %2. Install that program on the second machine first."),
+                {lint::kindName(first->kind, 1), address});
+            continue;
+        }
+        const auto common = platform.shareAddress(first, address);
+        HALAB_TRY(common);
+        if (*common != address && text.find(url) == std::string::npos)
+            return refuseToChange(place.file);
+        text = draft.text(place.file);
+        for (const char* end : {"/", "'", "\"", "\n", " ", "?", "}", ","})
+            replaceAll(text, url + end, "http://" + *common + end);
+        draft.write(place.file, text, I18n::tr("The second machine must reach it, too."));
+        if (*common != address || host == first.machineAddress || host == "host.docker.internal" ||
+            !draft.resolve(first, address).servers.empty()) {
+            draft.reportSingle(
+                I18n::tr("%1 runs only on the first machine. It is a single point of failure."), {address});
+            draft.result().hasSingleReceiver |= first->kind == ServerKind::Alertmanager;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+Status connectAlerts(PairPlatform& platform)
+{
+    if (isManaged(platform.draft().first(ServerKind::Prometheus)))
+        return {};
+    const auto places = platform.draft().configurations(ServerKind::Prometheus);
+    HALAB_TRY(places);
+    for (const auto& entry : *places)
+        if (const auto& setup = entry.second->prometheus)
+            HALAB_TRY(connectAlertsOf(platform, entry.first, entry.second, *setup));
+    return {};
+}
+
+Status shareAddresses(PairPlatform& platform)
+{
+    PairDraft& draft = platform.draft();
+    if (!isManaged(draft.first(ServerKind::Prometheus)))
+        HALAB_TRY(shareJobs(platform, draft.first(ServerKind::Prometheus)));
+    if (draft.addsMachine())
+        for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+            HALAB_TRY(shareServices(platform, draft.first(kind)));
+    return {};
+}
+
+} // namespace halab::pairing

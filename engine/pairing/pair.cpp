@@ -1,0 +1,215 @@
+#include "pairing/pair.h"
+
+#include "base/text.h"
+#include "convert/selection.h"
+#include "deploy/secrets.h"
+#include "export/target.h"
+#include "host/address.h"
+#include "lint/deployment_view.h"
+#include "lint/linter.h"
+#include "lint/rule_table.h"
+#include "pairing/review.h"
+#include "pairing/steps.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+
+namespace halab::pairing {
+
+namespace {
+
+Result<std::unique_ptr<PairPlatform>> choosePlatform(PairDraft& draft)
+{
+    const auto makerOf = [](const PairMember& member) {
+        return member->syntax == deploy::ServerSyntax::Compose ? makeComposePlatform
+            : member->syntax == deploy::ServerSyntax::Other    ? makeSystemdPlatform
+                                                               : makeKubernetesPlatform;
+    };
+    const auto maker = makerOf(draft.members().front());
+    if (std::ranges::count(draft.members(), maker, makerOf) != std::ssize(draft.members()))
+        return refuse(I18n::tr(
+            "Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other."));
+    return maker(draft);
+}
+
+Status checkServers(const PairDraft& draft)
+{
+    const lint::DeploymentView view(draft.input());
+    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+        if (draft.members(kind).empty())
+            return refuse(I18n::tr("These files start no %1. A pair needs both programs."), {lint::kindName(kind, 1)});
+    const auto prometheus = draft.members(ServerKind::Prometheus);
+    for (const PairMember& member : prometheus) {
+        if (prometheus.size() > 1 && view.groupOf(*member.server).servers.size() == 1)
+            return refuse(I18n::tr("There are several Prometheus servers, and %1 has other targets than the rest. HA "
+                                   "Lab pairs only one."),
+                {member->name});
+        if (const auto& setup = member->prometheus; setup && !isManaged(member) &&
+            member->operatorGeneratedFiles.empty() &&
+            std::ranges::none_of(setup->alertmanagers, lint::hasAlertmanagerTargets))
+            return refuse(
+                I18n::tr("%1 sends its alerts to no Alertmanager. Connect them first."), {member->baseName()});
+    }
+    if (draft.addsMachine() &&
+        (draft.members().size() > 2 || (!draft.isOnOneMachine() && !prometheus.front()->machine.empty())))
+        return refuse(
+            I18n::tr("HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine."));
+    return {};
+}
+
+Status addSiblings(PairPlatform& platform, const std::vector<ServerKind>& kinds)
+{
+    PairDraft& draft = platform.draft();
+    for (const ServerKind kind : kinds) {
+        const std::string file = draft.first(kind)->location.file;
+        HALAB_TRY(platform.addSibling(kind));
+        draft.reread();
+        if (draft.members(kind).size() != 2)
+            return refuseToChange(file);
+    }
+    return separateSiblings(platform);
+}
+
+/// Runs the steps. Each sees what those before it have changed.
+Status runSteps(
+    PairPlatform& platform, const std::vector<ServerKind>& singleKinds, const std::vector<lint::CheckFinding>& findings)
+{
+    PairDraft& draft = platform.draft();
+    const bool addsServers = !singleKinds.empty(),
+               connects = addsServers || std::ranges::any_of(findings, isDisconnection);
+    const auto dropLabels = [&] {
+        const auto current = addsServers ? lint::checkDeployment(draft.input()) : findings;
+        return std::ranges::count(current, lint::replicaLabelInAlerts.id, &lint::CheckFinding::rule) > 0
+            ? dropDifferingLabels(draft)
+            : Status();
+    };
+    const std::vector<std::pair<bool, std::function<Status()>>> steps{
+        {addsServers, [&] { return addSiblings(platform, singleKinds); }},
+        {addsServers, [&] { return separateExternalUrls(platform); }},
+        {connects, [&] { return connectGossip(platform); }},
+        {connects, [&] { return platform.connectMachines(); }},
+        {connects, [&] { return connectAlerts(platform); }},
+        {addsServers, [&] { return shareAddresses(platform); }},
+        {connects, dropLabels},
+        {addsServers, [&] { return limitRemoteWrite(platform); }},
+        {addsServers, [&] { return addSelfMonitoring(platform); }},
+        {!draft.options().heartbeatUrl.empty(), [&] { return addHeartbeat(platform); }},
+    };
+    const std::size_t serverCount = draft.members().size() + singleKinds.size();
+    for (const auto& [isNeeded, step] : steps) {
+        if (isNeeded)
+            HALAB_TRY(step());
+        draft.reread();
+        if (draft.members().size() != serverCount)
+            return refuseToChange(joined(draft.result().files, ", ", &edit::FileTexts::value_type::first));
+    }
+    return {};
+}
+
+std::string describeChanges(PairDraft& draft, const std::vector<ServerKind>& added)
+{
+    if (added.empty())
+        return draft.result().files.empty() ? I18n::tr("This is a pair already. Nothing changes.")
+                                            : I18n::tr("The patch completes your pair.");
+    const std::string out = added.size() == 1
+        ? formatText(I18n::tr("The patch adds a second %1."), {lint::kindName(added.front(), 1)})
+        : I18n::tr("The patch adds a second Prometheus and a second Alertmanager.");
+    return out + " " +
+        (draft.addsMachine() ? formatText(I18n::tr("They run on %1."), {draft.options().machines.back()})
+                             : I18n::tr("That doubles the need for disk and memory."));
+}
+
+Status buildPair(PairDraft& draft)
+{
+    PairResult& result = draft.result();
+    HALAB_TRY(checkServers(draft));
+    const auto findings = checkSelection(draft.input(), result.deployment);
+    std::vector<ServerKind> singleKinds;
+    for (const ServerKind kind : draft.options().kinds)
+        if (draft.members(kind).size() == 1)
+            singleKinds.push_back(kind);
+    if (singleKinds.empty() && draft.options().heartbeatUrl.empty() &&
+        std::ranges::none_of(findings, isDisconnection)) {
+        reportWhatIsSingle(draft, findings);
+        for (const lint::CheckFinding& finding : findings)
+            if (finding.severity == lint::Severity::Error)
+                reportFinding(draft, finding);
+    } else {
+        const auto platform = choosePlatform(draft);
+        HALAB_TRY(platform);
+        HALAB_TRY(runSteps(**platform, singleKinds, findings));
+        HALAB_TRY(reviewChanges(**platform, findings));
+        if (!result.files.empty()) {
+            const bool spansOwnMachines =
+                !draft.addsMachine() && !draft.isOnOneMachine() && !draft.members().front()->machine.empty();
+            if (spansOwnMachines) // the files do not say how they get there
+                result.rollout = {{.text = I18n::tr("On one machine at a time, install its changed files. Restart its "
+                                                    "Alertmanager, and then its Prometheus.")}};
+            else
+                result.rollout = (*platform)->describeRollout();
+            result.rollout.push_back({.text = I18n::tr("Check that each Alertmanager lists its peer, and send a test "
+                                                       "alert. From now on, reload both replicas after a change.")});
+        }
+    }
+    result.headline = describeChanges(draft, singleKinds);
+    return {};
+}
+
+} // namespace
+
+Status validateOptions(const PairOptions& options)
+{
+    const auto& machines = options.machines;
+    const auto isUsable = [](const std::string& text) {
+        const auto address = IpAddress::parse(text);
+        return exports::validateMachineAddress(text) && address && !address->isLoopback() && !address->isUnspecified();
+    };
+    if (!machines.empty() &&
+        (machines.size() != 2 || !std::ranges::all_of(machines, isUsable) ||
+            IpAddress::parse(machines.front()) == IpAddress::parse(machines.back())))
+        return fail(ErrorKind::InvalidInput,
+            I18n::tr(
+                "Two machines need two different IP addresses: first that of your machine, then that of the new one."));
+    if (!options.heartbeatUrl.empty() && !exports::validateReceiverUrl(options.heartbeatUrl))
+        return fail(
+            ErrorKind::InvalidInput, I18n::tr("The heartbeat needs a URL that starts with http:// or https://."));
+    return {};
+}
+
+bool hasSingleServer(const deploy::Deployment& deployment)
+{
+    return !deployment.isLab && !deployment.isRunning &&
+        std::min(deployment.serversOfKind(ServerKind::Prometheus).size(),
+            deployment.serversOfKind(ServerKind::Alertmanager).size()) == 1;
+}
+
+bool isRepairedByPair(const lint::CheckFinding& finding)
+{
+    return finding.rule == lint::singleReplica.id || isDisconnection(finding);
+}
+
+PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options)
+{
+    if (const auto valid = validateOptions(options); !valid)
+        return {.problem = valid.error().message};
+    const auto selected = convert::selectDeployment(input);
+    if (!selected)
+        return {.problem = selected.error().toString()};
+    PairDraft draft(input, selected->deployment, options);
+    PairResult& result = draft.result();
+    result.deployment = selected->deployment;
+    if (!selected->otherNames.empty())
+        draft.warn(I18n::tr("This is about %1. For another deployment: %2"),
+            {selected->name, convert::commandForDeployment(input.options, selected->otherNames.front())});
+    for (const Error& error : input.errors)
+        draft.warn("%1", {error.toString()});
+    const auto inputWarnings = result.warnings;
+    if (const auto built = buildPair(draft); !built)
+        return {.problem = redact::redactMessage(built.error().toString(), deploy::findSecrets(selected->deployment)),
+            .manualLines =
+                result.manualLines.empty() ? listManualLines(selected->deployment, options) : result.manualLines,
+            .warnings = result.manualLines.empty() ? inputWarnings : result.warnings};
+    return std::move(result);
+}
+
+} // namespace halab::pairing

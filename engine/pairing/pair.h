@@ -1,0 +1,79 @@
+#pragma once
+
+// Turns a single Prometheus and Alertmanager into a pair, by changing the files that deploy them. Used by `halab pair`
+// and by the window. All texts in a result are translated.
+
+#include "base/edit/text_edit.h"
+#include "deploy/sources/source.h"
+#include "lint/finding.h"
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace halab::pairing {
+
+struct PairOptions {
+    /// The addresses of the existing machine and of the second one. Empty to keep all servers on one machine.
+    std::vector<std::string> machines = {};
+    std::string heartbeatUrl = {};
+    std::string folder = {}; ///< The folder that holds all files of the input, as their names begin.
+    std::set<deploy::ServerKind> kinds = {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager};
+};
+
+/// What a receiver gets during a failure, from best to worst.
+enum class PageOutcome { NotTried, OnePage, TwoPages, SomePages, NoPage };
+std::string describeOutcome(PageOutcome outcome);
+
+struct FailureComparison {
+    std::string failure; ///< What fails, such as "A machine".
+    PageOutcome before = PageOutcome::NotTried, after = PageOutcome::NotTried;
+};
+
+struct RolloutStep {
+    std::string text;
+    std::vector<std::string> commands = {};
+    std::string machine = {}; ///< The address of the second machine, if the commands run there.
+};
+
+/// Why lines were added, by file and by the index of the line.
+using LineReasons = std::map<std::string, std::vector<std::string>>;
+
+struct PairResult {
+    /// Why there is no working pair. If this is set, `files` is empty.
+    std::string problem = {};
+    std::vector<std::string> manualLines = {}; ///< With a problem: what the user can add by hand.
+
+    std::string headline = {};
+    edit::FileTexts files = {}; ///< The changed and the new files, by their names in the input.
+    LineReasons reasons = {};
+    std::vector<std::string> warnings = {}, stillSingle = {};
+    bool hasSingleReceiver = false; ///< True if notifications pass a program on the first of two machines.
+    std::vector<FailureComparison> failures = {};
+    std::vector<std::string> assumptions = {}; ///< What the simulation of `failures` could not know.
+    std::vector<RolloutStep> rollout = {};
+    deploy::Deployment deployment = {}; ///< As the changed files describe it.
+    std::set<std::string> newServers = {}; ///< Their names in `deployment`.
+};
+
+Status validateOptions(const PairOptions& options);
+
+/// Returns true if `deployment` starts both programs, and one of them only once.
+bool hasSingleServer(const deploy::Deployment& deployment);
+
+/// Returns true if the finding is about a single server, or about replicas that do not work together.
+bool isRepairedByPair(const lint::CheckFinding& finding);
+
+/// Returns the changes, after `halab check` has read them again. They are not simulated yet.
+PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options);
+
+/// Called with the numbers of finished and planned runs. Return false to cancel.
+using PairProgress = std::function<bool(std::size_t done, std::size_t total)>;
+
+/// Like planPair(), and then drills the deployment before and after the changes.
+PairResult makePair(
+    const deploy::DeploymentInput& input, const PairOptions& options, const PairProgress& progress = {});
+
+} // namespace halab::pairing

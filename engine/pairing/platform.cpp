@@ -1,0 +1,111 @@
+#include "pairing/platform.h"
+
+#include "base/durations.h"
+#include "base/text.h"
+#include "export/configuration/pair_needs.h"
+#include "export/plan.h"
+#include "export/targets/writers.h"
+#include "lint/sockets.h"
+
+#include <algorithm>
+
+namespace halab::pairing {
+
+std::string PairPlatform::sharePort(std::uint16_t port)
+{
+    return *m_sharedAddresses.insert(formatAddress(m_draft.options().machines.front(), port)).first;
+}
+
+Result<std::string> PairPlatform::shareAddress(const PairMember& first, const std::string& address)
+{
+    const auto [host, port] = lint::parseHostAndPort(address);
+    const bool isLocal = (lint::isLoopback(host) || host == "0.0.0.0") && !lint::hasOwnNetwork(*first.server);
+    if (isLocal ? port == lint::webPortOf(*first.server) : host != first.machineAddress)
+        return address;
+    const std::string shared = sharePort(port == 0 ? 80 : port);
+    return isLocal ? shared : address;
+}
+
+RolloutStep PairPlatform::makeReachabilityStep() const
+{
+    const auto portOf = [](const std::string& address) { return std::to_string(lint::parseHostAndPort(address).port); };
+    const auto& machines = m_draft.options().machines;
+    return {
+        .text = I18n::tr(
+            "Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it."),
+        .commands = {"for p in " + joined(m_sharedAddresses, " ", portOf) + "; do timeout 9 bash -c \": </dev/tcp/" +
+            machines.front() + "/$p\" || echo $p; done"},
+        .machine = machines.back()};
+}
+
+RolloutStep PairPlatform::makeWaitingStep() const
+{
+    using std::chrono::minutes;
+    constexpr minutes restoredFrom{10}; // --rules.alert.for-grace-period
+    Duration wait = minutes{1};
+    if (const auto& setup = m_draft.first(ServerKind::Prometheus)->prometheus)
+        for (const deploy::AlertRule& alert : setup->alerts)
+            if (const Duration pending = alert.forDuration.value_or(Duration());
+                pending < restoredFrom && alert.group != exports::selfMonitoringName)
+                wait = std::max(wait, pending + setup->scrapeInterval + setup->evaluationInterval);
+    return {.text = formatText(
+                I18n::tr("Wait %1, so that the new Prometheus fires the current alerts. Restart the first one."),
+                {formatDuration(std::chrono::ceil<minutes>(wait))})};
+}
+
+bool isManaged(const PairMember& member)
+{
+    using enum deploy::ServerSyntax;
+    return member->syntax != Other && member->syntax != Compose && member->syntax != Workload;
+}
+
+bool losesDataInRestart(const PairMember& member)
+{
+    return member->storage.outlivesServer == deploy::Tristate::No && !member->storage.isAnonymousVolume;
+}
+
+std::string formatArgumentItems(const PairMember& member, const std::vector<std::string>& arguments)
+{
+    const auto isWritten = [](const deploy::ServerFlag& flag) {
+        return flag.value.origin() != deploy::ValueOrigin::Default;
+    };
+    const std::string program = exports::programName(member->kind);
+    std::string out;
+    if (std::ranges::none_of(member->flags, isWritten))
+        out = "- --config.file=/etc/" + program + "/" + program + ".yml\n- --storage." +
+            (member->kind == ServerKind::Prometheus ? "tsdb." : "") + "path=/" + program + "\n";
+    for (const std::string& argument : arguments)
+        out += "- " + argument + "\n";
+    return out;
+}
+
+std::string describeSingleWriter()
+{
+    return I18n::tr("Only the first Prometheus uses remote write, so that your store gets each sample once.");
+}
+
+tl::unexpected<Error> refuseSecondWriter()
+{
+    return refuse(I18n::tr("A second Prometheus would write each sample to your remote store again. Give it a "
+                           "configuration without remote write."));
+}
+
+tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting)
+{
+    return refuse(I18n::tr("HA Lab cannot tell that a copy of %1 is safe, because of “%2”."), {server, setting});
+}
+
+std::string formatRemotePath(const std::string& host, const std::string& path)
+{
+    return exports::quotedForShell((host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + path);
+}
+
+std::string formatFolderCommand(const std::string& folder, const std::string& model)
+{
+    return "sudo install -d $(sudo stat -c '-o %u -g %g -m %a' " + exports::quotedForShell(model) + ") " +
+        exports::quotedForShell(folder);
+}
+
+std::string describeSibling() { return I18n::tr("A second server like the first, with data of its own."); }
+
+} // namespace halab::pairing

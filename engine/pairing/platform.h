@@ -1,0 +1,89 @@
+#pragma once
+
+// What differs between the ways to deploy a server: how to add one, how to reach it, and how to roll the change out.
+
+#include "pairing/draft.h"
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace halab::pairing {
+
+/// The environment variable that tells two Prometheus servers apart, if they need that.
+inline constexpr char identityVariable[] = "PAIR_REPLICA";
+
+class PairPlatform {
+public:
+    explicit PairPlatform(PairDraft& draft)
+        : m_draft(draft)
+    {
+    }
+    virtual ~PairPlatform() = default;
+
+    PairDraft& draft() const { return m_draft; }
+
+    /// Adds a server like the only one of this kind. Later steps connect it.
+    virtual Status addSibling(ServerKind kind) = 0;
+    /// Returns a data folder for a sibling that still has that of the first server.
+    virtual std::string chooseDataFolder(const PairMember& sibling) const
+    {
+        return sibling->storage.path + "/replica-2";
+    }
+    /// Returns the name of a container or pod on its network, or an empty string if it has none of its own.
+    virtual std::string hostNameOf(const PairMember& /*member*/) const { return {}; }
+    /// Writes flags for a server of which convert::addArgument() finds none.
+    virtual Status addFirstArguments(
+        const PairMember& member, const std::vector<std::string>& arguments, const std::string& reason) = 0;
+    /// Sets `identityVariable` to something that tells the server from its replicas, and returns that value.
+    virtual Result<std::string> setIdentityVariable(const PairMember& member, const std::string& reason) = 0;
+    /// Gives the sibling of `first` on the second machine a way to `address`. Returns the address that both must use.
+    virtual Result<std::string> shareAddress(const PairMember& first, const std::string& address);
+    /// Shows the new input file `file` to the server at `path`, if it gets its files one by one.
+    virtual Status mountFile(const PairMember& /*member*/, const std::string& file, const std::string& /*path*/,
+        const std::string& /*reason*/)
+    {
+        return refuseToChange(file);
+    }
+    /// Lets the servers of two machines reach each other's ports.
+    virtual Status connectMachines() { return {}; }
+    virtual std::vector<RolloutStep> describeRollout() = 0;
+
+    /// Returns the addresses of the first machine that the second one must reach.
+    const std::set<std::string>& sharedAddresses() const { return m_sharedAddresses; }
+
+protected:
+    /// Returns the address of this port of the first machine, and records it.
+    std::string sharePort(std::uint16_t port);
+    void forgetSharedPort(std::uint16_t port) { m_sharedAddresses.erase(sharePort(port)); }
+    /// Returns a step for the second machine that tries sharedAddresses().
+    RolloutStep makeReachabilityStep() const;
+    /// Returns the step that lets the new Prometheus fire what the first one fires, before that one restarts.
+    RolloutStep makeWaitingStep() const;
+
+private:
+    PairDraft& m_draft;
+    std::set<std::string> m_sharedAddresses;
+};
+
+/// Each returns an error if the files deploy the servers in a way that cannot be changed safely.
+Result<std::unique_ptr<PairPlatform>> makeComposePlatform(PairDraft& draft);
+Result<std::unique_ptr<PairPlatform>> makeSystemdPlatform(PairDraft& draft);
+Result<std::unique_ptr<PairPlatform>> makeKubernetesPlatform(PairDraft& draft);
+
+/// Returns true if a chart or the operator writes the server's flags and connects its replicas.
+bool isManaged(const PairMember& member);
+/// Returns true if a new container or pod would start without the data.
+bool losesDataInRestart(const PairMember& member);
+/// Returns the flags of the image's default command as list items, followed by `arguments`.
+std::string formatArgumentItems(const PairMember& member, const std::vector<std::string>& arguments);
+tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting);
+/// Returns "HOST:PATH" for rsync and scp.
+std::string formatRemotePath(const std::string& host, const std::string& path);
+/// Returns the command that creates `folder` with the owner and the mode of `model`.
+std::string formatFolderCommand(const std::string& folder, const std::string& model);
+std::string describeSibling();
+std::string describeSingleWriter();
+tl::unexpected<Error> refuseSecondWriter();
+
+} // namespace halab::pairing

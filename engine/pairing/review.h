@@ -1,0 +1,28 @@
+#pragma once
+
+// Judges the changed files by reading them again, and says what the pair leaves open.
+
+#include "lint/finding.h"
+#include "pairing/platform.h"
+
+#include <vector>
+
+namespace halab::pairing {
+
+/// Returns the findings of `halab check` for one deployment of `input`.
+std::vector<lint::CheckFinding> checkSelection(deploy::DeploymentInput input, deploy::Deployment selected);
+/// Returns the deployment of the last reading that has the pair's servers.
+Result<deploy::Deployment> selectPair(const PairDraft& draft);
+
+/// Returns true if the finding says that replicas exist, but do not work together.
+bool isDisconnection(const lint::CheckFinding& finding);
+
+/// Fails if the changes are unsafe, or leave an error that a pair must not have. `before` are the input's findings.
+Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFinding>& before);
+void reportFinding(PairDraft& draft, const lint::CheckFinding& finding);
+void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>& findings);
+
+/// Returns the lines that any pair of this kind needs, for a user who must add them by hand.
+std::vector<std::string> listManualLines(const deploy::Deployment& deployment, const PairOptions& options);
+
+} // namespace halab::pairing

@@ -1,0 +1,223 @@
+// Lets the servers watch each other, and adds a heartbeat. The rules and the route are those of an export.
+
+#include "base/regex.h"
+#include "deploy/paths.h"
+#include "deploy/setups.h"
+#include "export/configuration/heartbeat_routes.h"
+#include "export/configuration/pair_needs.h"
+#include "export/configuration/target_selector.h"
+#include "export/targets/yaml_nodes.h"
+#include "pairing/steps.h"
+
+#include <algorithm>
+
+namespace halab::pairing {
+
+namespace {
+
+bool isGroupLoaded(const PairDraft& draft, const std::string& group)
+{
+    return std::ranges::all_of(draft.members(ServerKind::Prometheus), [&](const PairMember& member) {
+        const auto& setup = member->prometheus;
+        return setup && std::ranges::count(setup->alerts, group, &deploy::AlertRule::group) > 0;
+    });
+}
+
+/// Returns the file beside which the server's new rule file belongs: that of its first alert, or prometheus.yml.
+const deploy::ServerFile& findNeighbourFile(const PairMember& member)
+{
+    if (const auto& setup = member->prometheus; setup && !setup->alerts.empty())
+        for (const deploy::ServerFile& file : member->files)
+            if (file.document.location.file == setup->alerts.front().location.file &&
+                !file.path.starts_with(member->storage.path + "/"))
+                return file;
+    return *deploy::configurationFile(*member.server);
+}
+
+/// Writes a new rule file for each Prometheus. Fails if one would not load it, as with a ConfigMap.
+Status addRuleFiles(
+    PairPlatform& platform, const std::string& group, const std::string& text, const std::string& reason)
+{
+    PairDraft& draft = platform.draft();
+    const std::string name = group + ".yml";
+    const auto places = draft.configurations(ServerKind::Prometheus);
+    HALAB_TRY(places);
+    const auto pathOf = [&](const PairMember& member) {
+        return deploy::resolvePath(folderOf(findNeighbourFile(member).path), name);
+    };
+    for (const PairMember& member : draft.members(ServerKind::Prometheus)) {
+        const deploy::ServerFile& neighbour = findNeighbourFile(member);
+        const std::string file = deploy::resolvePath(folderOf(neighbour.document.location.file), name);
+        if (draft.original().files.contains(file))
+            return refuseToChange(file);
+        draft.write(file, "groups:\n" + text, reason);
+        if (neighbour.isMountedAlone)
+            HALAB_TRY(platform.mountFile(member, file, pathOf(member), reason));
+    }
+    std::map<YamlPlace, std::string> entries;
+    for (const auto& [place, member] : *places) {
+        const std::string path = pathOf(member),
+                          relative(deploy::relativeToFolder(
+                              folderOf(deploy::configurationFile(*member.server)->path), path));
+        entries[place / "rule_files"] = "- " + yaml::quoteScalar(relative.empty() ? path : relative) + "\n";
+    }
+    draft.reread();
+    if (!isGroupLoaded(draft, group)) // no pattern matches it
+        for (const auto& [list, entry] : entries)
+            HALAB_TRY(draft.append(list, entry, reason));
+    draft.reread();
+    return isGroupLoaded(draft, group) ? Status() : refuseToChange(name);
+}
+
+/// Returns the list of groups that has the server's first alert in a file of the user.
+std::optional<YamlPlace> findRuleGroups(const PairDraft& draft, const PairMember& member)
+{
+    if (const auto& setup = member->prometheus)
+        for (const deploy::AlertRule& alert : setup->alerts)
+            if (const auto name = draft.placeOf(alert.name.location);
+                name && !name->path.empty() && name->path.back() == "alert")
+                return name->parent().parent().parent().parent();
+    return std::nullopt;
+}
+
+/// Adds a group with `rules` to each Prometheus: as a file of its own if possible, and otherwise to the user's rules.
+Status addRuleGroup(PairPlatform& platform, std::string group, const std::string& rules, const std::string& reason)
+{
+    PairDraft& draft = platform.draft();
+    if (isGroupLoaded(draft, group))
+        group = nameSibling(group, [&](const std::string& name) { return isGroupLoaded(draft, name); });
+    const std::string text = "- name: " + group + "\n  rules:\n" + rules.substr(0, rules.find_last_not_of('\n') + 2);
+    auto before = draft.checkpoint();
+    if (addRuleFiles(platform, group, text, reason))
+        return {};
+    draft.restore(std::move(before));
+    std::set<YamlPlace> lists;
+    for (const PairMember& member : draft.members(ServerKind::Prometheus)) {
+        const auto groups = findRuleGroups(draft, member);
+        if (!groups)
+            return refuse(I18n::tr("Prometheus has no rule file to which HA Lab can add rules."));
+        lists.insert(*groups);
+    }
+    for (const YamlPlace& list : lists)
+        HALAB_TRY(draft.append(list, "\n" + text, reason));
+    draft.reread();
+    return {};
+}
+
+/// Repeats each summary as a description, because the user's message template may print only that.
+std::string withDescriptions(const std::string& rules)
+{
+    static const Regex summary = *Regex::compile("( +)summary: (.*)");
+    return summary.replaceAll(rules, "${0}\n${1}description: ${2}");
+}
+
+/// Returns the target through which every Prometheus scrapes `member`, or nullptr.
+const exports::StaticTarget* findTargetOf(
+    const PairDraft& draft, const std::vector<exports::StaticTarget>& targets, const PairMember& member)
+{
+    const auto scrapers = draft.members(ServerKind::Prometheus);
+    const auto found = std::ranges::find_if(targets, [&](const exports::StaticTarget& target) {
+        return std::ranges::all_of(scrapers, [&](const PairMember& scraper) {
+            const auto resolved = draft.resolve(scraper, target.address);
+            return resolved.reach == lint::AddressReach::WebSocket && resolved.servers == std::vector{member.server};
+        });
+    });
+    return found == targets.end() ? nullptr : &*found;
+}
+
+Status addServerTargets(PairPlatform& platform, const YamlPlace& configuration, const std::string& reason)
+{
+    PairDraft& draft = platform.draft();
+    const auto targets = exports::listStaticTargets(draft.read(configuration));
+    std::map<std::string, std::string> itemsByPath;
+    for (const PairMember& member : draft.members()) {
+        const auto address = findWebAddress(platform, member);
+        if (findTargetOf(draft, targets, member) == nullptr && address && member->flag("web.config.file") == nullptr)
+            itemsByPath[lint::webPathOf(*member.server)] += "    - " + yaml::quoteScalar(*address) + "\n";
+    }
+    for (const auto& [path, items] : itemsByPath) {
+        const auto isTaken = [jobs = draft.read(configuration / "scrape_configs")](const std::string& name) {
+            return std::ranges::any_of(
+                jobs.items, [&](const yaml::Node& job) { return exports::memberText(&job, "job_name") == name; });
+        };
+        const std::string name = exports::selfMonitoringName;
+        HALAB_TRY(draft.append(configuration / "scrape_configs",
+            "# The servers watch each other.\n- job_name: " + (isTaken(name) ? nameSibling(name, isTaken) : name) +
+                "\n" + (path.empty() ? "" : "  metrics_path: " + yaml::quoteScalar(path + "/metrics") + "\n") +
+                "  static_configs:\n  - targets:\n" + items,
+            reason));
+    }
+    return {};
+}
+
+} // namespace
+
+Status addSelfMonitoring(PairPlatform& platform)
+{
+    PairDraft& draft = platform.draft();
+    const auto& setup = draft.first(ServerKind::Prometheus)->prometheus;
+    const auto& routes = draft.first(ServerKind::Alertmanager)->alertmanager;
+    if (isManaged(draft.first(ServerKind::Prometheus)) || !setup)
+        return {};
+    const std::string reason = I18n::tr("Without it, nobody notices when one of the servers is down.");
+    const auto places = draft.configurations(ServerKind::Prometheus);
+    HALAB_TRY(places);
+    for (const auto& entry : *places)
+        HALAB_TRY(addServerTargets(platform, entry.first, reason));
+    const auto targets = exports::listStaticTargets(draft.read(places->begin()->first));
+    exports::HaRuleOptions options{.alertmanagerCount = draft.members(ServerKind::Alertmanager).size(),
+        .forDuration = std::max<Duration>(std::chrono::minutes{2}, 2 * setup->scrapeInterval)};
+    for (const PairMember& member : draft.members()) {
+        const exports::StaticTarget* target = findTargetOf(draft, targets, member);
+        if (target == nullptr) {
+            draft.warn(I18n::tr("The servers do not watch each other: %1 needs credentials, or cannot be reached."),
+                {lint::kindName(member->kind, 1)});
+            return {};
+        }
+        auto& series = member->kind == ServerKind::Prometheus ? options.prometheus : options.alertmanager;
+        series.labels.push_back(target->labels);
+        series.matchers = exports::matchersForTargets(series.labels);
+        if (member->kind == ServerKind::Prometheus && !options.needsDownAlert)
+            options.needsDownAlert =
+                exports::findDownAlert(targets, target->address, setup->alerts, routes ? &*routes : nullptr).empty();
+    }
+    const exports::WatchedServers servers{.prometheusCount = options.prometheus.labels.size(),
+        .alertmanagerCount = options.alertmanagerCount,
+        .severity = exports::findPagingSeverity(draft.result().deployment)};
+    if (const auto added = addRuleGroup(platform, exports::selfMonitoringName,
+            withDescriptions(exports::formatSelfMonitoringRules(servers, options)), reason);
+        !added)
+        draft.warn(I18n::tr("No rules were added to watch the pair. %1"), {added.error().message});
+    return {};
+}
+
+Status addHeartbeat(PairPlatform& platform)
+{
+    PairDraft& draft = platform.draft();
+    const std::string& url = draft.options().heartbeatUrl;
+    const auto setup = draft.first(ServerKind::Prometheus)->prometheus.value_or(deploy::PrometheusSetup());
+    const std::string alert = exports::chooseHeartbeatName(setup),
+                      reason = I18n::tr("Without it, nobody notices when all servers are down.");
+    const auto places = draft.configurations(ServerKind::Alertmanager);
+    HALAB_TRY(places);
+    for (const auto& entry : *places) {
+        const YamlPlace& place = entry.first;
+        const yaml::Node configuration = draft.read(place);
+        if (const auto routing = exports::findHeartbeatRouting(configuration, setup, alert);
+            routing.hasOwnRoute && !routing.isDiscarded) {
+            draft.warn(I18n::tr("%1 already has a route, which stays as it is."), {alert});
+            continue;
+        }
+        const exports::HeartbeatRoute route{.alert = alert,
+            .urlKey = "url",
+            .url = url,
+            .alertmanagerCount = draft.members(ServerKind::Alertmanager).size()};
+        HALAB_TRY(draft.edit(place, reason,
+            [&](edit::YamlEditor& editor) { return exports::addHeartbeatRoute(editor, place.path, route); }));
+    }
+    if (std::ranges::any_of(setup.alerts, [&](const deploy::AlertRule& rule) { return rule.name.value == alert; }))
+        return {};
+    return addRuleGroup(platform, "heartbeat", exports::formatHeartbeatRule(alert), reason);
+}
+
+} // namespace halab::pairing

@@ -1,0 +1,255 @@
+// Tests what a pair changes in each kind of deployment, and what it refuses to change.
+
+#include "cluster/design/cluster_design.h"
+#include "convert/cluster_nodes.h"
+#include "convert/design_deployment.h"
+#include "deploy/setups.h"
+#include "export/configuration/static_targets.h"
+#include "lint/server_facts.h"
+#include "pairing/design_patch.h"
+#include "pairing/pair_inputs.h"
+#include "support/registry.h"
+
+using namespace halab;
+using namespace halab::test;
+
+namespace {
+
+struct ChangeCase {
+    const char* name;
+    std::string input;
+    int machineCount;
+    Replacements replacements;
+    std::vector<std::string> expected; ///< Parts of printPair(). With a leading "!", it must lack the part.
+};
+
+const std::string prometheusImage = "    image: prom/prometheus:v3.5.3\n",
+                  alertmanagerImage = "    image: prom/alertmanager:v0.33.1\n";
+const Replacements::value_type remoteWrite{
+    "rule_files:", "remote_write: [{url: 'http://store.example.org/write'}]\nrule_files:"};
+
+Replacements::value_type addToPrometheus(const std::string& line)
+{
+    return {prometheusImage, prometheusImage + "    " + line + "\n"};
+}
+Replacements::value_type addToAlertmanager(const std::string& line)
+{
+    return {alertmanagerImage, alertmanagerImage + "    " + line + "\n"};
+}
+Replacements::value_type addService(const std::string& line) { return {"services:\n", "services:\n  " + line + "\n"}; }
+
+const std::vector<ChangeCase> changeCases{
+    {"default command is written out", "compose", 1, {},
+        {"- --storage.path=/alertmanager\n      - --cluster.peer=alertmanager-2:9094", "samples-2:/prometheus",
+            "127.0.0.1:9091:9090", "one machine", "compose restart prometheus", "!PrometheusDown"}},
+    {"down alert is added", "compose", 1, {{"up == 0", "cranes == 0"}}, {"alert: PrometheusDown"}},
+    {"taken name and port", "compose", 1, {addService("prometheus-2: {image: pushgateway, ports: ['9091:9091']}")},
+        {"  prometheus-3:", "127.0.0.1:9092:9090"}},
+    {"data folder", "compose", 1, {{"- samples:/prometheus", "- {type: bind, source: ./data/, target: /prometheus}"}},
+        {"source: ./data-2\n", "data) data-2"}},
+    {"data beside the configuration", "compose", 1,
+        {addToPrometheus(
+            "command: --config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path /etc/prometheus/data")},
+        {"--storage.tsdb.path=/etc/prometheus/data/replica-2"}},
+    {"proxy routes stay with the first", "compose", 1, {addToPrometheus("labels: [traefik.enable=true, team=quay]")},
+        {"- team=quay", "!- traefik"}},
+    {"files mounted alone", "compose", 2,
+        {{"./conf:/etc/prometheus:ro",
+             "./conf/prometheus.yml:/etc/prometheus/prometheus.yml\n      - ./conf/rules.yml:/rules/a.yml"},
+            {"[rules.yml]", "[/rules/*.yml]"}},
+        {"./conf/high-availability.yml:/rules/high-availability.yml", "[/rules/*.yml]",
+            " conf/high-availability.yml conf/"}},
+    {"gossip was off", "compose", 1,
+        {addToAlertmanager("command: [--config.file=/etc/alertmanager/alertmanager.yml, --cluster.listen-address=]")},
+        {"--cluster.listen-address=0.0.0.0:9094"}},
+    {"external URL", "compose", 1,
+        {addToPrometheus(
+            "command: [--config.file=/etc/prometheus/prometheus.yml, '--web.external-url=http://quay:9090']")},
+        {"http://quay:9091", "description: "}},
+    {"no integration", "compose", 1, {{"- url: http://pager.example.org:8080/", ""}}, {"nobody is paged until"}},
+    {"configuration in another folder", "units", 1,
+        {{"/etc/prometheus/alertmanager.yml", "/etc/am/am.yml"},
+            {"+configs/am/am.yml", "route: {receiver: a}\nreceivers: [{name: a}]\n"}},
+        {"nobody is paged until"}},
+    {"override file", "compose", 1, {{"+compose.override.yaml", "services:\n  prometheus:\n    mem_limit: 2g\n"}},
+        {"prometheus-2:\n    mem_limit: 2g"}},
+    {"host network", "compose", 1,
+        {addToPrometheus("network_mode: host"), addToAlertmanager("network_mode: host"),
+            {"'alertmanager:", "'localhost:"}, {"'exporter:", "'localhost:"}},
+        {"--web.listen-address=:9091", "--cluster.peer=127.0.0.1:9096"}},
+    {"half-built", "compose", 1,
+        {addService("alertmanager-b:\n" + alertmanagerImage + "    volumes: ['./conf:/etc/alertmanager']")},
+        {"--cluster.peer=alertmanager-b:9094", "alertmanager-b:9093", "!alertmanager-2"}},
+    {"label of the host", "compose", 1,
+        {addToPrometheus("hostname: quay"), {"global:\n", "global:\n  external_labels: {replica: '${HOSTNAME}'}\n"}},
+        {"regex: replica", "Alerts lose the label replica"}},
+    {"exporter is published", "compose", 2, {},
+        {"- exporter:10.0.0.11", "10.0.0.11:9100:9100", "10.0.0.11:9100 (exporter)", "['exporter:9100']"}},
+    {"two exporters with one port", "compose", 2,
+        {addService("other: {image: exporter}"), {"'exporter:9100'", "'exporter:9100', 'other:9100'"}},
+        {"10.0.0.11:9101:9100", "replacement: 10.0.0.11:9101"}},
+    {"target on the host", "compose", 2,
+        {addToPrometheus("extra_hosts: ['host.docker.internal:host-gateway']"),
+            {"'exporter:", "'host.docker.internal:"}},
+        {"- host.docker.internal:10.0.0.11", "!- host.docker.internal:host-gateway"}},
+    {"chat bridge", "compose", 2, {addService("bridge: {image: chat}"), {"pager.example.org", "bridge"}},
+        {"bridge:8080 runs only on the first machine", "- bridge:10.0.0.11"}},
+    {"secret beside a change", "compose", 1, {addToPrometheus("environment: {API_TOKEN: q7Zk2mXw9Lp4}")},
+        {"shows a secret in compose.yaml"}},
+    {"local bridge", "debian", 2, {{"pager.example.org", "localhost"}},
+        {"url: http://10.0.0.11:8080/", "localhost:8080 runs only on", "!== machine-2/etc/prometheus"}},
+    {"several local targets", "debian", 2,
+        {{"'localhost:9100'", "'localhost:9100', '127.0.0.1:9187', 'far.example.org:9100'"}},
+        {"replacement: 10.0.0.11:9187", "9094, 9100, 9187 and UDP"}},
+    {"listens on loopback", "debian", 2,
+        {{"ARGS=\"\"", "ARGS=\"--web.listen-address=127.0.0.1:9093 --cluster.listen-address=\""}},
+        {"--web.listen-address=10.0.0.12:9093", "127.0.0.1:9093 --cluster.listen-address=10.0.0.11:9094"}},
+    {"files outside the folder", "units", 2, {{"receivers:", "templates: [/opt/mail/*.tmpl]\nreceivers:"}},
+        {"-chP /etc/prometheus /opt/mail /usr/local/bin/alertmanager"}},
+    {"unused volume", "compose", 2, {{"silences:/alertmanager", "silences:/data"}}, {"silences: {}"}},
+    {"hardened unit", "units", 1, {},
+        {"ReadWritePaths=/srv/prometheus-2", "--storage.tsdb.path=/srv/prometheus-2 \\\n",
+            "install -d -o monitor /srv/prometheus-2"}},
+    {"own claim and labels", "deployments", 1, {},
+        {"claimName: prometheus-2", "app: prometheus-2", "--cluster.label=", "!replicas: 2"}},
+    {"balancer is bypassed", "statefulsets", 1, {{"'exporter:9100'", "'alertmanager:9093'"}},
+        {"instance: alertmanager:9093", "!['alertmanager:9093'"}},
+    {"operator writes once", "operator", 1, {}, {"regex: .*-1", "replicas: 2 # so far"}},
+    {"pod without a volume stays", "chart", 1, {},
+        {"retention: 30d\n            replicas: 2\n          podDisruptionBudget", "may share a node"}},
+};
+
+const std::vector<ChangeCase> refusalCases{
+    {"generated", "compose", 1, {{"# The harbour's only", "# Generated by a script. Our only"}},
+        {"prometheus.yml is generated", "+  prometheus-2:"}},
+    {"template", "compose", 1, {{"+compose.yaml.j2", "{{ services }}"}}, {"compose.yaml is generated"}},
+    {"signed", "chart", 1, {{"metadata:", "sops:\n  version: 3.9.0\nmetadata:"}}, {"SOPS protects", "needs two"}},
+    {"flags in an image", "compose", 2,
+        {{alertmanagerImage, "    build: .\n"},
+            {"+Dockerfile", "FROM prom/alertmanager\nCMD [\"--config.file=/etc/alertmanager/alertmanager.yml\"]\n"}},
+        {"change Dockerfile"}},
+    {"wrapper", "compose", 1, {addToAlertmanager("entrypoint: /start.sh")},
+        {"do not show all flags", "--cluster.peer=SECOND:9094"}},
+    {"secret for a new file", "compose", 2, {addToPrometheus("environment: {API_TOKEN: q7Zk2mXw9Lp4}")},
+        {"copy of a secret", "!q7Zk2mXw9Lp4"}},
+    {"secret in a unit", "units", 1, {{"User=", "Environment=API_TOKEN=q7Zk2mXw9Lp4\nUser="}},
+        {"copy of a secret", "!q7Zk2mXw9Lp4"}},
+    {"local discovery", "compose", 2,
+        {{"metrics_path: /metrics.txt", "docker_sd_configs: [{host: 'unix:///var/run/docker.sock'}]"}},
+        {"job cranes finds its targets"}},
+    {"anchor", "compose", 2, {{"  exporter:\n", "  exporter: &exporter\n"}}, {"anchor shares services.exporter"}},
+    {"remote read", "compose", 1,
+        {remoteWrite, {"global:", "remote_read: [{url: 'http://store.example.org/read'}]\nglobal:"}},
+        {"each sample to your remote store again"}},
+    {"no Alertmanager", "compose", 1, {{"prom/alertmanager", "nginx"}, {"route:", "other:"}, {"receivers:", "more:"}},
+        {"no Alertmanager"}},
+    {"host path", "deployments", 1, {{"persistentVolumeClaim: {claimName: prometheus}", "hostPath: {path: /data}"}},
+        {"hostPath"}},
+    {"machines in Kubernetes", "chart", 2, {}, {"Kubernetes chooses"}},
+    {"claim of a chart", "chart", 1,
+        {{"chart: kube-prometheus-stack", "chart: prometheus"}, {"prometheus:\n          prometheusSpec:", "server:"}},
+        {"share one claim"}},
+};
+
+/// Returns the labels of the static targets of the first Prometheus.
+std::vector<model::Labels> listTargetLabels(const deploy::Deployment& deployment)
+{
+    std::vector<model::Labels> out;
+    if (const auto* file = deploy::configurationFile(*deployment.serversOfKind(deploy::ServerKind::Prometheus).front()))
+        for (const exports::StaticTarget& target : exports::listStaticTargets(*file->document.root))
+            out.push_back(target.labels);
+    return out;
+}
+
+} // namespace
+
+class PairChangesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void changesOrRefuses_data()
+    {
+        QTest::addColumn<bool>("isRefused");
+        QTest::addColumn<std::size_t>("index");
+        for (const auto* cases : {&changeCases, &refusalCases})
+            for (std::size_t i = 0; i < cases->size(); ++i)
+                QTest::newRow(cases->at(i).name) << (cases == &refusalCases) << i;
+    }
+    void changesOrRefuses()
+    {
+        QFETCH(bool, isRefused);
+        QFETCH(std::size_t, index);
+        const ChangeCase& row = (isRefused ? refusalCases : changeCases).at(index);
+        const pairing::PairOptions options{
+            .machines = row.machineCount == 2 ? twoMachines : std::vector<std::string>()};
+        const auto input = deploy::readDeployment(readPairInput(row.input, row.replacements));
+        const auto result = pairing::planPair(input, options);
+        const std::string text = printPair(result);
+        QVERIFY2(result.problem.empty() != isRefused && result.files.empty() == isRefused, text.c_str());
+        for (const std::string& part : row.expected)
+            QVERIFY2(
+                (text.find(part.substr(part.starts_with('!') ? 1 : 0)) == std::string::npos) == part.starts_with('!'),
+                (part + "\n" + text).c_str());
+        if (isRefused)
+            return;
+        const auto before = listTargetLabels(input.deployment), after = listTargetLabels(result.deployment);
+        QVERIFY(std::ranges::mismatch(before, after).in1 == before.end());
+        const auto again = pairing::planPair(deploy::readDeployment(withChanges(input.files, result.files)), options);
+        QVERIFY2(again.problem.empty() && again.files.empty(), printPair(again).c_str());
+    }
+
+    void storeGetsEachSampleOnceWithItsLabels_data()
+    {
+        QTest::addColumn<QString>("indent");
+        for (const char* name : {"compose", "debian", "units"})
+            QTest::newRow(name) << "";
+        for (const char* name : {"deployments", "statefulsets"})
+            QTest::newRow(name) << "    ";
+    }
+    void storeGetsEachSampleOnceWithItsLabels()
+    {
+        QFETCH(QString, indent);
+        const auto files = readPairInput(QTest::currentDataTag(),
+            {{"[rules.yml]\n",
+                "[rules.yml]\n" + indent.toStdString() + "remote_write:\n" + indent.toStdString() +
+                    "- url: http://store.example.org/write\n"}});
+        const auto result = pairing::planPair(deploy::readDeployment(files), {});
+        QCOMPARE(result.problem, "");
+        for (const auto* server : result.deployment.serversOfKind(deploy::ServerKind::Prometheus)) {
+            const model::Labels original{{"job", "cranes"}};
+            model::Labels sample = original;
+            for (const auto& [name, value] :
+                lint::externalLabelsOf(*server).value_or(std::map<std::string, std::string>()))
+                sample.set(name, value);
+            model::Labels alert = sample;
+            const yaml::Node& write =
+                deploy::configurationFile(*server)->document.root->find("remote_write")->items.at(0);
+            const bool isWritten = prometheus::relabel(sample,
+                deploy::readRelabelling(write.find("write_relabel_configs")).value_or(prometheus::RelabelConfigs()));
+            QCOMPARE(isWritten, !result.newServers.contains(server->name));
+            QVERIFY(!isWritten || sample == original);
+            QVERIFY(
+                prometheus::relabel(alert, server->prometheus.value_or(deploy::PrometheusSetup()).alertRelabelling) &&
+                alert == original);
+        }
+    }
+
+    void patchOfDesignHasAddedServers()
+    {
+        const auto input = deploy::readDeployment(readPairInput("compose"));
+        auto design = lab::designOf(
+            convert::loadLabFromFiles(convert::makeClusterFiles(input.deployment, "quay")->files).value());
+        for (const char* name : {"prometheus", "alertmanager", "alertmanager"})
+            QVERIFY(lab::applyDesignEdit(design, {.verb = lab::DesignEdit::replicate, .name = name}));
+        const auto patch = pairing::makeDesignPatch(input, design).value();
+        const auto files = withChanges(input.files, patch.files);
+        const auto again = pairing::planPair(deploy::readDeployment(files), {});
+        QVERIFY2(again.problem.empty() && again.files.empty(), (joined(patch.omissions) + printPair(again)).c_str());
+        QVERIFY2(patch.omissions.size() == 1 && patch.omissions.front().starts_with("alertmanager-3"),
+            joined(patch.omissions).c_str());
+        QCOMPARE(patch.files, pairing::planPair(input, {}).files);
+    }
+};
+
+HALAB_TEST(PairChangesTest, "changes")
+#include "changes_test.moc"

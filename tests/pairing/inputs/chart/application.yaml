@@ -1,0 +1,26 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  name: monitoring
+  namespace: harbour
+spec:
+  source:
+    chart: kube-prometheus-stack
+    helm:
+      values: |
+        prometheus:
+          prometheusSpec:
+            retention: 30d
+        alertmanager:
+          config:
+            route:
+              receiver: pager
+              group_by: [alertname]
+              group_wait: 5s
+              group_interval: 20s
+              routes:
+                - {matchers: ['alertname =~ "Flood|Fog"'], repeat_interval: 30s}
+            receivers:
+              - name: pager
+                webhook_configs:
+                  - url: http://pager.example.org:8080/
