@@ -12270,6 +12270,422 @@ hochverfügbar</translation>
         <source>The export leaves these services behind: %1</source>
         <translation>Der Export lässt diese Dienste zurück: %1</translation>
     </message>
+    <message>
+        <source>%1 (new)</source>
+        <translation>%1 (neu)</translation>
+    </message>
+    <message>
+        <source>%1 has changed since it was read, so no file is changed. Open your files again.</source>
+        <translation>%1 hat sich seit dem Lesen geändert, daher wird keine Datei geändert. Öffne deine Dateien erneut.</translation>
+    </message>
+    <message>
+        <source>%1 is read-only, so no file is changed.</source>
+        <translation>%1 ist schreibgeschützt, daher wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>No file is changed: %1</source>
+        <translation>Keine Datei ist geändert: %1</translation>
+    </message>
+    <message>
+        <source>%1 must change, but is outside the folder. Name a folder that holds all files.</source>
+        <translation>%1 muss sich ändern, liegt aber außerhalb des Ordners. Nenne einen Ordner mit allen Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be patched. Save it as UTF-8, with LF or CRLF.</source>
+        <translation>%1 lässt sich nicht patchen. Speichere es als UTF-8, mit LF oder CRLF.</translation>
+    </message>
+    <message>
+        <source>Each Prometheus sends to each Alertmanager.</source>
+        <translation>Jeder Prometheus sendet an jeden Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 uses TLS. Its certificate may not fit the new address.</source>
+        <translation>%1 verwendet TLS. Das Zertifikat passt vielleicht nicht zur neuen Adresse.</translation>
+    </message>
+    <message>
+        <source>The job %1 finds its targets on its own machine. A second machine would scrape other things.</source>
+        <translation>Der Job %1 findet seine Ziele auf der eigenen Maschine. Eine zweite Maschine würde anderes abfragen.</translation>
+    </message>
+    <message>
+        <source>Both servers scrape the same target, and its labels stay.</source>
+        <translation>Beide Server fragen dasselbe Ziel ab, und seine Labels bleiben.</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2. Install that program on the second machine first.</source>
+        <translation>%1 verbindet sich mit %2. Installiere dieses Programm zuerst auf der zweiten Maschine.</translation>
+    </message>
+    <message>
+        <source>The second machine must reach it, too.</source>
+        <translation>Auch die zweite Maschine muss es erreichen.</translation>
+    </message>
+    <message>
+        <source>%1 runs only on the first machine. It is a single point of failure.</source>
+        <translation>%1 läuft nur auf der ersten Maschine. Fällt es aus, gibt es keinen Ersatz.</translation>
+    </message>
+    <message>
+        <source>The other machine must reach it. This opens a port to your network.</source>
+        <translation>Die andere Maschine muss es erreichen. Das öffnet einen Port zu deinem Netz.</translation>
+    </message>
+    <message>
+        <source>This name leads to the other machine.</source>
+        <translation>Dieser Name führt zur anderen Maschine.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot give a second machine a way to %1. It is not a single service of these files.</source>
+        <translation>HA Lab kann einer zweiten Maschine keinen Weg zu %1 geben. Es ist kein einzelner Dienst dieser Dateien.</translation>
+    </message>
+    <message>
+        <source>No service is called %1. Make sure that both machines reach the same there.</source>
+        <translation>Kein Dienst heißt %1. Sorge dafür, dass beide Maschinen dort dasselbe erreichen.</translation>
+    </message>
+    <message>
+        <source>Both machines now reach %1 at %2. A firewall must also allow that from Docker&apos;s own networks.</source>
+        <translation>Beide Maschinen erreichen %1 jetzt unter %2. Eine Firewall muss das auch aus Dockers eigenen Netzen erlauben.</translation>
+    </message>
+    <message>
+        <source>%1 needs port %2 of its machine, which another service has.</source>
+        <translation>%1 braucht Port %2 seiner Maschine, den ein anderer Dienst belegt.</translation>
+    </message>
+    <message>
+        <source>The files do not show where %1 keeps its data, so a copy might share it.</source>
+        <translation>Die Dateien zeigen nicht, wo %1 seine Daten ablegt. Eine Kopie könnte sie mitbenutzen.</translation>
+    </message>
+    <message>
+        <source>Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other.</source>
+        <translation>Prometheus und Alertmanager werden nicht zusammen bereitgestellt. HA Lab weiß daher nicht, wie sie einander erreichen.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not change a Swarm, or a service with replicas.</source>
+        <translation>HA Lab ändert weder einen Swarm noch einen Dienst mit Replikaten.</translation>
+    </message>
+    <message>
+        <source>%1 has no volume for its data, so its restart loses them.</source>
+        <translation>%1 hat kein Volume für seine Daten und verliert sie beim Neustart.</translation>
+    </message>
+    <message>
+        <source>The second machine also needs these, which the commands do not copy: %1.</source>
+        <translation>Die zweite Maschine braucht auch Folgendes, was die Befehle nicht kopieren: %1.</translation>
+    </message>
+    <message>
+        <source>Start the new servers.</source>
+        <translation>Starte die neuen Server.</translation>
+    </message>
+    <message>
+        <source>Copy the files. Do that again after each later change.</source>
+        <translation>Kopiere die Dateien. Wiederhole das nach jeder späteren Änderung.</translation>
+    </message>
+    <message>
+        <source>Go to the folder of your files.</source>
+        <translation>Wechsle in den Ordner deiner Dateien.</translation>
+    </message>
+    <message>
+        <source>Restart what has changed.</source>
+        <translation>Starte neu, was sich geändert hat.</translation>
+    </message>
+    <message>
+        <source>These ports are opened, and must be free: %1.</source>
+        <translation>Diese Ports werden geöffnet und müssen frei sein: %1.</translation>
+    </message>
+    <message>
+        <source>Restart Prometheus at once. Alerts with a short “for” are pending again.</source>
+        <translation>Starte Prometheus sofort neu. Alarme mit kurzem „for“ warten dann wieder.</translation>
+    </message>
+    <message>
+        <source>%1 is new. A patch adds only the second server of a kind, but an export has all.</source>
+        <translation>%1 ist neu. Ein Patch fügt nur den zweiten Server einer Art hinzu, ein Export hat alle.</translation>
+    </message>
+    <message>
+        <source>A second machine needs both servers and two addresses. “Make it a pair” asks for them.</source>
+        <translation>Eine zweite Maschine braucht beide Server und zwei Adressen. „Zum Paar machen“ fragt danach.</translation>
+    </message>
+    <message>
+        <source>The files do not show which configuration %1 reads. A script, a template or a secret may supply it.</source>
+        <translation>Die Dateien zeigen nicht, welche Konfiguration %1 liest. Sie kann aus einem Skript, einer Vorlage oder einem Secret stammen.</translation>
+    </message>
+    <message>
+        <source>Two pods of %1 would share one claim. A StatefulSet has one for each, but you must move the data there yourself.</source>
+        <translation>Zwei Pods von %1 würden einen Claim teilen. Ein StatefulSet hat einen für jeden, aber die Daten musst du selbst dorthin bringen.</translation>
+    </message>
+    <message>
+        <source>A drain of the nodes stops only one replica at a time.</source>
+        <translation>Das Leeren der Knoten stoppt immer nur ein Replikat.</translation>
+    </message>
+    <message>
+        <source>The replicas never share a node, so your cluster needs two.</source>
+        <translation>Die Replikate teilen nie einen Knoten, also braucht dein Cluster zwei.</translation>
+    </message>
+    <message>
+        <source>When all pods have been ready for two minutes, let them read their new files.</source>
+        <translation>Wenn alle Pods seit zwei Minuten bereit sind, lass sie ihre neuen Dateien lesen.</translation>
+    </message>
+    <message>
+        <source>Apply the files as you always do, for example:</source>
+        <translation>Wende die Dateien wie immer an, zum Beispiel:</translation>
+    </message>
+    <message>
+        <source>Kubernetes chooses the machines. Leave out their addresses.</source>
+        <translation>Kubernetes wählt die Maschinen. Lass ihre Adressen weg.</translation>
+    </message>
+    <message>
+        <source>The servers find each other by this name.</source>
+        <translation>Die Server finden einander über diesen Namen.</translation>
+    </message>
+    <message>
+        <source>You create your volumes by hand. The claim %1 needs one, too.</source>
+        <translation>Du legst deine Volumes von Hand an. Der Claim %1 braucht auch eines.</translation>
+    </message>
+    <message>
+        <source>These files start no %1. A pair needs both programs.</source>
+        <translation>Diese Dateien starten keinen %1. Ein Paar braucht beide Programme.</translation>
+    </message>
+    <message>
+        <source>There are several Prometheus servers, and %1 has other targets than the rest. HA Lab pairs only one.</source>
+        <translation>Es gibt mehrere Prometheus-Server, und %1 hat andere Ziele als die übrigen. HA Lab verdoppelt nur einen einzelnen.</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to no Alertmanager. Connect them first.</source>
+        <translation>%1 sendet seine Alarme an keinen Alertmanager. Verbinde sie zuerst.</translation>
+    </message>
+    <message>
+        <source>HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine.</source>
+        <translation>HA Lab ergänzt eine zweite Maschine nur für einen Prometheus und einen Alertmanager auf einer Maschine.</translation>
+    </message>
+    <message>
+        <source>This is a pair already. Nothing changes.</source>
+        <translation>Das ist schon ein Paar. Nichts ändert sich.</translation>
+    </message>
+    <message>
+        <source>The patch completes your pair.</source>
+        <translation>Der Patch vervollständigt dein Paar.</translation>
+    </message>
+    <message>
+        <source>The patch adds a second %1.</source>
+        <translation>Der Patch fügt einen zweiten %1 hinzu.</translation>
+    </message>
+    <message>
+        <source>The patch adds a second Prometheus and a second Alertmanager.</source>
+        <translation>Der Patch fügt einen zweiten Prometheus und einen zweiten Alertmanager hinzu.</translation>
+    </message>
+    <message>
+        <source>They run on %1.</source>
+        <translation>Sie laufen auf %1.</translation>
+    </message>
+    <message>
+        <source>That doubles the need for disk and memory.</source>
+        <translation>Das verdoppelt den Bedarf an Platte und Speicher.</translation>
+    </message>
+    <message>
+        <source>On one machine at a time, install its changed files. Restart its Alertmanager, and then its Prometheus.</source>
+        <translation>Installiere die geänderten Dateien auf einer Maschine nach der anderen. Starte dort Alertmanager neu, dann Prometheus.</translation>
+    </message>
+    <message>
+        <source>Check that each Alertmanager lists its peer, and send a test alert. From now on, reload both replicas after a change.</source>
+        <translation>Prüfe, ob jeder Alertmanager seinen Peer nennt, und sende einen Testalarm. Lade künftig nach einer Änderung beide Replikate neu.</translation>
+    </message>
+    <message>
+        <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>
+        <translation>Zwei Maschinen brauchen zwei verschiedene IP-Adressen: zuerst die deiner Maschine, dann die der neuen.</translation>
+    </message>
+    <message>
+        <source>The heartbeat needs a URL that starts with http:// or https://.</source>
+        <translation>Der Heartbeat braucht eine URL, die mit http:// oder https:// beginnt.</translation>
+    </message>
+    <message>
+        <source>This is about %1. For another deployment: %2</source>
+        <translation>Es geht um %1. Für ein anderes Deployment: %2</translation>
+    </message>
+    <message>
+        <source>Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it.</source>
+        <translation>Mach nur weiter, wenn dies nichts ausgibt. Ein Programm lauscht vielleicht nur auf localhost, oder eine Firewall sperrt es.</translation>
+    </message>
+    <message>
+        <source>Wait %1, so that the new Prometheus fires the current alerts. Restart the first one.</source>
+        <translation>Warte %1, damit der neue Prometheus die aktuellen Alarme auslöst. Starte den ersten neu.</translation>
+    </message>
+    <message>
+        <source>Only the first Prometheus uses remote write, so that your store gets each sample once.</source>
+        <translation>Nur der erste Prometheus nutzt Remote Write, damit dein Speicher jeden Messwert einmal bekommt.</translation>
+    </message>
+    <message>
+        <source>A second Prometheus would write each sample to your remote store again. Give it a configuration without remote write.</source>
+        <translation>Ein zweiter Prometheus würde jeden Messwert nochmals in deinen Speicher schreiben. Gib ihm eine Konfiguration ohne Remote Write.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell that a copy of %1 is safe, because of “%2”.</source>
+        <translation>Wegen „%2“ weiß HA Lab nicht, ob eine Kopie von %1 sicher ist.</translation>
+    </message>
+    <message>
+        <source>A second server like the first, with data of its own.</source>
+        <translation>Ein zweiter Server wie der erste, mit eigenen Daten.</translation>
+    </message>
+    <message>
+        <source>Alerts lose the label %1, or each would come twice. Check the silences and routes that name it.</source>
+        <translation>Alarme verlieren das Label %1, sonst käme jeder doppelt. Prüfe die Silences und Routen, die es nennen.</translation>
+    </message>
+    <message>
+        <source>SOPS protects %1, so a patch would break it. Make the changes with sops.</source>
+        <translation>SOPS schützt %1, ein Patch würde es beschädigen. Nimm die Änderungen mit sops vor.</translation>
+    </message>
+    <message>
+        <source>%1 is generated, so a change would not last. Change its source.</source>
+        <translation>%1 wird erzeugt, eine Änderung bliebe also nicht. Ändere die Quelle.</translation>
+    </message>
+    <message>
+        <source>%1 would get a copy of a secret. Move it into a variable or a file first.</source>
+        <translation>%1 bekäme die Kopie eines Geheimnisses. Verschiebe es zuerst in eine Variable oder Datei.</translation>
+    </message>
+    <message>
+        <source>The patch shows a secret in %1. Do not share it.</source>
+        <translation>Der Patch zeigt ein Geheimnis in %1. Gib ihn nicht weiter.</translation>
+    </message>
+    <message>
+        <source>Between the machines, allow TCP %1 and UDP %2. Keep everybody else out: the patch adds no password.</source>
+        <translation>Erlaube zwischen den Maschinen TCP %1 und UDP %2. Sperre alle anderen aus: Der Patch fügt kein Passwort hinzu.</translation>
+    </message>
+    <message>
+        <source>The pair would not work: %1</source>
+        <translation>Das Paar würde nicht funktionieren: %1</translation>
+    </message>
+    <message>
+        <source>All servers run on one machine. If it fails, nobody is paged.</source>
+        <translation>Alle Server laufen auf einer Maschine. Fällt sie aus, wird niemand benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration, so nobody is paged until you add one. The simulation assumes one.</source>
+        <translation>Kein Empfänger hat eine Integration. Bis du eine hinzufügst, wird niemand benachrichtigt. Die Simulation nimmt eine an.</translation>
+    </message>
+    <message>
+        <source>Pushed samples reach only one Prometheus. Let their senders write to both, or the other may report them as absent.</source>
+        <translation>Gepushte Messwerte erreichen nur einen Prometheus. Lass ihre Absender an beide schreiben, sonst kann der andere sie als fehlend melden.</translation>
+    </message>
+    <message>
+        <source>Both Prometheus pods may share a node. Give them a volume, and then require podAntiAffinity: now that restart would lose your samples.</source>
+        <translation>Beide Prometheus-Pods können einen Knoten teilen. Gib ihnen ein Volume und verlange dann podAntiAffinity: Jetzt würde dieser Neustart deine Messwerte löschen.</translation>
+    </message>
+    <message>
+        <source>Grafana and other clients of the Service may get the new Prometheus, which starts empty.</source>
+        <translation>Grafana und andere Clients des Service können den neuen Prometheus treffen, der leer beginnt.</translation>
+    </message>
+    <message>
+        <source>Grafana and other clients ask only the first Prometheus.</source>
+        <translation>Grafana und andere Clients fragen nur den ersten Prometheus.</translation>
+    </message>
+    <message>
+        <source>No heartbeat leaves your network, so nobody notices if all servers stop.</source>
+        <translation>Kein Heartbeat verlässt dein Netz. Niemand merkt es also, wenn alle Server stehen.</translation>
+    </message>
+    <message>
+        <source>Start each server twice, with the same files and with data of its own.</source>
+        <translation>Starte jeden Server zweimal, mit denselben Dateien und eigenen Daten.</translation>
+    </message>
+    <message>
+        <source>To the flags of both Alertmanagers, add:</source>
+        <translation>Ergänze die Flags beider Alertmanager um:</translation>
+    </message>
+    <message>
+        <source>In prometheus.yml, list both below alerting:</source>
+        <translation>Nenne in prometheus.yml beide unter alerting:</translation>
+    </message>
+    <message>
+        <source>Prometheus has no rule file to which HA Lab can add rules.</source>
+        <translation>Prometheus hat keine Regeldatei, die HA Lab ergänzen kann.</translation>
+    </message>
+    <message>
+        <source>The servers do not watch each other: %1 needs credentials, or cannot be reached.</source>
+        <translation>Die Server überwachen einander nicht: %1 braucht Zugangsdaten oder ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>No rules were added to watch the pair. %1</source>
+        <translation>Keine Regeln zur Überwachung des Paars hinzugefügt. %1</translation>
+    </message>
+    <message>
+        <source>%1 already has a route, which stays as it is.</source>
+        <translation>%1 hat schon eine Route, die unverändert bleibt.</translation>
+    </message>
+    <message>
+        <source>The files give %1 no address of its own. Name its machines with --machine, or use a StatefulSet.</source>
+        <translation>Die Dateien geben %1 keine eigene Adresse. Nenne die Maschinen mit --machine, oder verwende ein StatefulSet.</translation>
+    </message>
+    <message>
+        <source>The files do not show all flags of %1. A script, a variable or its image may add some.</source>
+        <translation>Die Dateien zeigen nicht alle Flags von %1. Ein Skript, eine Variable oder das Image kann weitere hinzufügen.</translation>
+    </message>
+    <message>
+        <source>Each server needs its own address and its own data.</source>
+        <translation>Jeder Server braucht eine eigene Adresse und eigene Daten.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers share their silences, and what they have sent.</source>
+        <translation>Die Alertmanager teilen ihre Silences und was sie gesendet haben.</translation>
+    </message>
+    <message>
+        <source>%1 listens only on localhost.</source>
+        <translation>%1 lauscht nur auf localhost.</translation>
+    </message>
+    <message>
+        <source>%1 is no Compose service, package, unit without a container, Deployment, StatefulSet, operator resource or chart. HA Lab changes only those.</source>
+        <translation>%1 ist weder Compose-Dienst, Paket, Unit ohne Container, Deployment, StatefulSet, Operator-Ressource noch Chart. HA Lab ändert nur diese.</translation>
+    </message>
+    <message>
+        <source>Prepare the second machine.</source>
+        <translation>Bereite die zweite Maschine vor.</translation>
+    </message>
+    <message>
+        <source>Install the changed files, and restart Alertmanager.</source>
+        <translation>Installiere die geänderten Dateien und starte Alertmanager neu.</translation>
+    </message>
+    <message>
+        <source>Reload Prometheus.</source>
+        <translation>Lade Prometheus neu.</translation>
+    </message>
+    <message>
+        <source>one page</source>
+        <translation>eine Meldung</translation>
+    </message>
+    <message>
+        <source>two pages</source>
+        <translation>zwei Meldungen</translation>
+    </message>
+    <message>
+        <source>no page</source>
+        <translation>keine Meldung</translation>
+    </message>
+    <message>
+        <source>In a simulation, your servers notify nobody even today, and a pair would not change that. Run the drill to see why.</source>
+        <translation>In einer Simulation benachrichtigen deine Server schon heute niemanden, und ein Paar würde das nicht ändern. Der Ausfalltest zeigt, warum.</translation>
+    </message>
+    <message>
+        <source>In a simulation, the pair loses an alert: %1 The drill can tell why.</source>
+        <translation>In einer Simulation verliert das Paar einen Alarm: %1 Der Ausfalltest zeigt, warum.</translation>
+    </message>
+    <message>
+        <source>In a simulation, the pair pages twice although nothing fails.</source>
+        <translation>In einer Simulation meldet das Paar doppelt, obwohl nichts ausfällt.</translation>
+    </message>
+    <message>
+        <source>A machine</source>
+        <translation>Eine Maschine</translation>
+    </message>
+    <message>
+        <source>The link between them</source>
+        <translation>Die Verbindung dazwischen</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares %1, so a change could reach other settings. Write it out first.</source>
+        <translation>Ein YAML-Anker teilt %1, eine Änderung könnte also andere Einstellungen treffen. Schreibe es zuerst aus.</translation>
+    </message>
+    <message>
+        <source>HA Lab finds no safe way to change %1.</source>
+        <translation>HA Lab findet keinen sicheren Weg, %1 zu ändern.</translation>
+    </message>
+    <message>
+        <source>some lost</source>
+        <translation>teils verloren</translation>
+    </message>
+    <message>
+        <source>Alerts such as %1 need an exporter that runs on only one machine.</source>
+        <translation>Alarme wie %1 brauchen einen Exporter, der nur auf einer Maschine läuft.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -13130,6 +13546,45 @@ hochverfügbar</translation>
     <message>
         <source>This installation has no web app. In the source folder, the command web/build.sh builds it. Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.</source>
         <translation>Diese Installation hat keine Web-App. Im Quellordner baut der Befehl web/build.sh sie. Oder entpacke halab-VERSION-web.tar.gz, zu finden unter Releases auf der Website, von der du HA Lab hast.</translation>
+    </message>
+</context>
+<context>
+    <name>PairSummaryView</name>
+    <message>
+        <source>Not certain</source>
+        <translation>Nicht sicher</translation>
+    </message>
+    <message>
+        <source>Still single</source>
+        <translation>Weiterhin einzeln</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Danach</translation>
+    </message>
+    <message>
+        <source>Tried in a simulation</source>
+        <translation>In einer Simulation erprobt</translation>
+    </message>
+    <message>
+        <source>If this fails</source>
+        <translation>Wenn dies ausfällt</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Heute</translation>
+    </message>
+    <message>
+        <source>As a pair</source>
+        <translation>Als Paar</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Befehle</translation>
     </message>
 </context>
 <context>
@@ -15691,6 +16146,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>Apply to my files…</source>
         <translation>Auf meine Dateien anwenden…</translation>
     </message>
+    <message>
+        <source>Make it a pair</source>
+        <translation>Zum Paar machen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterTools</name>
@@ -17308,13 +17767,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Open this link</source>
         <translation>Diesen Link öffnen</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::FilePatching</name>
-    <message>
-        <source>Your files are changed.</source>
-        <translation>Deine Dateien sind geändert.</translation>
     </message>
 </context>
 <context>
@@ -19842,6 +20294,80 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PairPage</name>
+    <message>
+        <source>Picture of the pair</source>
+        <translation>Bild des Paars</translation>
+    </message>
+    <message>
+        <source>Back to the lab</source>
+        <translation>Zurück zum Lab</translation>
+    </message>
+    <message>
+        <source>Make it a pair</source>
+        <translation>Zum Paar machen</translation>
+    </message>
+    <message>
+        <source>Where does the second one run?</source>
+        <translation>Wo läuft der zweite?</translation>
+    </message>
+    <message>
+        <source>On the same machine</source>
+        <translation>Auf derselben Maschine</translation>
+    </message>
+    <message>
+        <source>On a second machine</source>
+        <translation>Auf einer zweiten Maschine</translation>
+    </message>
+    <message>
+        <source>IP address of yours</source>
+        <translation>IP-Adresse deiner</translation>
+    </message>
+    <message>
+        <source>IP address of the new one</source>
+        <translation>IP-Adresse der neuen</translation>
+    </message>
+    <message>
+        <source>URL for a heartbeat (optional)</source>
+        <translation>URL für einen Heartbeat (optional)</translation>
+    </message>
+    <message>
+        <source>Trying the pair in a simulation…</source>
+        <translation>Das Paar wird in einer Simulation erprobt…</translation>
+    </message>
+    <message>
+        <source>By hand</source>
+        <translation>Von Hand</translation>
+    </message>
+    <message>
+        <source>Changed lines</source>
+        <translation>Geänderte Zeilen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PatchButtons</name>
+    <message>
+        <source>Save the patch…</source>
+        <translation>Patch speichern…</translation>
+    </message>
+    <message>
+        <source>Change my files</source>
+        <translation>Meine Dateien ändern</translation>
+    </message>
+    <message>
+        <source>Your files are changed. The backup is in %1.</source>
+        <translation>Deine Dateien sind geändert. Die Sicherung liegt in %1.</translation>
+    </message>
+    <message>
+        <source>Save the patch</source>
+        <translation>Patch speichern</translation>
+    </message>
+    <message>
+        <source>Not saved: %1</source>
+        <translation>Nicht gespeichert: %1</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PatchDialog</name>
     <message>
         <source>Changed lines</source>
@@ -19868,28 +20394,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Nicht im Patch:</translation>
     </message>
     <message>
-        <source>Change my files</source>
-        <translation>Meine Dateien ändern</translation>
-    </message>
-    <message>
-        <source>Save the patch…</source>
-        <translation>Patch speichern…</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Changed since you opened them: %1. Save the patch and let git merge it, or open your files again.</source>
-        <translation>Geändert, seit du sie geöffnet hast: %1. Speichere den Patch und lass git ihn zusammenführen, oder öffne deine Dateien noch einmal.</translation>
-    </message>
-    <message>
-        <source>Not saved: %1</source>
-        <translation>Nicht gespeichert: %1</translation>
-    </message>
-    <message>
-        <source>Save the patch</source>
-        <translation>Patch speichern</translation>
     </message>
 </context>
 <context>

@@ -12268,7 +12268,423 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The export leaves these services behind: %1</source>
-        <translation>L&apos;export laisse ces services de côté : %1</translation>
+        <translation>L&apos;export laisse ces services de côté&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 (new)</source>
+        <translation>%1 (nouveau)</translation>
+    </message>
+    <message>
+        <source>%1 has changed since it was read, so no file is changed. Open your files again.</source>
+        <translation>%1 a changé depuis sa lecture, donc aucun fichier n&apos;est modifié. Rouvrez vos fichiers.</translation>
+    </message>
+    <message>
+        <source>%1 is read-only, so no file is changed.</source>
+        <translation>%1 est en lecture seule, donc rien n&apos;est modifié.</translation>
+    </message>
+    <message>
+        <source>No file is changed: %1</source>
+        <translation>Aucun fichier n&apos;est modifié : %1</translation>
+    </message>
+    <message>
+        <source>%1 must change, but is outside the folder. Name a folder that holds all files.</source>
+        <translation>%1 doit changer, mais est hors du dossier. Indiquez un dossier qui contient tous les fichiers.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be patched. Save it as UTF-8, with LF or CRLF.</source>
+        <translation>%1 ne peut pas être modifié. Enregistrez-le en UTF-8, avec LF ou CRLF.</translation>
+    </message>
+    <message>
+        <source>Each Prometheus sends to each Alertmanager.</source>
+        <translation>Chaque Prometheus envoie à chaque Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 uses TLS. Its certificate may not fit the new address.</source>
+        <translation>%1 utilise TLS. Son certificat peut ne pas convenir à la nouvelle adresse.</translation>
+    </message>
+    <message>
+        <source>The job %1 finds its targets on its own machine. A second machine would scrape other things.</source>
+        <translation>Le job %1 trouve ses cibles sur sa propre machine. Une seconde machine collecterait autre chose.</translation>
+    </message>
+    <message>
+        <source>Both servers scrape the same target, and its labels stay.</source>
+        <translation>Les deux serveurs collectent la même cible, et ses labels restent.</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2. Install that program on the second machine first.</source>
+        <translation>%1 se connecte à %2. Installez d&apos;abord ce programme sur la seconde machine.</translation>
+    </message>
+    <message>
+        <source>The second machine must reach it, too.</source>
+        <translation>La seconde machine doit aussi l&apos;atteindre.</translation>
+    </message>
+    <message>
+        <source>%1 runs only on the first machine. It is a single point of failure.</source>
+        <translation>%1 ne tourne que sur la première machine. C&apos;est un point unique de défaillance.</translation>
+    </message>
+    <message>
+        <source>The other machine must reach it. This opens a port to your network.</source>
+        <translation>L&apos;autre machine doit l&apos;atteindre. Cela ouvre un port sur votre réseau.</translation>
+    </message>
+    <message>
+        <source>This name leads to the other machine.</source>
+        <translation>Ce nom mène à l&apos;autre machine.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot give a second machine a way to %1. It is not a single service of these files.</source>
+        <translation>HA Lab ne peut pas relier une seconde machine à %1. Ce n&apos;est pas un service unique de ces fichiers.</translation>
+    </message>
+    <message>
+        <source>No service is called %1. Make sure that both machines reach the same there.</source>
+        <translation>Aucun service ne s&apos;appelle %1. Vérifiez que les deux machines y atteignent la même chose.</translation>
+    </message>
+    <message>
+        <source>Both machines now reach %1 at %2. A firewall must also allow that from Docker&apos;s own networks.</source>
+        <translation>Les deux machines atteignent maintenant %1 à %2. Un pare-feu doit aussi l&apos;autoriser depuis les réseaux de Docker.</translation>
+    </message>
+    <message>
+        <source>%1 needs port %2 of its machine, which another service has.</source>
+        <translation>%1 a besoin du port %2 de sa machine, qu&apos;un autre service occupe.</translation>
+    </message>
+    <message>
+        <source>The files do not show where %1 keeps its data, so a copy might share it.</source>
+        <translation>Les fichiers ne montrent pas où %1 garde ses données. Une copie pourrait les partager.</translation>
+    </message>
+    <message>
+        <source>Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other.</source>
+        <translation>Prometheus et Alertmanager ne sont pas déployés ensemble. HA Lab ne sait donc pas comment ils se joignent.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not change a Swarm, or a service with replicas.</source>
+        <translation>HA Lab ne modifie ni un Swarm ni un service avec des répliques.</translation>
+    </message>
+    <message>
+        <source>%1 has no volume for its data, so its restart loses them.</source>
+        <translation>%1 n&apos;a pas de volume pour ses données, et les perd au redémarrage.</translation>
+    </message>
+    <message>
+        <source>The second machine also needs these, which the commands do not copy: %1.</source>
+        <translation>La seconde machine a aussi besoin de ceci, que les commandes ne copient pas : %1.</translation>
+    </message>
+    <message>
+        <source>Start the new servers.</source>
+        <translation>Démarrez les nouveaux serveurs.</translation>
+    </message>
+    <message>
+        <source>Copy the files. Do that again after each later change.</source>
+        <translation>Copiez les fichiers. Recommencez après chaque modification.</translation>
+    </message>
+    <message>
+        <source>Go to the folder of your files.</source>
+        <translation>Allez dans le dossier de vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Restart what has changed.</source>
+        <translation>Redémarrez ce qui a changé.</translation>
+    </message>
+    <message>
+        <source>These ports are opened, and must be free: %1.</source>
+        <translation>Ces ports seront ouverts, et doivent être libres : %1.</translation>
+    </message>
+    <message>
+        <source>Restart Prometheus at once. Alerts with a short “for” are pending again.</source>
+        <translation>Redémarrez aussitôt Prometheus. Les alertes au « for » court repassent en attente.</translation>
+    </message>
+    <message>
+        <source>%1 is new. A patch adds only the second server of a kind, but an export has all.</source>
+        <translation>%1 est nouveau. Un patch n&apos;ajoute que le second serveur d&apos;un type, mais un export les a tous.</translation>
+    </message>
+    <message>
+        <source>A second machine needs both servers and two addresses. “Make it a pair” asks for them.</source>
+        <translation>Une seconde machine exige les deux serveurs et deux adresses. « En faire une paire » les demande.</translation>
+    </message>
+    <message>
+        <source>The files do not show which configuration %1 reads. A script, a template or a secret may supply it.</source>
+        <translation>Les fichiers ne montrent pas quelle configuration lit %1. Un script, un modèle ou un secret peut la fournir.</translation>
+    </message>
+    <message>
+        <source>Two pods of %1 would share one claim. A StatefulSet has one for each, but you must move the data there yourself.</source>
+        <translation>Deux pods de %1 partageraient un claim. Un StatefulSet en a un pour chacun, mais vous devez y déplacer les données.</translation>
+    </message>
+    <message>
+        <source>A drain of the nodes stops only one replica at a time.</source>
+        <translation>Le drainage des nœuds n&apos;arrête qu&apos;une réplique à la fois.</translation>
+    </message>
+    <message>
+        <source>The replicas never share a node, so your cluster needs two.</source>
+        <translation>Les répliques ne partagent jamais un nœud. Votre cluster en exige donc deux.</translation>
+    </message>
+    <message>
+        <source>When all pods have been ready for two minutes, let them read their new files.</source>
+        <translation>Quand tous les pods sont prêts depuis deux minutes, faites-leur lire leurs nouveaux fichiers.</translation>
+    </message>
+    <message>
+        <source>Apply the files as you always do, for example:</source>
+        <translation>Appliquez les fichiers comme d&apos;habitude, par exemple :</translation>
+    </message>
+    <message>
+        <source>Kubernetes chooses the machines. Leave out their addresses.</source>
+        <translation>Kubernetes choisit les machines. Omettez leurs adresses.</translation>
+    </message>
+    <message>
+        <source>The servers find each other by this name.</source>
+        <translation>Les serveurs se trouvent par ce nom.</translation>
+    </message>
+    <message>
+        <source>You create your volumes by hand. The claim %1 needs one, too.</source>
+        <translation>Vous créez vos volumes à la main. Le claim %1 en exige un aussi.</translation>
+    </message>
+    <message>
+        <source>These files start no %1. A pair needs both programs.</source>
+        <translation>Ces fichiers ne lancent aucun %1. Une paire exige les deux programmes.</translation>
+    </message>
+    <message>
+        <source>There are several Prometheus servers, and %1 has other targets than the rest. HA Lab pairs only one.</source>
+        <translation>Il y a plusieurs serveurs Prometheus, et %1 a d&apos;autres cibles que le reste. HA Lab ne double qu&apos;un serveur seul.</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to no Alertmanager. Connect them first.</source>
+        <translation>%1 n&apos;envoie ses alertes à aucun Alertmanager. Reliez-les d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine.</source>
+        <translation>HA Lab n&apos;ajoute une seconde machine qu&apos;à un Prometheus et un Alertmanager sur une seule machine.</translation>
+    </message>
+    <message>
+        <source>This is a pair already. Nothing changes.</source>
+        <translation>C&apos;est déjà une paire. Rien ne change.</translation>
+    </message>
+    <message>
+        <source>The patch completes your pair.</source>
+        <translation>Le patch complète votre paire.</translation>
+    </message>
+    <message>
+        <source>The patch adds a second %1.</source>
+        <translation>Le patch ajoute un second %1.</translation>
+    </message>
+    <message>
+        <source>The patch adds a second Prometheus and a second Alertmanager.</source>
+        <translation>Le patch ajoute un second Prometheus et un second Alertmanager.</translation>
+    </message>
+    <message>
+        <source>They run on %1.</source>
+        <translation>Ils tournent sur %1.</translation>
+    </message>
+    <message>
+        <source>That doubles the need for disk and memory.</source>
+        <translation>Cela double le besoin en disque et en mémoire.</translation>
+    </message>
+    <message>
+        <source>On one machine at a time, install its changed files. Restart its Alertmanager, and then its Prometheus.</source>
+        <translation>Une machine à la fois, installez ses fichiers modifiés. Redémarrez son Alertmanager, puis son Prometheus.</translation>
+    </message>
+    <message>
+        <source>Check that each Alertmanager lists its peer, and send a test alert. From now on, reload both replicas after a change.</source>
+        <translation>Vérifiez que chaque Alertmanager liste son pair, et envoyez une alerte de test. Désormais, rechargez les deux répliques après une modification.</translation>
+    </message>
+    <message>
+        <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>
+        <translation>Deux machines exigent deux adresses IP différentes : d&apos;abord celle de votre machine, puis celle de la nouvelle.</translation>
+    </message>
+    <message>
+        <source>The heartbeat needs a URL that starts with http:// or https://.</source>
+        <translation>Le heartbeat exige une URL qui commence par http:// ou https://.</translation>
+    </message>
+    <message>
+        <source>This is about %1. For another deployment: %2</source>
+        <translation>Il s&apos;agit de %1. Pour un autre déploiement : %2</translation>
+    </message>
+    <message>
+        <source>Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it.</source>
+        <translation>Ne continuez que si ceci n&apos;affiche rien. Un programme peut n&apos;écouter que sur localhost, ou un pare-feu peut le bloquer.</translation>
+    </message>
+    <message>
+        <source>Wait %1, so that the new Prometheus fires the current alerts. Restart the first one.</source>
+        <translation>Attendez %1, pour que le nouveau Prometheus déclenche les alertes en cours. Redémarrez le premier.</translation>
+    </message>
+    <message>
+        <source>Only the first Prometheus uses remote write, so that your store gets each sample once.</source>
+        <translation>Seul le premier Prometheus utilise remote write, pour que votre stockage reçoive chaque échantillon une fois.</translation>
+    </message>
+    <message>
+        <source>A second Prometheus would write each sample to your remote store again. Give it a configuration without remote write.</source>
+        <translation>Un second Prometheus réécrirait chaque échantillon dans votre stockage distant. Donnez-lui une configuration sans remote write.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell that a copy of %1 is safe, because of “%2”.</source>
+        <translation>À cause de « %2 », HA Lab ne sait pas si une copie de %1 est sûre.</translation>
+    </message>
+    <message>
+        <source>A second server like the first, with data of its own.</source>
+        <translation>Un second serveur comme le premier, avec ses propres données.</translation>
+    </message>
+    <message>
+        <source>Alerts lose the label %1, or each would come twice. Check the silences and routes that name it.</source>
+        <translation>Les alertes perdent le label %1, sinon chacune viendrait deux fois. Vérifiez les silences et les routes qui le citent.</translation>
+    </message>
+    <message>
+        <source>SOPS protects %1, so a patch would break it. Make the changes with sops.</source>
+        <translation>SOPS protège %1, et un patch l&apos;abîmerait. Faites les modifications avec sops.</translation>
+    </message>
+    <message>
+        <source>%1 is generated, so a change would not last. Change its source.</source>
+        <translation>%1 est généré, donc une modification ne durerait pas. Modifiez sa source.</translation>
+    </message>
+    <message>
+        <source>%1 would get a copy of a secret. Move it into a variable or a file first.</source>
+        <translation>%1 recevrait la copie d&apos;un secret. Déplacez-le d&apos;abord dans une variable ou un fichier.</translation>
+    </message>
+    <message>
+        <source>The patch shows a secret in %1. Do not share it.</source>
+        <translation>Le patch montre un secret dans %1. Ne le partagez pas.</translation>
+    </message>
+    <message>
+        <source>Between the machines, allow TCP %1 and UDP %2. Keep everybody else out: the patch adds no password.</source>
+        <translation>Entre les machines, autorisez TCP %1 et UDP %2. Bloquez tous les autres : le patch n&apos;ajoute aucun mot de passe.</translation>
+    </message>
+    <message>
+        <source>The pair would not work: %1</source>
+        <translation>La paire ne fonctionnerait pas : %1</translation>
+    </message>
+    <message>
+        <source>All servers run on one machine. If it fails, nobody is paged.</source>
+        <translation>Tous les serveurs tournent sur une machine. Si elle tombe, personne n&apos;est notifié.</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration, so nobody is paged until you add one. The simulation assumes one.</source>
+        <translation>Aucun destinataire n&apos;a d&apos;intégration. Personne n&apos;est notifié avant que vous en ajoutiez une. La simulation en suppose une.</translation>
+    </message>
+    <message>
+        <source>Pushed samples reach only one Prometheus. Let their senders write to both, or the other may report them as absent.</source>
+        <translation>Les échantillons poussés n&apos;atteignent qu&apos;un Prometheus. Faites-les envoyer aux deux, sinon l&apos;autre peut les signaler absents.</translation>
+    </message>
+    <message>
+        <source>Both Prometheus pods may share a node. Give them a volume, and then require podAntiAffinity: now that restart would lose your samples.</source>
+        <translation>Les deux pods Prometheus peuvent partager un nœud. Donnez-leur un volume, puis exigez podAntiAffinity : pour l&apos;instant, ce redémarrage perdrait vos échantillons.</translation>
+    </message>
+    <message>
+        <source>Grafana and other clients of the Service may get the new Prometheus, which starts empty.</source>
+        <translation>Grafana et les autres clients du Service peuvent tomber sur le nouveau Prometheus, qui démarre vide.</translation>
+    </message>
+    <message>
+        <source>Grafana and other clients ask only the first Prometheus.</source>
+        <translation>Grafana et les autres clients n&apos;interrogent que le premier Prometheus.</translation>
+    </message>
+    <message>
+        <source>No heartbeat leaves your network, so nobody notices if all servers stop.</source>
+        <translation>Aucun heartbeat ne quitte votre réseau. Personne ne remarque donc l&apos;arrêt de tous les serveurs.</translation>
+    </message>
+    <message>
+        <source>Start each server twice, with the same files and with data of its own.</source>
+        <translation>Lancez chaque serveur deux fois, avec les mêmes fichiers et ses propres données.</translation>
+    </message>
+    <message>
+        <source>To the flags of both Alertmanagers, add:</source>
+        <translation>Aux options des deux Alertmanagers, ajoutez :</translation>
+    </message>
+    <message>
+        <source>In prometheus.yml, list both below alerting:</source>
+        <translation>Dans prometheus.yml, listez les deux sous alerting :</translation>
+    </message>
+    <message>
+        <source>Prometheus has no rule file to which HA Lab can add rules.</source>
+        <translation>Prometheus n&apos;a aucun fichier de règles que HA Lab puisse compléter.</translation>
+    </message>
+    <message>
+        <source>The servers do not watch each other: %1 needs credentials, or cannot be reached.</source>
+        <translation>Les serveurs ne se surveillent pas : %1 exige des identifiants, ou est injoignable.</translation>
+    </message>
+    <message>
+        <source>No rules were added to watch the pair. %1</source>
+        <translation>Aucune règle ajoutée pour surveiller la paire. %1</translation>
+    </message>
+    <message>
+        <source>%1 already has a route, which stays as it is.</source>
+        <translation>%1 a déjà une route, qui reste telle quelle.</translation>
+    </message>
+    <message>
+        <source>The files give %1 no address of its own. Name its machines with --machine, or use a StatefulSet.</source>
+        <translation>Les fichiers ne donnent pas d&apos;adresse propre à %1. Indiquez ses machines avec --machine, ou utilisez un StatefulSet.</translation>
+    </message>
+    <message>
+        <source>The files do not show all flags of %1. A script, a variable or its image may add some.</source>
+        <translation>Les fichiers ne montrent pas toutes les options de %1. Un script, une variable ou son image peut en ajouter.</translation>
+    </message>
+    <message>
+        <source>Each server needs its own address and its own data.</source>
+        <translation>Chaque serveur a besoin de sa propre adresse et de ses propres données.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers share their silences, and what they have sent.</source>
+        <translation>Les Alertmanagers partagent leurs silences, et ce qu&apos;ils ont envoyé.</translation>
+    </message>
+    <message>
+        <source>%1 listens only on localhost.</source>
+        <translation>%1 n&apos;écoute que sur localhost.</translation>
+    </message>
+    <message>
+        <source>%1 is no Compose service, package, unit without a container, Deployment, StatefulSet, operator resource or chart. HA Lab changes only those.</source>
+        <translation>%1 n&apos;est ni un service Compose, un paquet, une unité sans conteneur, un Deployment, un StatefulSet, une ressource d&apos;opérateur ni un chart. HA Lab ne modifie que ceux-ci.</translation>
+    </message>
+    <message>
+        <source>Prepare the second machine.</source>
+        <translation>Préparez la seconde machine.</translation>
+    </message>
+    <message>
+        <source>Install the changed files, and restart Alertmanager.</source>
+        <translation>Installez les fichiers modifiés, et redémarrez Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Reload Prometheus.</source>
+        <translation>Rechargez Prometheus.</translation>
+    </message>
+    <message>
+        <source>one page</source>
+        <translation>un appel</translation>
+    </message>
+    <message>
+        <source>two pages</source>
+        <translation>deux appels</translation>
+    </message>
+    <message>
+        <source>no page</source>
+        <translation>aucun appel</translation>
+    </message>
+    <message>
+        <source>In a simulation, your servers notify nobody even today, and a pair would not change that. Run the drill to see why.</source>
+        <translation>En simulation, vos serveurs ne notifient déjà personne, et une paire n&apos;y changerait rien. Le test de pannes montre pourquoi.</translation>
+    </message>
+    <message>
+        <source>In a simulation, the pair loses an alert: %1 The drill can tell why.</source>
+        <translation>En simulation, la paire perd une alerte : %1 Le test de pannes montre pourquoi.</translation>
+    </message>
+    <message>
+        <source>In a simulation, the pair pages twice although nothing fails.</source>
+        <translation>En simulation, la paire notifie deux fois sans aucune panne.</translation>
+    </message>
+    <message>
+        <source>A machine</source>
+        <translation>Une machine</translation>
+    </message>
+    <message>
+        <source>The link between them</source>
+        <translation>Le lien entre elles</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares %1, so a change could reach other settings. Write it out first.</source>
+        <translation>Une ancre YAML partage %1, donc une modification pourrait toucher d&apos;autres réglages. Développez-la d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>HA Lab finds no safe way to change %1.</source>
+        <translation>HA Lab ne trouve aucun moyen sûr de modifier %1.</translation>
+    </message>
+    <message>
+        <source>some lost</source>
+        <translation>en partie perdus</translation>
+    </message>
+    <message>
+        <source>Alerts such as %1 need an exporter that runs on only one machine.</source>
+        <translation>Des alertes comme %1 dépendent d&apos;un exporter qui ne tourne que sur une machine.</translation>
     </message>
 </context>
 <context>
@@ -13130,6 +13546,45 @@ en haute disponibilité</translation>
     <message>
         <source>This installation has no web app. In the source folder, the command web/build.sh builds it. Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.</source>
         <translation>Cette installation n’a pas d’application web. Dans le dossier des sources, la commande web/build.sh la construit. Ou décompressez halab-VERSION-web.tar.gz, sous Releases sur le site où vous avez obtenu HA Lab.</translation>
+    </message>
+</context>
+<context>
+    <name>PairSummaryView</name>
+    <message>
+        <source>Not certain</source>
+        <translation>Incertain</translation>
+    </message>
+    <message>
+        <source>Still single</source>
+        <translation>Toujours unique</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Avertissements</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Ensuite</translation>
+    </message>
+    <message>
+        <source>Tried in a simulation</source>
+        <translation>Essayé en simulation</translation>
+    </message>
+    <message>
+        <source>If this fails</source>
+        <translation>Si ceci tombe</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Aujourd&apos;hui</translation>
+    </message>
+    <message>
+        <source>As a pair</source>
+        <translation>En paire</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Commandes</translation>
     </message>
 </context>
 <context>
@@ -15691,6 +16146,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>Apply to my files…</source>
         <translation>Appliquer à mes fichiers…</translation>
     </message>
+    <message>
+        <source>Make it a pair</source>
+        <translation>En faire une paire</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterTools</name>
@@ -17308,13 +17767,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>Open this link</source>
         <translation>Ouvrir ce lien</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::FilePatching</name>
-    <message>
-        <source>Your files are changed.</source>
-        <translation>Vos fichiers sont modifiés.</translation>
     </message>
 </context>
 <context>
@@ -19842,6 +20294,80 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PairPage</name>
+    <message>
+        <source>Picture of the pair</source>
+        <translation>Image de la paire</translation>
+    </message>
+    <message>
+        <source>Back to the lab</source>
+        <translation>Retour au lab</translation>
+    </message>
+    <message>
+        <source>Make it a pair</source>
+        <translation>En faire une paire</translation>
+    </message>
+    <message>
+        <source>Where does the second one run?</source>
+        <translation>Où tourne le second ?</translation>
+    </message>
+    <message>
+        <source>On the same machine</source>
+        <translation>Sur la même machine</translation>
+    </message>
+    <message>
+        <source>On a second machine</source>
+        <translation>Sur une seconde machine</translation>
+    </message>
+    <message>
+        <source>IP address of yours</source>
+        <translation>Adresse IP de la vôtre</translation>
+    </message>
+    <message>
+        <source>IP address of the new one</source>
+        <translation>Adresse IP de la nouvelle</translation>
+    </message>
+    <message>
+        <source>URL for a heartbeat (optional)</source>
+        <translation>URL d&apos;un heartbeat (facultatif)</translation>
+    </message>
+    <message>
+        <source>Trying the pair in a simulation…</source>
+        <translation>Essai de la paire en simulation…</translation>
+    </message>
+    <message>
+        <source>By hand</source>
+        <translation>À la main</translation>
+    </message>
+    <message>
+        <source>Changed lines</source>
+        <translation>Lignes modifiées</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PatchButtons</name>
+    <message>
+        <source>Save the patch…</source>
+        <translation>Enregistrer le patch…</translation>
+    </message>
+    <message>
+        <source>Change my files</source>
+        <translation>Modifier mes fichiers</translation>
+    </message>
+    <message>
+        <source>Your files are changed. The backup is in %1.</source>
+        <translation>Vos fichiers sont modifiés. La sauvegarde est dans %1.</translation>
+    </message>
+    <message>
+        <source>Save the patch</source>
+        <translation>Enregistrer le patch</translation>
+    </message>
+    <message>
+        <source>Not saved: %1</source>
+        <translation>Non enregistré : %1</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PatchDialog</name>
     <message>
         <source>Changed lines</source>
@@ -19868,28 +20394,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Absent du patch&#xa0;:</translation>
     </message>
     <message>
-        <source>Change my files</source>
-        <translation>Modifier mes fichiers</translation>
-    </message>
-    <message>
-        <source>Save the patch…</source>
-        <translation>Enregistrer le patch…</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Fermer</translation>
-    </message>
-    <message>
-        <source>Changed since you opened them: %1. Save the patch and let git merge it, or open your files again.</source>
-        <translation>Modifiés depuis que vous les avez ouverts&#xa0;: %1. Enregistrez le patch et laissez git le fusionner, ou ouvrez de nouveau vos fichiers.</translation>
-    </message>
-    <message>
-        <source>Not saved: %1</source>
-        <translation>Non enregistré : %1</translation>
-    </message>
-    <message>
-        <source>Save the patch</source>
-        <translation>Enregistrer le patch</translation>
     </message>
 </context>
 <context>

@@ -13,6 +13,7 @@
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/side_panel.h"
+#include "pairing/pair_inputs.h"
 #include "support/company_design.h"
 #include "support/registry.h"
 
@@ -205,6 +206,29 @@ private Q_SLOTS:
         QCOMPARE(readFile(path),
             QByteArray(original).replace(
                 "['alertmanager-1:9093']", "['alertmanager-1:9093', \"alertmanager-2:9093\"]"));
+    }
+
+    void makesPairOfRestoredFiles()
+    {
+        const QTemporaryDir folder;
+        test::writeTexts(test::readPairInput("compose", {{"\n", "\r\n"}}), folder.path());
+        ClusterStart start = clusterFromFiles({folder.path()}).value();
+        *start.files = OwnFiles::fromCbor(start.files->toCbor()).value();
+        open(start);
+        m_student->click(m_student->find("makePair"));
+        qobject_cast<QAbstractButton*>(m_student->find("pairSecondMachine"))->click();
+        const auto* status = qobject_cast<WrapLabel*>(m_student->find("pairStatus"));
+        auto* apply = m_lab->window().findChild<QAbstractButton*>("applyPatch");
+        QVERIFY(m_student->waitFor([&] { return status->text().contains("IP addresses"); }));
+        QVERIFY(!apply->isEnabled());
+        QTest::keyClicks(m_student->find("pairFirstAddress"), "10.0.0.11");
+        QTest::keyClicks(m_student->find("pairSecondAddress"), "10.0.0.12");
+        QVERIFY(m_student->waitFor([&] { return apply->isEnabled(); }));
+        test::saveScreenshot(m_lab->window(), "pair");
+        apply->click();
+        QVERIFY2(status->text().contains("backup"), qPrintable(status->text()));
+        QVERIFY(readFile(folder.filePath("compose.yaml")).contains("--cluster.peer=10.0.0.12:9094\r\n"));
+        QVERIFY(readFile(folder.filePath("compose.machine-2.yaml")).contains("alertmanager-2:"));
     }
 };
 

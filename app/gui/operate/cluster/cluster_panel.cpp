@@ -21,6 +21,7 @@
 #include "host/vocabulary.h"
 #include "lab/design_state.h"
 #include "lint/rule_table.h"
+#include "pairing/pair.h"
 
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -177,6 +178,10 @@ QWidget* ClusterPanel::makeFooter()
 {
     auto* box = new QWidget(this);
     auto* row = FlowLayout::createWithMargins(box, 6, {14, 8, 12, 8});
+    m_pairButton = new QPushButton(tr("Make it a pair"), this);
+    m_pairButton->setObjectName(QStringLiteral("makePair"));
+    connect(m_pairButton, &QPushButton::clicked, this, &ClusterPanel::pairRequested);
+    row->addWidget(m_pairButton);
     m_patchButton = new QPushButton(tr("Apply to my files…"), this);
     m_patchButton->setObjectName(QStringLiteral("applyToFiles"));
     connect(m_patchButton, &QPushButton::clicked, this, &ClusterPanel::patchRequested);
@@ -198,6 +203,8 @@ void ClusterPanel::setCluster(const ClusterStart& start)
     ++m_generation;
     m_lintTimer.stop();
     m_heading->setText(start.files ? tr("Your files") : tr("Your cluster"));
+    m_pairButton->setVisible(m_isFromFiles && !start.files->isLab() &&
+        std::ranges::any_of(start.files->findings(), pairing::isRepairedByPair));
     m_patchButton->setVisible(m_isFromFiles);
     m_openButton->setText(start.files ? tr("Open other files…") : tr("Open files…"));
     showMissingFiles();

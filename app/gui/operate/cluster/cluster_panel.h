@@ -47,6 +47,7 @@ public:
 Q_SIGNALS:
     void openFilesRequested();
     void patchRequested();
+    void pairRequested();
     void findingsCounted(int errors, int warnings); ///< `errors` is -1 before the first check.
     /// Asks the topology view to mark the nodes of the hovered or expanded finding, and to draw its missing links.
     /// Empty arguments clear the marks.
@@ -98,7 +99,7 @@ private:
     WrapLabel* m_coverage = nullptr; ///< Says which files were checked together, and what could not be checked.
     QPushButton* m_showNotesButton = nullptr;
     WrapLabel* m_notes = nullptr;
-    QPushButton *m_openButton = nullptr, *m_patchButton = nullptr;
+    QPushButton *m_openButton = nullptr, *m_patchButton = nullptr, *m_pairButton = nullptr;
     WrapLabel* m_missingFilesNote = nullptr; ///< lists the referenced files that weren't opened
 };
 

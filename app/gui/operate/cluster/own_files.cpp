@@ -1,5 +1,6 @@
 #include "gui/operate/cluster/own_files.h"
 
+#include "base/edit/line_diff.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
 #include "convert/imported_cluster.h"
@@ -83,6 +84,7 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
         const auto relativePath = deploy::relativeToFolder(folder, name);
         out.m_texts.emplace(relativePath.empty() ? name : std::string(relativePath), std::move(text));
     }
+    out.m_encoded = readEncodedOriginals(folder, out.m_texts);
     for (const auto& name : files->unread)
         out.m_unread.emplace(deploy::relativeToFolder(folder, name));
     for (const auto& name : files->individualFiles)
@@ -118,6 +120,15 @@ Result<OwnFiles> OwnFiles::withTexts(const std::map<std::string, std::string>& c
         out.m_texts[name] = text;
     if (!changed.empty())
         HALAB_TRY(out.analyze());
+    return out;
+}
+
+OriginalFiles OwnFiles::originals() const
+{
+    OriginalFiles out{
+        .folder = m_folder.toStdString(), .base = m_folder.toStdString(), .texts = m_texts, .encoded = m_encoded};
+    for (auto& [name, bytes] : out.encoded) // an earlier patch may have changed the text
+        bytes = edit::encodeLikeOriginal(out.texts[name], bytes).value_or(bytes);
     return out;
 }
 

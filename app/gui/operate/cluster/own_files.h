@@ -1,8 +1,9 @@
 #pragma once
 
 // An in-memory copy of the user's Prometheus and Alertmanager deployment files, with the parsed deployment and its lint
-// findings. Repairs change only this copy. Only PatchDialog writes the originals.
+// findings. Repairs change only this copy. Only FilePatch writes the originals.
 
+#include "common/file_patch.h"
 #include "convert/cluster.h"
 #include "deploy/sources/source.h"
 #include "lint/coverage.h"
@@ -39,6 +40,8 @@ public:
 
     /// Returns the file contents, keyed by path relative to folder().
     const std::map<std::string, std::string>& texts() const { return m_texts; }
+    /// Returns what a patch needs to restore the bytes of these files.
+    OriginalFiles originals() const;
     const QString& folder() const { return m_folder; }
     /// Returns a display title based on the name of the opened file or folder, such as "compose.yaml".
     QString title() const { return m_title; }
@@ -64,6 +67,7 @@ private:
     std::vector<std::string> m_openedPaths; ///< The absolute paths that read() was given.
     bool m_isLab = false;
     std::map<std::string, std::string> m_texts;
+    std::map<std::string, std::string> m_encoded; ///< See OriginalFiles.
     /// m_unread lists the files that exist but weren't read. m_alone lists the files that were opened individually,
     /// without their folder. See deploy::InputFiles.
     std::set<std::string> m_unread, m_alone;

@@ -15,21 +15,28 @@ QCborMap OwnFiles::toCbor() const
             list << QString::fromStdString(name);
         return list;
     };
-    QCborMap texts;
-    for (const auto& [name, text] : m_texts)
-        texts.insert(QString::fromStdString(name), QByteArray::fromStdString(text));
-    return {{"title", m_title}, {"texts", texts}, {"unread", listOf(m_unread)}, {"alone", listOf(m_alone)}};
+    const auto mapOf = [](const std::map<std::string, std::string>& files) {
+        QCborMap map;
+        for (const auto& [name, bytes] : files)
+            map.insert(QString::fromStdString(name), QByteArray::fromStdString(bytes));
+        return map;
+    };
+    return {{"title", m_title}, {"folder", m_folder}, {"texts", mapOf(m_texts)}, {"encoded", mapOf(m_encoded)},
+        {"unread", listOf(m_unread)}, {"alone", listOf(m_alone)}};
 }
 
 Result<OwnFiles> OwnFiles::fromCbor(const QCborMap& record)
 {
     OwnFiles out;
     out.m_title = record.value(QLatin1String("title")).toString();
-    const auto texts = record.value(QLatin1String("texts")).toMap();
-    if (texts.isEmpty())
+    out.m_folder = record.value(QLatin1String("folder")).toString(); // release 1.4 stored neither this nor "encoded"
+    for (const auto& [key, files] : {std::pair("texts", &out.m_texts), {"encoded", &out.m_encoded}}) {
+        const auto map = record.value(QLatin1String(key)).toMap();
+        for (const auto& name : map.keys())
+            (*files)[name.toString().toStdString()] = map.value(name).toByteArray().toStdString();
+    }
+    if (out.m_texts.empty())
         return fail(ErrorKind::NotFound, "the record has no files");
-    for (const auto& name : texts.keys())
-        out.m_texts[name.toString().toStdString()] = texts.value(name).toByteArray().toStdString();
     for (const QCborValue name : record.value(QLatin1String("unread")).toArray())
         out.m_unread.insert(name.toString().toStdString());
     for (const QCborValue name : record.value(QLatin1String("alone")).toArray())

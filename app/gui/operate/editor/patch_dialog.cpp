@@ -1,21 +1,17 @@
 #include "gui/operate/editor/patch_dialog.h"
 
-#include "base/edit/line_diff.h"
 #include "base/text.h"
-#include "common/output_file.h"
+#include "base/text_file.h"
 #include "common/plain_text.h"
-#include "gui/kit/platform/capabilities.h"
-#include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "host/disk.h"
-#include "host/world.h"
+#include "gui/operate/pair/pair_summary_view.h"
+#include "gui/operate/pair/patch_buttons.h"
 
-#include <QDialogButtonBox>
-#include <QFileInfo>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QTextBlock>
 #include <QVBoxLayout>
 
@@ -32,7 +28,7 @@ QPlainTextEdit* makeDiffView(const std::string& diff, QWidget* parent)
     view->setTabChangesFocus(true);
     view->setLineWrapMode(QPlainTextEdit::NoWrap);
     view->setFont(Theme::mono());
-    view->setPlainText(sanitizeText(diff));
+    view->setPlainText(sanitizeText(decodeTextFile(diff)));
     const auto& theme = Theme::instance();
     for (auto block = view->document()->begin(); block.isValid(); block = block.next()) {
         const QString line = block.text();
@@ -47,21 +43,11 @@ QPlainTextEdit* makeDiffView(const std::string& diff, QWidget* parent)
 
 } // namespace
 
-std::string FilePatch::toUnifiedDiff() const
-{
-    std::string out;
-    for (const auto& [path, file] : files)
-        out += edit::formatUnifiedDiff(path, file.before, file.after);
-    return out;
-}
-
-PatchDialog::PatchDialog(FilePatch patch, QWidget* parent)
+PatchDialog::PatchDialog(const FilePatch& patch, const pairing::DesignPatch& notes, QWidget* parent)
     : QDialog(parent)
-    , m_patch(std::move(patch))
-    , m_error(new WrapLabel(this))
 {
     constexpr int widthEm = 56, heightEm = 36;
-    const bool hasChanges = !m_patch.files.empty(), canWrite = hasCapability(Capability::Folders);
+    const bool hasChanges = !patch.files.empty(), canWrite = PatchButtons::canApply(patch);
     setObjectName(QStringLiteral("patchDialog"));
     setWindowTitle(tr("Apply to my files"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -77,87 +63,50 @@ PatchDialog::PatchDialog(FilePatch patch, QWidget* parent)
         !hasChanges ? tr("There is nothing to change in your files.")
             : canWrite
             ? tr("These lines change in %1. Afterwards, reload your servers, or restart those with new flags.")
-                  .arg(sanitizeLine(m_patch.folder))
+                  .arg(sanitizeLine(patch.folder))
             : tr("Save this patch, and run git apply with it in the folder of your files."),
         "title");
     if (hasChanges)
-        column->addWidget(makeDiffView(m_patch.toUnifiedDiff(), this), 1);
+        column->addWidget(makeDiffView(patch.toUnifiedDiff(), this), 1);
     addText(new WrapLabel(this), "patchOmissions",
-        m_patch.omissions.empty() ? QString()
-                                  : tr("Not in the patch:") + sanitizeText("\n• " + joined(m_patch.omissions, "\n• ")),
+        notes.omissions.empty() ? QString()
+                                : tr("Not in the patch:") + sanitizeText("\n• " + joined(notes.omissions, "\n• ")),
         "pending");
-    addText(m_error, "patchError", {}, "error");
-    auto* buttons = new QDialogButtonBox(this);
-    const auto addButton = [&](const char* name, const QString& text, void (PatchDialog::*perform)()) {
-        auto* button = buttons->addButton(sanitizeLabel(text), QDialogButtonBox::ActionRole);
-        button->setObjectName(QString::fromLatin1(name));
-        button->setAutoDefault(false);
-        connect(button, &QPushButton::clicked, this, perform);
-    };
-    if (hasChanges && canWrite)
-        addButton("applyPatch", tr("Change my files"), &PatchDialog::apply);
-    if (hasChanges)
-        addButton("savePatch", tr("Save the patch…"), &PatchDialog::save);
-    buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole)->setDefault(true);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    column->addWidget(buttons);
-    resize(QSize(widthEm * Theme::letter(), hasChanges ? heightEm * Theme::letter() : 0).boundedTo(parent->size()));
-    if (canWrite)
-        checkFiles();
-}
-
-std::vector<std::string> PatchDialog::findChangedFiles() const
-{
-    const auto machine = makeMachineHost();
-    std::vector<std::string> out;
-    for (const auto& [path, file] : m_patch.files)
-        if (machine->host().disk().read(m_patch.folder + "/" + path) != file.before)
-            out.push_back(path);
-    return out;
-}
-
-bool PatchDialog::checkFiles()
-{
-    const auto changed = findChangedFiles();
-    m_error->setText(
-        tr("Changed since you opened them: %1. Save the patch and let git merge it, or open your files again.")
-            .arg(sanitizeLine(joined(changed))));
-    m_error->setVisible(!changed.empty());
-    return changed.empty();
-}
-
-void PatchDialog::apply()
-{
-    if (!checkFiles())
-        return;
-    FileChanges changes;
-    for (const auto& [path, file] : m_patch.files) // A symbolic link stays one.
-        changes
-            .files[QFileInfo(QString::fromStdString(m_patch.folder + "/" + path)).canonicalFilePath().toStdString()] = {
-            file.after};
-    if (const auto written = makeMachineHost()->host().disk().apply(changes); !written) {
-        m_error->setText(tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
-        return m_error->show();
+    const bool hasRollout = !notes.pair.rollout.empty();
+    if (hasRollout) {
+        auto* scroll = new QScrollArea(this);
+        scroll->setWidgetResizable(true);
+        scroll->setWidget(makePairSummaryView(notes.pair, scroll));
+        column->addWidget(scroll, 1);
     }
-    Q_EMIT applied();
-    accept();
-}
-
-void PatchDialog::save()
-{
-    chooseNewFile(this,
-        {.title = tr("Save the patch"),
-            .filters = QStringLiteral("*.patch"),
-            .initialPath = QStringLiteral("halab.patch")},
-        [this](const QString& path) {
-            const auto written = writeOutputFile(path.toStdString(), OutputKind::Patch, m_patch.toUnifiedDiff());
-            if (!written) {
-                m_error->setText(tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
-                return m_error->show();
-            }
-            deliverSavedFile(path);
-            accept();
-        });
+    auto* status = new WrapLabel(this);
+    addText(status, "patchError", {}, "error");
+    const auto showStatus = [status](const QString& message, const QString& role) {
+        status->setText(addBreakHints(message));
+        setLook(status, "role", role);
+        status->show();
+    };
+    auto* buttons = new PatchButtons(this);
+    connect(buttons, &PatchButtons::failed, this,
+        [showStatus](const QString& message) { showStatus(message, QStringLiteral("error")); });
+    connect(buttons, &PatchButtons::applied, this,
+        [showStatus](const QString& message) { showStatus(message, QStringLiteral("ok")); });
+    connect(buttons, &PatchButtons::applied, this, &PatchDialog::applied);
+    if (!hasRollout) { // otherwise the user still needs its commands
+        connect(buttons, &PatchButtons::applied, this, &QDialog::accept);
+        connect(buttons, &PatchButtons::saved, this, &QDialog::accept);
+    }
+    buttons->setPatch(patch);
+    buttons->setVisible(hasChanges);
+    auto* close = new QPushButton(tr("Close"), this);
+    close->setDefault(true);
+    connect(close, &QPushButton::clicked, this, &QDialog::reject);
+    auto* row = new QHBoxLayout;
+    row->addStretch(1);
+    row->addWidget(buttons);
+    row->addWidget(close);
+    column->addLayout(row);
+    resize(QSize(widthEm * Theme::letter(), hasChanges ? heightEm * Theme::letter() : 0).boundedTo(parent->size()));
 }
 
 } // namespace halab::app

@@ -3,9 +3,8 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "common/plain_text.h"
-#include "convert/deployment_patch.h"
 #include "convert/imported_cluster.h"
-#include "deploy/paths.h"
+#include "deploy/sources/folders.h"
 #include "gui/kit/platform/async.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/editor/patch_dialog.h"
@@ -18,23 +17,24 @@ namespace {
 
 struct PreparedPatch {
     FilePatch patch;
-    edit::FileTexts texts; ///< All files of the input, with the patch applied.
+    pairing::DesignPatch design; ///< Its `files` are all files of the input, with the patch applied.
 };
+
+Result<PreparedPatch> preparePatch(const OriginalFiles& originals, pairing::DesignPatch design)
+{
+    auto patch = makeFilePatch(originals, design.files);
+    HALAB_TRY(patch);
+    return PreparedPatch{std::move(*patch), std::move(design)};
+}
 
 /// `current` is `opened` with the repairs that the user has chosen.
 Result<PreparedPatch> prepareForOpenedFiles(
     const OwnFiles& opened, const OwnFiles& current, const lab::ClusterDesign& design)
 {
-    auto made = convert::makeDeploymentPatch(current.input(), design);
+    auto made = pairing::makeDesignPatch(current.input(), design);
     HALAB_TRY(made);
-    PreparedPatch out{
-        .patch = {.folder = opened.folder().toStdString(), .files = {}, .omissions = std::move(made->omissions)},
-        .texts = std::move(made->files)};
-    out.texts.insert(current.texts().begin(), current.texts().end());
-    for (const auto& [name, before] : opened.texts())
-        if (out.texts.at(name) != before)
-            out.patch.files[name] = {.before = before, .after = out.texts.at(name)};
-    return out;
+    made->files.insert(current.texts().begin(), current.texts().end());
+    return preparePatch(opened.originals(), std::move(*made));
 }
 
 /// Prepares the patch of a saved cluster, which has only the paths and the checksums of the user's files.
@@ -47,25 +47,15 @@ Result<PreparedPatch> prepareForSavedCluster(const std::string& labFolder, const
     if (!*input || !checksums)
         return fail(ErrorKind::NotFound,
             I18n::tr("This cluster does not say what your files were when it was opened. Open them again."));
-    auto made = convert::makeDeploymentPatch(**input, design);
+    OriginalFiles originals{
+        .folder = folderOf(deploy::rootFolderOf((*input)->files)), .base = {}, .texts = (*input)->files};
+    auto made = pairing::makeDesignPatch(**input, design, originals.folder);
     HALAB_TRY(made);
-    const auto& originals = (*input)->files;
-    PreparedPatch out{
-        .patch = {.folder = folderOf(originals.begin()->first), .files = {}, .omissions = std::move(made->omissions)},
-        .texts = originals};
-    for (const auto& [name, text] : originals)
-        while (out.patch.folder.size() > 1 && deploy::relativeToFolder(out.patch.folder, name).empty())
-            out.patch.folder = folderOf(out.patch.folder);
-    for (const auto& [name, text] : made->files) {
-        // The patch would take back what somebody else has changed.
-        if (!convert::isImportedText(*checksums, originals.at(name)))
-            return fail(ErrorKind::InvalidInput,
+    for (const auto& [name, text] : originals.texts)
+        if (!made->files.try_emplace(name, text).second && !convert::isImportedText(*checksums, text))
+            return fail(ErrorKind::InvalidInput, // The patch would take back what somebody else has changed.
                 formatText(I18n::tr("%1 has changed since this cluster was opened. Open your files again."), {name}));
-        out.patch.files[std::string(deploy::relativeToFolder(out.patch.folder, name))] = {
-            .before = originals.at(name), .after = text};
-        out.texts[name] = text;
-    }
-    return out;
+    return preparePatch(originals, std::move(*made));
 }
 
 } // namespace
@@ -86,13 +76,16 @@ void FilePatching::start()
             folder + "/" + convert::importedChecksumsFileName, convert::formatImportedChecksums(texts));
         if (auto files = opened ? opened->withTexts(texts) : fail(ErrorKind::NotFound, {}))
             m_panel.setOpenedFiles(std::make_shared<OwnFiles>(std::move(*files)));
-        Q_EMIT statusMessage(tr("Your files are changed."));
     };
     const auto show = [this, remember](const Result<PreparedPatch>& prepared) {
         if (!prepared)
             return Q_EMIT statusMessage(sanitizeText(prepared.error().toString()));
-        auto* dialog = new PatchDialog(prepared->patch, m_panel.window());
-        connect(dialog, &PatchDialog::applied, this, [remember, texts = prepared->texts] { remember(texts); });
+        auto* dialog = new PatchDialog(prepared->patch, prepared->design, m_panel.window());
+        connect(dialog, &PatchDialog::applied, this, &FilePatching::statusMessage);
+        // The design lacks what a pair adds. Without a record, the next patch is refused, and cannot take that back.
+        if (prepared->design.pair.files.empty())
+            connect(
+                dialog, &PatchDialog::applied, this, [remember, texts = prepared->design.files] { remember(texts); });
         dialog->open();
     };
     m_controller.fetchDesign(this, [=, this](const lab::DesignState& state) {
