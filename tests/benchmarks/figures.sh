@@ -26,3 +26,4 @@ measure editor
 measure largest
 measure drill run small large
 measure teams
+tests/benchmarks/pair.py build/install/bin/halab
