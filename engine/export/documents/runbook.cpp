@@ -103,14 +103,15 @@ std::string describeReleases(const ExportPlan& plan)
 /// Says what tests/systems/try_export.sh has shown for the target. Keep it in step with docs/export.md.
 std::string describeRealRuns(const PlatformTraits& platform)
 {
-    if (platform.isKubernetes)
+    if (platform.hasOperator)
         return "No such export has run under a kubelet, and none of its recipes was tried.\n";
-    if (platform.usesCompose && platform.hasMachines)
-        return "A sample export ran under Docker on two emulated Debian 13 machines, behind a firewall, with Debian's "
-               "builds in its images. It went through Install, Verify, Reload, Remove, the recipes for TLS and for an "
-               "upgrade, reboots and power cuts.\n";
-    return "Exports of HA Lab 1.4 were installed on emulated Debian 13 machines. The scripts and recipes have changed "
-           "since, and have not run there again.\n";
+    if (platform.isKubernetes)
+        return "A sample export ran under two emulated kubelets, with Debian's builds in its images. It went through "
+               "Install, Verify, Reload, Remove and power cuts. Its NetworkPolicy, TLS and an upgrade were not "
+               "tried.\n";
+    return std::string("A sample export ran on emulated Debian 13 machines, behind a firewall, with Debian's builds. "
+                       "It went through Install, Verify, Reload, Remove, the recipes for TLS and for an upgrade, ") +
+        (platform.hasMachines ? "reboots and power cuts" : "and a reboot") + ". The upgrade was to the same release.\n";
 }
 
 } // namespace
