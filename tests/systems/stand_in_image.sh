@@ -3,8 +3,8 @@
 #
 #   stand_in_image.sh PROGRAMS prometheus|alertmanager|busybox TAG | ssh guest1 docker load
 #
-# PROGRAMS is the usr/bin of Debian's unpacked packages, as originals.sh leaves it. User, paths, entrypoint, working
-# folder and volume are those of the official images. It needs root, and busybox on the PATH.
+# PROGRAMS is the usr/bin of Debian's unpacked packages, as originals.sh leaves it. User, paths, entrypoint, command,
+# working folder and volume are those of the official images. It needs root, and busybox on the PATH.
 set -euo pipefail
 [ $# = 3 ] || { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
 programs=$1 kind=$2 tag=$3 work=$(mktemp -d)
@@ -38,6 +38,9 @@ if [ "$kind" != busybox ]; then
     install -d -o 65534 -g 65534 "$root/etc/$kind"
     install -d -o 65534 -g 65534 -m 775 "$root/$kind"
     settings="\"User\": \"nobody\", \"Entrypoint\": [\"/bin/$kind\"], \"WorkingDir\": \"/$kind\", \"Volumes\": {\"/$kind\": {}}"
+    data_flag=storage.path
+    [ "$kind" = alertmanager ] || data_flag=storage.tsdb.path
+    settings+=", \"Cmd\": [\"--config.file=/etc/$kind/$kind.yml\", \"--$data_flag=/$kind\"]"
 fi
 tar -C "$root" --numeric-owner -cf "$work/layer.tar" .
 cat >"$work/config.json" <<END
