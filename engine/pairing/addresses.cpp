@@ -229,6 +229,19 @@ Status shareServices(PairPlatform& platform, const PairMember& first)
     return {};
 }
 
+/// Names the programs beside the servers through which notifications go, such as a chat bridge.
+void reportBridges(PairDraft& draft)
+{
+    const PairMember first = draft.first(ServerKind::Alertmanager);
+    const deploy::ServerFile* main = deploy::configurationFile(*first.server);
+    if (main == nullptr || !main->document.root || first->machine.empty())
+        return;
+    for (const std::string& address : exports::listConnectedAddresses(*main->document.root))
+        if (draft.resolve(first, address).servers.size() == 1 ||
+            (lint::isLoopback(lint::parseHostAndPort(address).host) && !lint::isContainer(*first.server)))
+            draft.reportSingle(I18n::tr("%1 runs only once. It is a single point of failure."), {address});
+}
+
 } // namespace
 
 Status connectAlerts(PairPlatform& platform)
@@ -251,6 +264,8 @@ Status shareAddresses(PairPlatform& platform)
     if (draft.addsMachine())
         for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
             HALAB_TRY(shareServices(platform, draft.first(kind)));
+    else
+        reportBridges(draft);
     return {};
 }
 

@@ -12686,6 +12686,10 @@ hochverfügbar</translation>
         <source>Alerts such as %1 need an exporter that runs on only one machine.</source>
         <translation>Alarme wie %1 brauchen einen Exporter, der nur auf einer Maschine läuft.</translation>
     </message>
+    <message>
+        <source>%1 runs only once. It is a single point of failure.</source>
+        <translation>%1 läuft nur einmal. Fällt es aus, gibt es keinen Ersatz.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

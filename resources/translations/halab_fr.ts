@@ -12686,6 +12686,10 @@ en haute disponibilité</translation>
         <source>Alerts such as %1 need an exporter that runs on only one machine.</source>
         <translation>Des alertes comme %1 dépendent d&apos;un exporter qui ne tourne que sur une machine.</translation>
     </message>
+    <message>
+        <source>%1 runs only once. It is a single point of failure.</source>
+        <translation>%1 ne tourne qu&apos;une fois. C&apos;est un point unique de défaillance.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

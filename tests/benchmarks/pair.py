@@ -32,7 +32,8 @@ def measure(*command: str) -> tuple[int, float, float]:
 
 
 def main(halab: str) -> None:
-    for title, flags in ("one machine", []), ("two machines", ["--machine=10.0.0.11", "--machine=10.0.0.12"]):
+    variants: dict[str, list[str]] = {"one machine": [], "two machines": ["--machine=10.0.0.11", "--machine=10.0.0.12"]}
+    for title, flags in variants.items():
         with tempfile.TemporaryDirectory() as small, tempfile.TemporaryDirectory() as large:
             write_stack(Path(small), 20)
             write_stack(Path(large), 200)

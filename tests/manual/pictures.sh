@@ -67,6 +67,8 @@ save_image ha-partition partition 1080x845+360+55
 run_test evidence 'showsWhatTheLabIsAbout:a failover' 'showsWhatTheLabIsAbout:a crash loop'
 save_image samples evidence-elected-replica-5
 save_image pods evidence-killed-by-a-probe-4
+run_test side_panel makesPairOfRestoredFiles
+save_image pair pair
 run_test figures capturesScreenshots:large
 save_image details figures-large-light
 run_test accessibility_menu buttonsAreLargeEnough

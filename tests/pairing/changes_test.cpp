@@ -96,6 +96,8 @@ const std::vector<ChangeCase> changeCases{
         {"bridge:8080 runs only on the first machine", "- bridge:10.0.0.11"}},
     {"secret beside a change", "compose", 1, {addToPrometheus("environment: {API_TOKEN: q7Zk2mXw9Lp4}")},
         {"shows a secret in compose.yaml"}},
+    {"bridge on the only machine", "debian", 1, {{"pager.example.org", "localhost"}},
+        {"localhost:8080 runs only once"}},
     {"local bridge", "debian", 2, {{"pager.example.org", "localhost"}},
         {"url: http://10.0.0.11:8080/", "localhost:8080 runs only on", "!== machine-2/etc/prometheus"}},
     {"several local targets", "debian", 2,

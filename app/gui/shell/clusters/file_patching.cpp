@@ -47,7 +47,7 @@ Result<PreparedPatch> prepareForSavedCluster(const std::string& labFolder, const
     if (!*input || !checksums)
         return fail(ErrorKind::NotFound,
             I18n::tr("This cluster does not say what your files were when it was opened. Open them again."));
-    OriginalFiles originals{
+    const OriginalFiles originals{
         .folder = folderOf(deploy::rootFolderOf((*input)->files)), .base = {}, .texts = (*input)->files};
     auto made = pairing::makeDesignPatch(**input, design, originals.folder);
     HALAB_TRY(made);
