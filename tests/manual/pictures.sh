@@ -68,7 +68,7 @@ run_test evidence 'showsWhatTheLabIsAbout:a failover' 'showsWhatTheLabIsAbout:a 
 save_image samples evidence-elected-replica-5
 save_image pods evidence-killed-by-a-probe-4
 run_test side_panel makesPairOfRestoredFiles
-save_image pair pair
+save_image pair pair 1366x691+0+77
 run_test figures capturesScreenshots:large
 save_image details figures-large-light
 run_test accessibility_menu buttonsAreLargeEnough
