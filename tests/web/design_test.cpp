@@ -1,10 +1,13 @@
 // Tests that the web app designs a cluster from an empty canvas, with the forms beside the picture, and that its start
-// page also leads to exporting and presenting.
+// page also leads to exporting, presenting and making a pair.
 
 #include "support/real_time.h"
 #include "web/built_page.h"
 #include "web/page_server.h"
 #include "web/web_app_tab.h"
+
+#include <QProcess>
+#include <QTemporaryDir>
 
 using namespace halab::test;
 
@@ -77,6 +80,31 @@ private Q_SLOTS:
         QVERIFY(page.waitForWidget("Message of the test alert") && page.waitForWidget("chat"));
         QVERIFY(page.evaluate("halab.places()").toString().contains("mon1.example.org"));
         page.saveScreenshot("web_design");
+    }
+
+    void pairPatchIsDownloaded()
+    {
+        const QTemporaryDir downloads;
+        const PageServer server(webBuildPath("page"));
+        WebAppTab page(server.address());
+        page.call("Browser.setDownloadBehavior", {{"behavior", "allow"}, {"downloadPath", downloads.path()}});
+        QVERIFY2(page.waitForStart(), page.log().constData());
+        QVERIFY(page.waitForWidget("The course"));
+        const QString input = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/pairing/inputs/compose";
+        page.drop({input}, 600, 400);
+        page.clickInOrder({"Make it a pair"});
+        const bool hasPatch = page.waitForWidget("Save the patch");
+        page.saveScreenshot("web_pair");
+        QVERIFY2(hasPatch, page.log().constData());
+        QVERIFY(page.find("Change my files").isEmpty());
+        page.clickInOrder({"Save the patch"});
+        QFile patch(downloads.filePath("halab.patch"));
+        QVERIFY(eventually([&] { return patch.size() > 0; }) && patch.open(QIODevice::ReadOnly));
+
+        QProcess command;
+        command.start(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", {"pair", input});
+        QVERIFY(command.waitForFinished(-1));
+        QCOMPARE(patch.readAll(), command.readAllStandardOutput());
     }
 };
 
