@@ -50,8 +50,9 @@ halab_embed(halab_alertmanager
 halab_module(explain PCH pch_labs DEPENDS halab::alertmanager halab::prometheus
     COLD cause_catalog diagnoses/ history/ report_ story teaching_exercise timeline_builder)
 halab_module(exercise PCH pch_labs DEPENDS halab::prometheus halab::alertmanager halab::redact)
+halab_module(settings PCH pch_labs DEPENDS halab::prometheus halab::alertmanager)
 halab_module(routetest PCH pch_labs DEPENDS halab::exercise COLD .*)
-halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes
+halab_module(cluster PCH pch_labs DEPENDS halab::exercise halab::settings halab::explain halab::receiver halab::kubernetes
     COLD design/ nodes/binaries nodes/kubernetes/api_node nodes/program_ nodes/replay picture/sheet picture/svg)
 halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)

@@ -9,8 +9,8 @@
 #include "deploy/setups.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/programs.h"
-#include "deploy/yaml_values.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <fnmatch.h>
@@ -104,7 +104,7 @@ void assumeReferencedFiles(const deploy::DeploymentInput& input, deploy::Deploym
                 deploy::referencedDocuments(server, configuration, key), &deploy::SourceDocument::known))
             continue;
         std::set<std::string> names;
-        for (const yaml::Node& pattern : deploy::itemsOf(deploy::memberOf(configuration.document.root.get(), key)))
+        for (const yaml::Node& pattern : yaml::itemsOf(yaml::memberOf(configuration.document.root.get(), key)))
             for (const std::string& name : findFilesNamedLike(input, pattern.scalar,
                      server.prometheus ? "\ngroups:" : "define \"", configuration.document.location.file)) {
                 if (!names.insert(name).second)

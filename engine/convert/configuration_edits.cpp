@@ -1,9 +1,9 @@
 #include "convert/configuration_edits.h"
 
+#include "base/yaml_writer.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "convert/server_node.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_serializer.h"
 
 #include <algorithm>
 #include <memory>
@@ -53,7 +53,7 @@ public:
         std::size_t next = 0, surplus = before.items.size() - std::min(before.items.size(), after.items.size());
         for (const yaml::Node& item : before.items) {
             const bool isRemoved = surplus > 0 && (next == after.items.size() || !isSame(item, after.items[next]));
-            if (!(isRemoved ? lab::removeYamlItem(m_file, path, next).has_value()
+            if (!(isRemoved ? lab::removeYamlItem(m_file, path / (next)).has_value()
                             : write(path / next, item, after.items[next])))
                 return false;
             surplus -= isRemoved ? 1 : 0;
@@ -78,7 +78,7 @@ private:
         using edit::operator/;
         if (after.kind != yaml::Node::Kind::Scalar || isSame(before, after))
             return write(map / key, before, after);
-        return m_file.substitute(map / key, lab::formatFlowYaml(after)).has_value();
+        return m_file.substitute(map / key, yaml::formatFlowYaml(after)).has_value();
     }
 
     edit::YamlEditor& m_file;
@@ -94,7 +94,7 @@ std::string formatEditedYaml(const std::string& text, const yaml::Node& edited)
         if (YamlChangeWriter(*file).write({}, before, edited) && YamlChangeWriter::isSame(file->root(), edited))
             return edit::textOf(file->lines());
     }
-    return deploy::toBlockYaml(edited);
+    return yaml::toBlockYaml(edited);
 }
 
 void setConfiguration(deploy::DeployedServer& server, deploy::SourceDocument document)

@@ -22,7 +22,7 @@ void applyEditedMembers(yaml::Node& original, yaml::Node opened, const yaml::Nod
 {
     for (const auto& [key, value] : current.members) {
         yaml::Node before = exports::takeMember(opened, key.scalar);
-        if (deploy::canonicalYaml(before) == deploy::canonicalYaml(value))
+        if (yaml::canonicalYaml(before) == yaml::canonicalYaml(value))
             continue;
         if (value.members.empty())
             exports::ensureMember(original, key.scalar) = value;
@@ -43,15 +43,15 @@ std::string applyGeneratedConfigEdits(
     if (after.isNull())
         return current;
     std::set<std::string> simulatedJobs;
-    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&before, "scrape_configs")))
-        simulatedJobs.insert(exports::memberText(&job, "job_name"));
-    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&out, "scrape_configs")))
-        simulatedJobs.erase(exports::memberText(&job, "job_name"));
+    for (const yaml::Node& job : yaml::itemsOf(yaml::memberOf(&before, "scrape_configs")))
+        simulatedJobs.insert(yaml::memberText(&job, "job_name"));
+    for (const yaml::Node& job : yaml::itemsOf(yaml::memberOf(&out, "scrape_configs")))
+        simulatedJobs.erase(yaml::memberText(&job, "job_name"));
     for (yaml::Node* config : {&before, &after})
         std::erase_if(exports::ensureMember(*config, "scrape_configs").items,
-            [&](const yaml::Node& job) { return simulatedJobs.contains(exports::memberText(&job, "job_name")); });
+            [&](const yaml::Node& job) { return simulatedJobs.contains(yaml::memberText(&job, "job_name")); });
     applyEditedMembers(out, std::move(before), after);
-    return exports::formatYaml(out);
+    return yaml::formatYaml(out);
 }
 
 /// Applies the differences between `opened` and `current`, two states of a node, to the server that it stands for.

@@ -3,8 +3,8 @@
 #include "base/url.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "deploy/paths.h"
-#include "deploy/yaml_values.h"
 #include "export/plan.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -20,19 +20,19 @@ const yaml::Node* findScrapeConfigNode(
     const deploy::DeployedServer& server, const deploy::ServerFile& main, const std::string& job)
 {
     std::vector<const deploy::ServerFile*> files{&main};
-    if (deploy::memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
+    if (yaml::memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
         std::ranges::copy(exports::filesReferencedBy(server, main), std::back_inserter(files));
     for (const deploy::ServerFile* file : files)
-        for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "scrape_configs")))
-            if (const auto* name = deploy::memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
+        for (const yaml::Node& config : yaml::itemsOf(yaml::memberOf(file->document.root.get(), "scrape_configs")))
+            if (const auto* name = yaml::memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
                 return &config;
     return nullptr;
 }
 
 void appendFileTargets(const deploy::ServerFile& file, std::vector<deploy::SourceValue>& out)
 {
-    for (const yaml::Node& group : deploy::itemsOf(file.document.root.get()))
-        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
+    for (const yaml::Node& group : yaml::itemsOf(file.document.root.get()))
+        for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&group, "targets")))
             if (out.size() < fileTargetsMax)
                 out.push_back({.value = target.scalar, .location = file.document.location});
 }
@@ -40,8 +40,8 @@ void appendFileTargets(const deploy::ServerFile& file, std::vector<deploy::Sourc
 void appendFileSdTargets(const deploy::DeployedServer& server, const deploy::ServerFile& main, const yaml::Node* job,
     std::vector<deploy::SourceValue>& out)
 {
-    for (const yaml::Node& source : deploy::itemsOf(deploy::memberOf(job, "file_sd_configs")))
-        for (const yaml::Node& name : deploy::itemsOf(deploy::memberOf(&source, "files")))
+    for (const yaml::Node& source : yaml::itemsOf(yaml::memberOf(job, "file_sd_configs")))
+        for (const yaml::Node& name : yaml::itemsOf(yaml::memberOf(&source, "files")))
             for (const deploy::ServerFile& file : server.files)
                 if (isTargetFile(file) &&
                     ::fnmatch(deploy::resolvePath(folderOf(main.path), name.scalar).c_str(), file.path.c_str(),
@@ -53,9 +53,9 @@ void appendFileSdTargets(const deploy::DeployedServer& server, const deploy::Ser
 
 bool isTargetFile(const deploy::ServerFile& file)
 {
-    const auto& groups = deploy::itemsOf(file.document.root.get());
+    const auto& groups = yaml::itemsOf(file.document.root.get());
     return !groups.empty() && std::ranges::all_of(groups, [](const yaml::Node& group) {
-        return deploy::memberOf(&group, "targets") != nullptr;
+        return yaml::memberOf(&group, "targets") != nullptr;
     });
 }
 
@@ -68,8 +68,8 @@ std::vector<deploy::SourceValue> targetsOfJob(const deploy::DeployedServer& serv
     if (node == nullptr)
         return out;
     appendFileSdTargets(server, *main, node, out);
-    if (const auto exporter = lab::relabelledExporterAddress(*node); exporter && !out.empty())
-        out = {{.value = *exporter, .location = job.location}};
+    if (job.exporterAddress && !out.empty())
+        out = {{.value = *job.exporterAddress, .location = job.location}};
     return out;
 }
 
@@ -78,8 +78,8 @@ std::vector<std::string> remoteWriteHosts(const deploy::DeployedServer& server)
     std::vector<std::string> out;
     const deploy::ServerFile* main = exports::mainConfigFile(server);
     for (const yaml::Node& config :
-        deploy::itemsOf(main == nullptr ? nullptr : deploy::memberOf(main->document.root.get(), "remote_write")))
-        if (const auto* address = deploy::memberOf(&config, "url"); address != nullptr)
+        yaml::itemsOf(main == nullptr ? nullptr : yaml::memberOf(main->document.root.get(), "remote_write")))
+        if (const auto* address = yaml::memberOf(&config, "url"); address != nullptr)
             if (const auto url = parseUrl(address->scalar))
                 out.push_back(url->host);
     return out;

@@ -3,15 +3,15 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/yaml_writer.h"
 #include "convert/server_node.h"
 #include "deploy/sources/source.h"
 #include "deploy/yaml_editor.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "lint/loaders.h"
 #include "lint/server_facts.h"
 #include "prometheus/traits.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -104,7 +104,7 @@ void replaceAlertmanagerDiscovery(
         return member.key.text() != "path_prefix" && member.key.text() != "timeout" &&
             member.key.text() != "alert_relabel_configs";
     });
-    const std::string retainedYaml = entry.members.empty() ? "" : deploy::toBlockYaml(entry);
+    const std::string retainedYaml = entry.members.empty() ? "" : yaml::toBlockYaml(entry);
     if (!file->set(path, "{static_configs: [{targets: [" + joined(targets, ", ", quoteYaml) + "]}]}", {}) ||
         (!retainedYaml.empty() && !file->addMembers(path, retainedYaml, {})))
         return;
@@ -189,8 +189,8 @@ std::string formatScrapeConfigs(
     const yaml::Node* root =
         generatedConfig == server.operatorGeneratedFiles.end() ? nullptr : generatedConfig->document.root.get();
     yaml::Node jobs;
-    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(root, "scrape_configs"))) {
-        const std::string name = deploy::scalarOf(deploy::memberOf(&job, "job_name"), {}).value;
+    for (const yaml::Node& job : yaml::itemsOf(yaml::memberOf(root, "scrape_configs"))) {
+        const std::string name = deploy::scalarOf(yaml::memberOf(&job, "job_name"), {}).value;
         // Exports replace the monitors with one job of this name.
         if (omittedJobs.erase(name) > 0 || name != "monitoring")
             jobs.items.push_back(job);
@@ -199,7 +199,7 @@ std::string formatScrapeConfigs(
         notes.emplace_back(
             formatText(I18n::tr("These jobs and monitors find their targets in Kubernetes, so they are left out: %1."),
                 {joinAbbreviated(omittedJobs)}));
-    std::string jobsYaml = "\n" + deploy::toBlockYaml(jobs);
+    std::string jobsYaml = "\n" + yaml::toBlockYaml(jobs);
     replaceAll(jobsYaml, "\n-\n  ", "\n- ");
     out += jobsYaml.substr(1);
     return out.empty() ? "scrape_configs: []\n" : "scrape_configs:\n" + out;
@@ -247,7 +247,7 @@ void generatePrometheusFiles(
     const lint::ServerFileValidator loader(asNode, emptyText);
     deploy::PrometheusSetup loaded;
     for (const deploy::ServerFile& file : server.operatorGeneratedFiles) {
-        const bool isRules = deploy::memberOf(file.document.root.get(), "groups") != nullptr;
+        const bool isRules = yaml::memberOf(file.document.root.get(), "groups") != nullptr;
         if (isRules && !loader.validate(file.document.text, lint::ValidatedFileKind::Rules).empty()) {
             notes.emplace_back(I18n::tr("The rules cannot be loaded as they are written. Here the alerts have no "
                                         "annotations, and recording rules and rules with placeholders are left out."));

@@ -7,11 +7,11 @@
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_values.h"
 #include "drill/texts.h"
 #include "lint/file_rejections.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <memory>
@@ -104,7 +104,7 @@ bool eraseRejectedRule(deploy::DeployedServer& server, const SourceLocation& loc
 {
     for (deploy::ServerFile& file : server.files) {
         deploy::SourceDocument& document = file.document;
-        if (document.location.file != location.file || deploy::memberOf(document.root.get(), "groups") == nullptr)
+        if (document.location.file != location.file || yaml::memberOf(document.root.get(), "groups") == nullptr)
             continue;
         if (const auto root = std::make_shared<yaml::Node>(*document.root); eraseRuleAt(*root, location)) {
             document.text = formatEditedYaml(document.text, *root);

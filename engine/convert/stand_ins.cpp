@@ -7,10 +7,10 @@
 #include "convert/server_node.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "host/address.h"
 #include "host/kernel/aliases.h"
 #include "lint/rules/sending.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -136,7 +136,7 @@ void addStandInTemplates(const deploy::DeployedServer& server, lab::NodeSpec& no
     std::set<std::string> names;
     for (const deploy::SourceValue& name : lint::findUndefinedTemplates(server))
         names.insert(name.value);
-    const auto& patterns = deploy::itemsOf(deploy::memberOf(main->document.root.get(), "templates"));
+    const auto& patterns = yaml::itemsOf(yaml::memberOf(main->document.root.get(), "templates"));
     if (names.empty() || patterns.empty())
         return;
     std::string path = deploy::resolvePath(folderOf(main->path), patterns.front().scalar);

@@ -6,11 +6,11 @@
 // Assumptions are always marked: a value has an origin, a property may be Tristate::Unknown, and whatever a reader
 // skips, truncates, assumes or cannot parse is a Gap (see gaps.h).
 
-#include "deploy/alertmanager_setup.h"
 #include "deploy/gaps.h"
 #include "deploy/platform_settings.h"
-#include "deploy/prometheus_setup.h"
-#include "deploy/source_value.h"
+#include "settings/alertmanager_setup.h"
+#include "settings/prometheus_setup.h"
+#include "settings/source_value.h"
 
 #include <cstdint>
 #include <map>

@@ -4,7 +4,7 @@
 // servers are read. `halab check` lists the gaps last and never bases an error on a gap. An imported cluster lists the
 // gaps as differences from the real deployment.
 
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <optional>
 #include <string>

@@ -4,7 +4,7 @@
 // file.
 
 #include "deploy/gaps.h"
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <string_view>
 #include <vector>

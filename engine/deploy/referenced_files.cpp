@@ -5,8 +5,8 @@
 #include "deploy/paths.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_values.h"
 #include "host/standard_input.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

@@ -7,7 +7,7 @@
 #include "deploy/placeholders.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,7 +5,7 @@
 #include "deploy/placeholders.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

@@ -1,12 +1,12 @@
 #include "drill/alert_paths.h"
 
 #include "base/ranges.h"
-#include "drill/alert_condition.h"
 #include "drill/scenario.h"
 #include "drill/texts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "prometheus/template/expander.h"
 #include "promql/engine.h"
+#include "settings/alert_condition.h"
 
 #include <algorithm>
 #include <array>
@@ -63,8 +63,8 @@ bool hasRecordingRule(const ServerInventory::Prometheus& server, const std::stri
 }
 
 /// Returns true if the server would ingest the condition's metric from `target`.
-bool storesMetric(
-    const ServerInventory::Prometheus& server, const ServerInventory::Target& target, const AlertCondition& condition)
+bool storesMetric(const ServerInventory::Prometheus& server, const ServerInventory::Target& target,
+    const deploy::AlertCondition& condition)
 {
     if (condition.metric() == "up")
         return true;
@@ -96,7 +96,7 @@ std::vector<Sources> groupSourcesByInstance(
 {
     std::map<std::string_view, Sources> found;
     for (const AlertSource& source : rule) {
-        const AlertCondition condition(source.rule->expr);
+        const deploy::AlertCondition condition(source.rule->expr);
         for (const ServerInventory::Target& target : source.server->targets) {
             if (!isCandidate(target) || !condition.mayMatchTarget(target.labels) ||
                 !storesMetric(*source.server, target, condition))
@@ -127,7 +127,7 @@ struct RuleTargets {
 /// tested without a target, because a wrong guess could produce a false finding.
 RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
-    const AlertCondition condition(rule.front().rule->expr);
+    const deploy::AlertCondition condition(rule.front().rule->expr);
     const std::string& metric = condition.metric();
     const auto isRecording = [&](const ServerInventory::Prometheus& server) {
         return !metric.empty() && hasRecordingRule(server, metric);
@@ -156,7 +156,7 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 
 /// Computes an alert's labels as Prometheus would. Sets `source.series` to the labels that the rule's expression
 /// returns, and `source.sentLabels` to the labels sent to the Alertmanagers.
-void computeSentLabels(AlertSource& source, const AlertCondition& condition, const model::Labels& extraLabels)
+void computeSentLabels(AlertSource& source, const deploy::AlertCondition& condition, const model::Labels& extraLabels)
 {
     const prometheus::Config& config = source.server->config;
     source.series = condition.retainedLabels(
@@ -211,7 +211,7 @@ std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
     std::string out;
     const AlertSource& first = path.sources.front();
     for (AlertSource& source : path.sources) {
-        computeSentLabels(source, AlertCondition(source.rule->expr), path.assumedLabels);
+        computeSentLabels(source, deploy::AlertCondition(source.rule->expr), path.assumedLabels);
         const Duration relativeDelay = source.detectionDelayMax() + source.rule->holdDuration -
             first.detectionDelayMax() - first.rule->holdDuration;
         out += "\n" + source.server->name + " " + std::to_string(relativeDelay.count());
@@ -337,7 +337,7 @@ AlertPaths findAlertPaths(const ServerInventory& servers)
             appendUnique(out.heartbeats, first.alert);
             continue;
         }
-        if (!AlertCondition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
+        if (!deploy::AlertCondition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
             continue;
         RuleTargets targets = findRuleTargets(rule, servers);
         std::ranges::move(
@@ -370,7 +370,7 @@ std::vector<AlertPath> findRulePaths(const ServerInventory& servers)
     for (const Sources& rule : rules) {
         const prometheus::RuleConfig& first = *rule.front().rule;
         const bool isHeartbeat = isHeartbeatRule(rule);
-        const bool hasSeries = AlertCondition(first.expr).selectsSeries();
+        const bool hasSeries = deploy::AlertCondition(first.expr).selectsSeries();
         const auto instances = hasSeries ? findRuleTargets(rule, servers).instances : std::vector<Sources>(1, rule);
         std::set<std::string> receivers;
         for (AlertPath& path :

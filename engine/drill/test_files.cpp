@@ -6,6 +6,8 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml.h"
+#include "base/yaml_access.h"
+#include "base/yaml_writer.h"
 #include "drill/scenario.h"
 #include "drill/texts.h"
 #include "explain/weekly_schedule.h"
@@ -42,33 +44,6 @@ std::vector<yaml::Node>& ensureList(yaml::Node& map, const std::string& key)
         std::ranges::find(map.members, found, [](const yaml::Member& member) { return &member.value; })->value;
     list.kind = YamlKind::Sequence;
     return list.items;
-}
-
-std::string scalarText(const yaml::Node& node)
-{
-    if (node.kind != YamlKind::Scalar)
-        return node.kind == YamlKind::Null ? "null" : node.kind == YamlKind::Map ? "{}" : "[]";
-    const bool isPlain = !node.quoted && node.scalar.find('\n') == std::string::npos;
-    return isPlain ? node.scalar : yaml::quoteScalar(node.scalar);
-}
-
-/// Appends `node` to `out` as YAML, starting the first line with `prefix`. Anchors are already expanded, so an edit in
-/// one location affects no other.
-void writeYaml(const yaml::Node& node, std::string prefix, std::size_t indent, std::string& out)
-{
-    const std::string indentation(indent, ' ');
-    if (node.items.empty() && node.members.empty())
-        out += prefix + scalarText(node) + "\n";
-    for (const yaml::Node& item : node.items)
-        writeYaml(item, std::exchange(prefix, indentation) + "- ", indent + 2, out);
-    for (const auto& [key, value] : node.members) {
-        if (node.find(key.text()) != &value) // a merged key that is overridden
-            continue;
-        const bool isBlock = !value.items.empty() || !value.members.empty();
-        writeYaml(value,
-            std::exchange(prefix, indentation) + scalarText(key) + (isBlock ? ":\n  " + indentation : ": "), indent + 2,
-            out);
-    }
 }
 
 /// Returns the PromQL expression that fires a test alert of the failure drill. The expression yields 1 once the alert's
@@ -233,8 +208,8 @@ Status editYamlFile(lab::NodeSpec& node, const std::string& file, const std::fun
     auto root = yaml::load(toUtf8(found->second), file, yaml::Dialect::GoV2);
     HALAB_TRY(root);
     edit(*root);
-    found->second.clear();
-    writeYaml(*root, {}, 0, found->second);
+    yaml::removeOverriddenMembers(*root);
+    found->second = yaml::formatYaml(*root);
     return {};
 }
 

@@ -5,7 +5,6 @@
 #include "base/regex.h"
 #include "base/release_flag.h"
 #include "deploy/sources/programs.h"
-#include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "export/versions.h"
 #include "lint/releases.h"
@@ -13,6 +12,7 @@
 #include "prometheus/config/config.h"
 #include "prometheus/config/rule_file.h"
 #include "prometheus/flags/release_flags.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <charconv>

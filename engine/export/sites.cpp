@@ -2,9 +2,9 @@
 // same targets, and must be dropped from alerts to avoid duplicates. Site labels identify an alert's origin, and are
 // kept.
 
-#include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -31,7 +31,7 @@ ScrapeProfile scrapeProfileOf(const deploy::Deployment& deployment, const deploy
     if (main == nullptr)
         return out;
     out.labels =
-        deploy::stringMapOf(deploy::memberOf(deploy::memberOf(main->document.root.get(), "global"), "external_labels"));
+        yaml::stringMapOf(yaml::memberOf(yaml::memberOf(main->document.root.get(), "global"), "external_labels"));
     const auto add = [&](const std::string& address) {
         const std::string host = lint::parseHostAndPort(address).host;
         const bool isMonitoringServer =
@@ -48,8 +48,8 @@ ScrapeProfile scrapeProfileOf(const deploy::Deployment& deployment, const deploy
             for (const deploy::SourceValue& target : job.targets.staticTargets)
                 add(target.value);
     for (const deploy::ServerFile* file : filesReferencedBy(server, *main)) // lists of targets
-        for (const yaml::Node& group : deploy::itemsOf(file->document.root.get()))
-            for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
+        for (const yaml::Node& group : yaml::itemsOf(file->document.root.get()))
+            for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&group, "targets")))
                 add(target.scalar);
     return out;
 }

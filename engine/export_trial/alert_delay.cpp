@@ -27,10 +27,10 @@ Duration timeUntilFiring(const deploy::DeployedServer& server, const deploy::Ale
                 [](const deploy::SourceValue& target) { return target.value.ends_with(":9090"); }))
             scrape = std::max(scrape, job.interval.value_or(scrape));
     for (const deploy::ServerFile& file : server.isOperatorManaged ? server.operatorGeneratedFiles : server.files)
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file.document.root.get(), "groups")))
-            if (exports::memberText(&group, "name") == rule.group)
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(file.document.root.get(), "groups")))
+            if (yaml::memberText(&group, "name") == rule.group)
                 evaluation =
-                    std::max(evaluation, deploy::durationOf(deploy::memberOf(&group, "interval")).value_or(evaluation));
+                    std::max(evaluation, deploy::durationOf(yaml::memberOf(&group, "interval")).value_or(evaluation));
     return scrape + longestRangeIn(rule.expression.value) + 2 * evaluation + rule.forDuration.value_or(Duration{});
 }
 

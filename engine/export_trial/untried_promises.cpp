@@ -59,7 +59,7 @@ struct NodeDifferences {
     {
         const auto reason = formatText(I18n::tr("The trial would have to change the files of %1."), {server.name});
         for (const deploy::ServerFile* file : exports::filesReferencedBy(server, *exports::mainConfigFile(server)))
-            if (deploy::memberOf(file->document.root.get(), "groups") != nullptr && !node.files.contains(file->path))
+            if (yaml::memberOf(file->document.root.get(), "groups") != nullptr && !node.files.contains(file->path))
                 exclude({Promise::ServersStart, Promise::PrometheusStops, Promise::PrometheusReturns,
                             Promise::HeartbeatArrives},
                     reason);
@@ -68,15 +68,15 @@ struct NodeDifferences {
         yaml::Node run = exports::parseResolvedYaml(
             !path.empty() && node.files.contains(path.back()) ? node.files.at(path.back()) : "");
         if (server.kind == deploy::ServerKind::Alertmanager &&
-            deploy::canonicalYaml(written) != deploy::canonicalYaml(run)) {
+            yaml::canonicalYaml(written) != yaml::canonicalYaml(run)) {
             exclude({Promise::ServersStart}, reason);
             excludeNotifications(reason);
         }
         if (!server.prometheus)
             return;
         if (!server.isOperatorManaged &&
-            deploy::canonicalYaml(exports::takeMember(written, "alerting")) !=
-                deploy::canonicalYaml(exports::takeMember(run, "alerting")))
+            yaml::canonicalYaml(exports::takeMember(written, "alerting")) !=
+                yaml::canonicalYaml(exports::takeMember(run, "alerting")))
             excludeNotifications(reason);
         for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             if (entry.scheme == "https")
@@ -90,8 +90,8 @@ struct NodeDifferences {
     void compareScrapes(const deploy::DeployedServer& server, const deploy::Deployment& deployment)
     {
         for (const yaml::Node& job :
-            deploy::itemsOf(deploy::memberOf(exports::mainConfigFile(server)->document.root.get(), "scrape_configs"))) {
-            const std::string text = exports::memberText(&job, "scheme") == "https" ? deploy::canonicalYaml(job) : "";
+            yaml::itemsOf(yaml::memberOf(exports::mainConfigFile(server)->document.root.get(), "scrape_configs"))) {
+            const std::string text = yaml::memberText(&job, "scheme") == "https" ? yaml::canonicalYaml(job) : "";
             for (const deploy::DeployedServer& target : deployment.servers)
                 for (const std::string& name : target.names)
                     if (text.find('"' + name + ":" + std::to_string(exports::defaultWebPort(target.kind))) !=

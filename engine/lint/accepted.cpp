@@ -2,9 +2,9 @@
 
 #include "base/yaml.h"
 #include "deploy/paths.h"
-#include "deploy/yaml_values.h"
 #include "lint/finding_message.h"
 #include "lint/rule.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <optional>

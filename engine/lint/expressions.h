@@ -2,8 +2,8 @@
 
 // Analyzes the PromQL expressions of alerts for the check rules.
 
-#include "deploy/prometheus_setup.h"
 #include "promql/ast.h"
+#include "settings/prometheus_setup.h"
 
 #include <vector>
 

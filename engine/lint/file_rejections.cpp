@@ -1,13 +1,13 @@
 #include "lint/file_rejections.h"
 
 #include "base/regex.h"
+#include "base/yaml_writer.h"
 #include "deploy/placeholders.h"
 #include "deploy/setups.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
 #include "lint/loaders.h"
 #include "lint/releases.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <map>
@@ -216,7 +216,7 @@ private:
     void validateYaml()
     {
         const bool hasText = !m_document.text.empty() || m_document.root->isNull();
-        std::string text = hasText ? m_document.text : deploy::toBlockYaml(*m_document.root);
+        std::string text = hasText ? m_document.text : yaml::toBlockYaml(*m_document.root);
         std::optional<yaml::Node> tree;
         for (int pass = 0; pass < validationPassesMax; ++pass) {
             const auto errors = m_validator.validate(text, m_fileKind);
@@ -230,7 +230,7 @@ private:
             if (!handleErrors(errors, locatedValues))
                 return;
             removeMarkedKeys(*tree);
-            text = deploy::toBlockYaml(*tree);
+            text = yaml::toBlockYaml(*tree);
         }
     }
 
@@ -291,7 +291,7 @@ private:
             return Uncertainty::LaterRelease;
         // Secrets are often separate values that are passed when the chart is installed.
         const bool isFromChart = messageMatches(error, missing) &&
-            (!m_document.originalText.empty() || m_document.text == deploy::toBlockYaml(*m_document.root));
+            (!m_document.originalText.empty() || m_document.text == yaml::toBlockYaml(*m_document.root));
         return isFromChart ? Uncertainty::CompletedAtDeployment : Uncertainty::None;
     }
 

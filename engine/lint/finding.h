@@ -4,7 +4,7 @@
 
 #include "base/edit/text_edit.h"
 #include "deploy/gaps.h"
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <optional>
 #include <string>

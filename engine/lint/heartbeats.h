@@ -2,8 +2,8 @@
 
 // Finds the heartbeat alerts of a deployment. Used by lint rules, the export and the checks of running servers.
 
-#include "deploy/prometheus_setup.h"
 #include "promql/ast.h"
+#include "settings/prometheus_setup.h"
 
 namespace halab::lint {
 

@@ -3,8 +3,8 @@
 // Finds the scrape jobs that a PromQL selector may match. Large clusters have hundreds of both jobs and alerts, so the
 // lint rules must not compare each with each.
 
-#include "deploy/prometheus_setup.h"
 #include "promql/ast.h"
+#include "settings/prometheus_setup.h"
 
 #include <map>
 #include <string_view>

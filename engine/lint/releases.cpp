@@ -7,12 +7,12 @@
 #include "base/i18n.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/programs.h"
-#include "deploy/yaml_values.h"
 #include "lint/server_facts.h"
 #include "lint/typos.h"
 #include "prometheus/flags/options.h"
 #include "prometheus/flags/release_flags.h"
 #include "prometheus/traits.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -189,7 +189,7 @@ std::vector<UnsupportedKey> findUnsupportedIntegrations(
     const auto version = releaseOf(server);
     if (server.kind != deploy::ServerKind::Alertmanager || !version || version->major != 0)
         return out;
-    for (const auto& receiver : deploy::itemsOf(deploy::memberOf(configuration.root.get(), "receivers")))
+    for (const auto& receiver : yaml::itemsOf(yaml::memberOf(configuration.root.get(), "receivers")))
         for (const auto& member : receiver.members)
             for (const auto& kind : alertmanager::integrationKinds())
                 if (member.key.text() == kind.key && kind.since > version->minor)

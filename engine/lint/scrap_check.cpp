@@ -4,12 +4,12 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/text.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
+#include "base/yaml_writer.h"
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "redact/messages.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -49,7 +49,7 @@ std::vector<CheckFinding> findScrapProblems(const Scrap& scrap)
 {
     const bool isRules = scrap.kind == Scrap::Kind::Rules || scrap.kind == Scrap::Kind::RuleResource;
     const std::string name = isRules ? "rules.yml" : "config.yml";
-    std::map<std::string, std::string> files{{name, deploy::toBlockYaml(scrap.completed)}};
+    std::map<std::string, std::string> files{{name, yaml::toBlockYaml(scrap.completed)}};
     if (isRules)
         files["prometheus.yml"] = "rule_files: [rules.yml]\n";
     std::map<int, const yaml::Node*> originals;
@@ -88,8 +88,8 @@ public:
     {
         const auto setup = deploy::readAlertmanagerSetup(
             {.text = {}, .location = m_scrap.location, .root = std::make_shared<const yaml::Node>(m_scrap.completed)});
-        const yaml::Node* route = deploy::memberOf(&m_scrap.completed, "route");
-        const yaml::Node* receiver = deploy::memberOf(route, "receiver");
+        const yaml::Node* route = yaml::memberOf(&m_scrap.completed, "route");
+        const yaml::Node* receiver = yaml::memberOf(route, "receiver");
         m_knowsInheritedValues = receiver != nullptr && receiver->line > 0;
         describeRoute(setup, setup.route, {});
         if (m_knowsInheritedValues)
@@ -98,9 +98,9 @@ public:
         if (m_routeCount > describedRoutesMax)
             add(formatText(
                 I18n::tr("%1 more routes are not described."), {std::to_string(m_routeCount - describedRoutesMax)}));
-        for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&m_scrap.completed, "inhibit_rules")))
+        for (const yaml::Node& rule : yaml::itemsOf(yaml::memberOf(&m_scrap.completed, "inhibit_rules")))
             add(rule.line,
-                deploy::itemsOf(deploy::memberOf(&rule, "equal")).empty()
+                yaml::itemsOf(yaml::memberOf(&rule, "equal")).empty()
                     ? I18n::tr("This rule has no equal, so one source alert inhibits all target alerts.")
                     : I18n::tr("This rule also inhibits if neither alert has the labels under equal."));
     }
@@ -132,9 +132,9 @@ public:
             {m_scrap.nameSpace.empty() ? "…" : m_scrap.nameSpace}));
         add(I18n::tr("It takes effect only if the Alertmanager's alertmanagerConfigSelector and "
                      "alertmanagerConfigNamespaceSelector choose it."));
-        const yaml::Node* routes = deploy::memberOf(deploy::memberOf(&m_scrap.completed, "route"), "routes");
-        for (const yaml::Node& top : deploy::itemsOf(routes))
-            if (deploy::memberOf(&top, "receiver") == nullptr)
+        const yaml::Node* routes = yaml::memberOf(yaml::memberOf(&m_scrap.completed, "route"), "routes");
+        for (const yaml::Node& top : yaml::itemsOf(routes))
+            if (yaml::memberOf(&top, "receiver") == nullptr)
                 add(top.line, I18n::tr("Its top route has no receiver, so the operator skips the whole resource."));
     }
 

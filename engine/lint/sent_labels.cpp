@@ -1,8 +1,8 @@
 #include "lint/sent_labels.h"
 
-#include "deploy/yaml_values.h"
 #include "lint/typos.h"
 #include "prometheus/rules/heartbeat.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

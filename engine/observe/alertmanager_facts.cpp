@@ -1,8 +1,8 @@
 // Extracts AlertmanagerFacts from an Alertmanager's API responses and metrics.
 
 #include "base/gotext.h"
-#include "deploy/yaml_values.h"
 #include "observe/facts_reading.h"
+#include "settings/yaml_values.h"
 
 namespace halab::observe {
 
@@ -143,11 +143,11 @@ std::vector<IntegrationFact> parseIntegrations(const std::string& configuration)
     constexpr std::string_view suffix = "_configs";
     std::vector<IntegrationFact> out;
     const auto root = yaml::load(configuration, "alertmanager.yml", yaml::Dialect::GoV2);
-    for (const auto& receiver : deploy::itemsOf(root ? root->find("receivers") : nullptr))
+    for (const auto& receiver : yaml::itemsOf(root ? root->find("receivers") : nullptr))
         for (const auto& [key, list] : receiver.members) {
             if (!key.text().ends_with(suffix))
                 continue;
-            for (const auto& item : deploy::itemsOf(&list))
+            for (const auto& item : yaml::itemsOf(&list))
                 out.push_back({.receiver = deploy::scalarOf(receiver.find("name"), {}).value,
                     .kind = key.scalar.substr(0, key.scalar.size() - suffix.size()),
                     .sendsResolved = deploy::scalarOf(item.find("send_resolved"), {}).value != "false"});

@@ -16,8 +16,8 @@ namespace halab::pairing {
 
 namespace {
 
-using deploy::itemsOf;
-using exports::memberText;
+using yaml::itemsOf;
+using yaml::memberText;
 
 /// Returns the address of the first server if the Service at `address` now balances between several, or else `address`.
 Result<std::string> bypassBalancer(const PairPlatform& platform, const PairMember& from, const std::string& address)
@@ -96,7 +96,7 @@ Status redirectTarget(
     edit::YamlEditor& editor, const edit::YamlPath& job, const std::string& from, const std::string& to)
 {
     const edit::YamlPath rules = job / "relabel_configs", groups = job / "static_configs";
-    const bool hasRules = deploy::memberOf(editor.at(job), "relabel_configs") != nullptr;
+    const bool hasRules = yaml::memberOf(editor.at(job), "relabel_configs") != nullptr;
     for (std::size_t i = 0; i < itemsOf(editor.at(rules)).size(); ++i) // an exporter that probes the targets
         if (memberText(editor.at(rules / i), "target_label") == "__address__" &&
             memberText(editor.at(rules / i), "replacement") == from &&
@@ -119,11 +119,11 @@ Status redirectTarget(
             quoteAsRegex(from) + "\n  target_label: __address__\n  replacement: " + yaml::quoteScalar(to) + "\n");
 }
 
-/// Returns the addresses that a job scrapes. `node` is its configuration.
-std::set<std::string> listScrapedAddresses(const deploy::ScrapeJob& job, const yaml::Node& node)
+/// Returns the addresses that a job scrapes.
+std::set<std::string> listScrapedAddresses(const deploy::ScrapeJob& job)
 {
-    if (const auto exporter = lab::relabelledExporterAddress(node))
-        return {*exporter};
+    if (job.exporterAddress)
+        return {*job.exporterAddress};
     std::set<std::string> out = job.targets.fileSdTargets;
     for (const deploy::SourceValue& target : job.targets.staticTargets)
         out.insert(target.value);
@@ -151,7 +151,7 @@ Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy:
         return refuse(
             I18n::tr("The job %1 finds its targets on its own machine. A second machine would scrape other things."),
             {job.name.value});
-    for (const std::string& address : listScrapedAddresses(job, node)) {
+    for (const std::string& address : listScrapedAddresses(job)) {
         const auto common = findCommonAddress(platform, scraper, address);
         HALAB_TRY(common);
         if (*common == address)
@@ -176,7 +176,7 @@ Status shareJobs(PairPlatform& platform, const PairMember& scraper)
     documents.push_back(&main->document);
     std::map<std::string, const yaml::Node*> nodes;
     for (const deploy::SourceDocument* document : documents)
-        for (const yaml::Node& node : itemsOf(deploy::memberOf(document->root.get(), "scrape_configs")))
+        for (const yaml::Node& node : itemsOf(yaml::memberOf(document->root.get(), "scrape_configs")))
             nodes[memberText(&node, "job_name")] = &node;
     for (const deploy::ScrapeJob& job : setup->jobs)
         if (const auto node = nodes.find(job.name.value); node != nodes.end())

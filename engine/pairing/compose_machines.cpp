@@ -19,13 +19,13 @@ constexpr char dockerHostName[] = "host.docker.internal", dockerGateway[] = "172
 std::vector<std::string> listReferences(const yaml::Node& definition, std::string_view key, std::string_view nameKey)
 {
     std::vector<std::string> out;
-    const yaml::Node* node = deploy::memberOf(&definition, key);
+    const yaml::Node* node = yaml::memberOf(&definition, key);
     if (node == nullptr)
         return out;
     if (node->kind == yaml::Node::Kind::Scalar)
         out.push_back(node->scalar);
     for (const yaml::Node& item : node->items)
-        out.push_back(item.members.empty() ? item.scalar : exports::memberText(&item, nameKey));
+        out.push_back(item.members.empty() ? item.scalar : yaml::memberText(&item, nameKey));
     for (const yaml::Member& member : node->members)
         out.push_back(member.key.scalar);
     return out;
@@ -47,7 +47,7 @@ Status ComposePlatform::declareOnSecondMachine(const Service& service, const yam
             m_copiedPaths.insert(volume.source.value);
     for (const std::string& file : listReferences(definition, "env_file", "path"))
         m_copiedPaths.insert(deploy::resolvePath(m_project.folder, file));
-    if (deploy::canonicalYaml(definition).find('$') != std::string::npos)
+    if (yaml::canonicalYaml(definition).find('$') != std::string::npos)
         m_copiedPaths.insert(deploy::resolvePath(m_project.folder, ".env"));
     if (!service.dockerfile.empty())
         m_copiedPaths.insert({service.buildContext, service.dockerfile});
@@ -55,8 +55,7 @@ Status ComposePlatform::declareOnSecondMachine(const Service& service, const yam
         HALAB_TRY(draft().set({.file = m_secondFile, .path = {"networks", network}}, "{}", describeSibling()));
     for (const auto& [key, declared] : {std::pair("configs", &m_topLevel.configs), {"secrets", &m_topLevel.secrets}})
         for (const std::string& name : listReferences(definition, key, "source")) {
-            const std::string file =
-                declared->contains(name) ? exports::memberText(declared->at(name).node, "file") : "";
+            const std::string file = declared->contains(name) ? yaml::memberText(declared->at(name).node, "file") : "";
             if (file.empty())
                 return refuseToCopy(service.name, key + (": " + name));
             HALAB_TRY(draft().set(

@@ -43,7 +43,7 @@ std::vector<std::pair<std::string, yaml::Node>> ComposePlatform::readDefinitions
     std::vector<std::pair<std::string, yaml::Node>> out;
     for (const std::string& file : files) {
         const auto root = yaml::load(draft().text(file), file, yaml::Dialect::GoV3).value_or(yaml::Node());
-        if (const auto* definition = deploy::memberOf(root.find("services"), service.name))
+        if (const auto* definition = yaml::memberOf(root.find("services"), service.name))
             out.emplace_back(file, *definition);
     }
     return out;
@@ -108,7 +108,7 @@ Status ComposePlatform::writeSibling(
             HALAB_TRY(draft().set(
                 place.at({"volumes", renameMountSource(definition, volume.target, {})}), "{}", describeSibling()));
     const bool isLastFile = draft().addsMachine() || place.file == service.location.file;
-    const std::string block = exports::formatYaml(definition) + (isLastFile ? formatSiblingPorts(first) : "");
+    const std::string block = yaml::formatYaml(definition) + (isLastFile ? formatSiblingPorts(first) : "");
     return block.empty() ? Status() : draft().edit(place, describeSibling(), [&](edit::YamlEditor& editor) {
         return editor.addMembers({"services"}, "\n" + name + ":\n" + exports::indentedText(block, 2), {});
     });
@@ -163,10 +163,10 @@ Status ComposePlatform::setEntry(const YamlPlace& entries, const std::string& na
     const std::string& value, const std::string& reason)
 {
     return draft().edit(entries, reason, [&](edit::YamlEditor& editor) {
-        const yaml::Node* node = deploy::memberOf(editor.at(entries.parent().path), entries.path.back());
+        const yaml::Node* node = yaml::memberOf(editor.at(entries.parent().path), entries.path.back());
         if (node != nullptr && node->kind == yaml::Node::Kind::Map)
             return setValue(editor, entries.path / name, value);
-        for (std::size_t i = 0; i < deploy::itemsOf(node).size(); ++i)
+        for (std::size_t i = 0; i < yaml::itemsOf(node).size(); ++i)
             if (const std::string& item = node->items[i].scalar; item.substr(0, item.find_first_of(":=")) == name)
                 return setValue(editor, entries.path / i, name + separator + value);
         return appendItems(editor, entries.path, "- " + yaml::quoteScalar(name + separator + value) + "\n");

@@ -2,10 +2,10 @@
 
 #include "base/ranges.h"
 #include "deploy/paths.h"
-#include "deploy/yaml_values.h"
 #include "export/targets/writers.h"
 #include "lint/sockets.h"
 #include "pairing/compose_platform.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -37,10 +37,10 @@ std::string ComposePlatform::formatRestartCommand(const PairMember& member, cons
     const std::string name = quotedForShell(member->baseName()), &file = member->location.file;
     const auto definitionIn = [&](const deploy::DeploymentInput& input) {
         const auto root = yaml::load(input.files.at(file), file, yaml::Dialect::GoV3).value_or(yaml::Node());
-        const yaml::Node* node = deploy::memberOf(root.find("services"), member->baseName());
+        const yaml::Node* node = yaml::memberOf(root.find("services"), member->baseName());
         return node == nullptr || node->find("build") != nullptr || node->find("configs") != nullptr
             ? std::string()
-            : deploy::canonicalYaml(*node);
+            : yaml::canonicalYaml(*node);
     };
     // Unlike a reload, both see a replaced file that is mounted alone.
     if (const std::string old = definitionIn(draft().original());

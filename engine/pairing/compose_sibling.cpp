@@ -71,11 +71,11 @@ std::string renameMountSource(yaml::Node& definition, const std::string& target,
     const auto renamed = [&](const std::string& source) {
         return source.substr(0, source.find_last_not_of('/') + 1) + suffix;
     };
-    if (deploy::memberOf(&definition, "volumes") == nullptr)
+    if (yaml::memberOf(&definition, "volumes") == nullptr)
         return {};
     for (yaml::Node& mount : exports::ensureMember(definition, "volumes").items) {
-        if (exports::memberText(&mount, "target") == target)
-            return exports::ensureMember(mount, "source").scalar = renamed(exports::memberText(&mount, "source"));
+        if (yaml::memberText(&mount, "target") == target)
+            return exports::ensureMember(mount, "source").scalar = renamed(yaml::memberText(&mount, "source"));
         if (const auto end = (mount.scalar + ":").rfind(":" + target + ":"); end != std::string::npos) {
             std::string source = renamed(mount.scalar.substr(0, end));
             mount.scalar.replace(0, end, source);

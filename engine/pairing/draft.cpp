@@ -3,10 +3,10 @@
 #include "base/edit/line_diff.h"
 #include "base/ranges.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "drill/texts.h"
 #include "host/address.h"
 #include "lint/sockets.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -216,7 +216,7 @@ yaml::Node PairDraft::read(const YamlPlace& place) const
     (void)editDocumentOf(text(place.file), place, [&](const edit::YamlEditor& editor) {
         const yaml::Node* node = editor.at(place.path);
         if (node == nullptr && !place.path.empty()) // a merge key may bring it
-            node = deploy::memberOf(editor.at(place.parent().path), place.path.back());
+            node = yaml::memberOf(editor.at(place.parent().path), place.path.back());
         out = node == nullptr ? yaml::Node() : *node;
         return Status();
     });

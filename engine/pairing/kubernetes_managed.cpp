@@ -17,12 +17,12 @@ Status limitOperatorWrites(PairDraft& draft, const YamlPlace& spec)
 {
     const yaml::Node node = draft.read(spec);
     const auto& setup = draft.first(ServerKind::Prometheus)->prometheus;
-    const yaml::Node* ownLabel = deploy::memberOf(&node, "replicaExternalLabelName");
+    const yaml::Node* ownLabel = yaml::memberOf(&node, "replicaExternalLabelName");
     const std::string label = ownLabel == nullptr || ownLabel->scalar.empty() ? "prometheus_replica" : ownLabel->scalar;
-    const std::size_t count = deploy::itemsOf(node.find("remoteWrite")).size();
+    const std::size_t count = yaml::itemsOf(node.find("remoteWrite")).size();
     const bool hasLabel = setup && setup->externalLabels.contains(label);
     if ((setup && setup->remoteWriteLocations.size() > count) || (count > 0 && !hasLabel) ||
-        !deploy::itemsOf(node.find("additionalRemoteWrite")).empty())
+        !yaml::itemsOf(node.find("additionalRemoteWrite")).empty())
         return refuseSecondWriter();
     if (count > 0)
         draft.reportSingle(describeSingleWriter());

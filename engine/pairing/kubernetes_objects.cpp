@@ -23,7 +23,7 @@ Result<YamlPlace> findContainerOf(const PairDraft& draft, const PairMember& memb
     const YamlPlace list = *object / "spec" / "template" / "spec" / "containers";
     const auto containers = draft.read(list).items;
     for (std::size_t i = 0; i < containers.size(); ++i)
-        if (deploy::detectServerKind(exports::memberText(&containers[i], "image"),
+        if (deploy::detectServerKind(yaml::memberText(&containers[i], "image"),
                 deploy::kubernetes::commandOf(containers[i], {}, {}).words) == member->kind)
             return list.at(list.path / i);
     return refuseToChange(list.file);
@@ -44,7 +44,7 @@ Status addAntiAffinity(PairDraft& draft, const PairMember& first, const YamlPlac
     draft.warn(describeSeparateNodes());
     return draft.append(terms,
         "- topologyKey: kubernetes.io/hostname\n  labelSelector:\n" +
-            exports::indentedText(exports::formatYaml(selector), 4),
+            exports::indentedText(yaml::formatYaml(selector), 4),
         describeSeparateNodes());
 }
 
@@ -74,7 +74,7 @@ void addBudget(PairDraft& draft, const PairMember& first, const YamlPlace& objec
     const std::string name = draft.read(object / "metadata" / "name").scalar;
     appendObject(draft, object, "apiVersion: policy/v1\nkind: PodDisruptionBudget",
         first->isOperatorManaged ? exports::programName(first->kind) + "-" + name : name,
-        "minAvailable: 1\nselector:\n" + exports::indentedText(exports::formatYaml(selector), 2),
+        "minAvailable: 1\nselector:\n" + exports::indentedText(yaml::formatYaml(selector), 2),
         I18n::tr("A drain of the nodes stops only one replica at a time."));
 }
 

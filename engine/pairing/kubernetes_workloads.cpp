@@ -13,7 +13,7 @@ namespace halab::pairing {
 namespace {
 
 using deploy::kubernetes::Manifest;
-using exports::ensureMember, exports::memberAt, exports::memberText;
+using exports::ensureMember, yaml::memberAt, yaml::memberText;
 
 class WorkloadPairing {
 public:
@@ -35,8 +35,8 @@ public:
         if (rendered == nullptr || m_labels.members.empty())
             return refuseToChange(m_place.file);
         const std::string data = findDataVolume();
-        for (const yaml::Node& other : deploy::itemsOf(memberAt(&m_spec, "template.spec.containers")))
-            for (const yaml::Node& mount : deploy::itemsOf(other.find("volumeMounts"))) // it may upload the samples
+        for (const yaml::Node& other : yaml::itemsOf(memberAt(&m_spec, "template.spec.containers")))
+            for (const yaml::Node& mount : yaml::itemsOf(other.find("volumeMounts"))) // it may upload the samples
                 if (memberText(&mount, "name") == data &&
                     memberText(&other, "name") != memberText(&m_container, "name"))
                     return refuseToCopy(m_name, "container " + memberText(&other, "name"));
@@ -45,10 +45,10 @@ public:
                 (memberText(&volume, "name") == data && volume.find("emptyDir") == nullptr);
         };
         if (m_kind == "StatefulSet" && !memberText(&m_spec, "serviceName").empty() &&
-            std::ranges::none_of(deploy::itemsOf(memberAt(&m_spec, "template.spec.volumes")), isShared))
+            std::ranges::none_of(yaml::itemsOf(memberAt(&m_spec, "template.spec.volumes")), isShared))
             return scaleStatefulSet();
-        if (deploy::canonicalYaml(m_draft.read(m_place / "spec" / "template" / "spec"), {"containers", "volumes"}) !=
-            deploy::canonicalYaml(*memberAt(rendered->root.get(), "spec.template.spec"), {"containers", "volumes"}))
+        if (yaml::canonicalYaml(m_draft.read(m_place / "spec" / "template" / "spec"), {"containers", "volumes"}) !=
+            yaml::canonicalYaml(*memberAt(rendered->root.get(), "spec.template.spec"), {"containers", "volumes"}))
             return refuseToCopy(m_name, "kustomization"); // its patches would miss the copy
         return copyWorkload(data);
     }
@@ -58,7 +58,7 @@ private:
     std::string findDataVolume() const
     {
         std::map<std::string, std::string> byPath{{"", ""}};
-        for (const yaml::Node& mount : deploy::itemsOf(m_container.find("volumeMounts")))
+        for (const yaml::Node& mount : yaml::itemsOf(m_container.find("volumeMounts")))
             if (const auto path = deploy::normalizePath(memberText(&mount, "mountPath"));
                 (m_first->storage.path + "/").starts_with(path + "/"))
                 byPath[path] = memberText(&mount, "name");
@@ -71,7 +71,7 @@ private:
     {
         appendObject(m_draft, m_place, "apiVersion: v1\nkind: Service", name,
             "clusterIP: None\npublishNotReadyAddresses: true\nselector:\n" +
-                exports::indentedText(exports::formatYaml(labels), 2) +
+                exports::indentedText(yaml::formatYaml(labels), 2) +
                 "ports:\n  - name: web\n    port: " + std::to_string(lint::webPortOf(*m_first.server)) + "\n",
             I18n::tr("The servers find each other by this name."));
     }
@@ -105,7 +105,7 @@ private:
         name += suffix;
         if (std::ranges::count(m_cluster.objects, "PersistentVolume", &Manifest::kind) > 0)
             m_draft.warn(I18n::tr("You create your volumes by hand. The claim %1 needs one, too."), {name});
-        appendObject(m_draft, m_place, "apiVersion: v1\nkind: PersistentVolumeClaim", name, exports::formatYaml(spec),
+        appendObject(m_draft, m_place, "apiVersion: v1\nkind: PersistentVolumeClaim", name, yaml::formatYaml(spec),
             describeSibling());
         return {};
     }
@@ -139,8 +139,8 @@ private:
         ensureMember(ensureMember(spec, "selector"), "matchLabels") = labels;
         if (spec.find("serviceName") != nullptr)
             ensureMember(spec, "serviceName").scalar = name;
-        const YamlPlace copy = appendObject(m_draft, m_place, "apiVersion: apps/v1\nkind: " + m_kind, name,
-            exports::formatYaml(spec), describeSibling());
+        const YamlPlace copy = appendObject(
+            m_draft, m_place, "apiVersion: apps/v1\nkind: " + m_kind, name, yaml::formatYaml(spec), describeSibling());
         HALAB_TRY(addAntiAffinity(
             m_draft, m_first, copy / "spec" / "template" / "spec", m_draft.read(m_place / "spec" / "selector")));
         addHeadlessService(name, labels);

@@ -21,11 +21,11 @@ bool dependsOnExternalLabels(const PairDraft& draft, const yaml::Node& configura
         return server.flag("prometheus.url") != nullptr;
     };
     const auto hasDollar = [](const auto& label) { return label.second.find('$') != std::string::npos; };
-    return deploy::memberOf(&configuration, "remote_read") != nullptr ||
+    return yaml::memberOf(&configuration, "remote_read") != nullptr ||
         std::ranges::any_of(draft.input().deployment.servers, isThanosSidecar) ||
         (lint::expandsExternalLabels(*draft.first(ServerKind::Prometheus).server) != deploy::Tristate::Yes &&
             std::ranges::any_of(
-                deploy::stringMapOf(exports::memberAt(&configuration, "global.external_labels")), hasDollar));
+                yaml::stringMapOf(yaml::memberAt(&configuration, "global.external_labels")), hasDollar));
 }
 
 } // namespace
@@ -55,7 +55,7 @@ Status limitRemoteWrite(PairPlatform& platform)
     draft.reportSingle(reason);
     return draft.edit(place, reason, [&](edit::YamlEditor& editor) -> Status {
         HALAB_TRY(setValue(editor, {"global", "external_labels", label}, "${" + std::string(identityVariable) + "}"));
-        for (std::size_t i = 0; i < deploy::itemsOf(editor.at({"remote_write"})).size(); ++i) {
+        for (std::size_t i = 0; i < yaml::itemsOf(editor.at({"remote_write"})).size(); ++i) {
             const edit::YamlPath rules = edit::YamlPath{"remote_write"} / i / "write_relabel_configs";
             HALAB_TRY(prependItems(editor, rules,
                 "# Only the first server writes, and its series keep their labels.\n- source_labels: [" + label +

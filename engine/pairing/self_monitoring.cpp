@@ -112,11 +112,11 @@ std::string withDescriptions(const std::string& rules)
 }
 
 /// Returns the target through which every Prometheus scrapes `member`, or nullptr.
-const exports::StaticTarget* findTargetOf(
-    const PairDraft& draft, const std::vector<exports::StaticTarget>& targets, const PairMember& member)
+const deploy::StaticTarget* findTargetOf(
+    const PairDraft& draft, const std::vector<deploy::StaticTarget>& targets, const PairMember& member)
 {
     const auto scrapers = draft.members(ServerKind::Prometheus);
-    const auto found = std::ranges::find_if(targets, [&](const exports::StaticTarget& target) {
+    const auto found = std::ranges::find_if(targets, [&](const deploy::StaticTarget& target) {
         return std::ranges::all_of(scrapers, [&](const PairMember& scraper) {
             const auto resolved = draft.resolve(scraper, target.address);
             return resolved.reach == lint::AddressReach::WebSocket && resolved.servers == std::vector{member.server};
@@ -128,7 +128,7 @@ const exports::StaticTarget* findTargetOf(
 Status addServerTargets(PairPlatform& platform, const YamlPlace& configuration, const std::string& reason)
 {
     PairDraft& draft = platform.draft();
-    const auto targets = exports::listStaticTargets(draft.read(configuration));
+    const auto targets = deploy::listStaticTargets(deploy::readJobs(draft.read(configuration)));
     std::map<std::string, std::string> itemsByPath;
     for (const PairMember& member : draft.members()) {
         const auto address = findWebAddress(platform, member);
@@ -138,7 +138,7 @@ Status addServerTargets(PairPlatform& platform, const YamlPlace& configuration, 
     for (const auto& [path, items] : itemsByPath) {
         const auto isTaken = [jobs = draft.read(configuration / "scrape_configs")](const std::string& name) {
             return std::ranges::any_of(
-                jobs.items, [&](const yaml::Node& job) { return exports::memberText(&job, "job_name") == name; });
+                jobs.items, [&](const yaml::Node& job) { return yaml::memberText(&job, "job_name") == name; });
         };
         const std::string name = exports::selfMonitoringName;
         HALAB_TRY(draft.append(configuration / "scrape_configs",
@@ -164,11 +164,11 @@ Status addSelfMonitoring(PairPlatform& platform)
     HALAB_TRY(places);
     for (const auto& entry : *places)
         HALAB_TRY(addServerTargets(platform, entry.first, reason));
-    const auto targets = exports::listStaticTargets(draft.read(places->begin()->first));
+    const auto targets = deploy::listStaticTargets(deploy::readJobs(draft.read(places->begin()->first)));
     exports::HaRuleOptions options{.alertmanagerCount = draft.members(ServerKind::Alertmanager).size(),
         .forDuration = std::max<Duration>(std::chrono::minutes{2}, 2 * setup->scrapeInterval)};
     for (const PairMember& member : draft.members()) {
-        const exports::StaticTarget* target = findTargetOf(draft, targets, member);
+        const deploy::StaticTarget* target = findTargetOf(draft, targets, member);
         if (target == nullptr) {
             draft.warn(I18n::tr("The servers do not watch each other: %1 needs credentials, or cannot be reached."),
                 {lint::kindName(member->kind, 1)});

@@ -93,7 +93,7 @@ Status checkIsUnshared(const edit::YamlEditor& editor, const edit::YamlPath& pat
 {
     edit::YamlPath prefix;
     for (const std::string& key : path) {
-        const yaml::Node* merged = deploy::memberOf(editor.at(prefix), key);
+        const yaml::Node* merged = yaml::memberOf(editor.at(prefix), key);
         prefix.push_back(key);
         const yaml::Node* own = editor.at(prefix);
         const bool isBorrowed = own == nullptr ? merged != nullptr : own->anchorLine != 0;
@@ -143,8 +143,8 @@ Status appendItems(edit::YamlEditor& editor, const edit::YamlPath& list, const s
     if (own == nullptr && editor.has(list)) // null, perhaps with a comment
         return editor.addMembers(list, items, {});
     const edit::YamlPath parent(list.begin(), list.end() - 1);
-    const yaml::Node* borrowed = own != nullptr ? own : deploy::memberOf(editor.at(parent), list.back());
-    const std::string block = list.back() + ":\n" + (borrowed == nullptr ? "" : exports::formatYaml(*borrowed)) + items;
+    const yaml::Node* borrowed = own != nullptr ? own : yaml::memberOf(editor.at(parent), list.back());
+    const std::string block = list.back() + ":\n" + (borrowed == nullptr ? "" : yaml::formatYaml(*borrowed)) + items;
     HALAB_TRY(editor.removeMember(list));
     return editor.addMembers(parent, block, {});
 }

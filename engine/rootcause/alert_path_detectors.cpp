@@ -4,13 +4,13 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
-#include "deploy/yaml_values.h"
 #include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "rootcause/cause_detectors.h"
 #include "rootcause/repairs.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

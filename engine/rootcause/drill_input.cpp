@@ -11,7 +11,6 @@
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_values.h"
 #include "drill/texts.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -19,6 +18,7 @@
 #include "rootcause/doubts.h"
 #include "rootcause/missing_parts.h"
 #include "rootcause/write_loops.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>
@@ -64,12 +64,12 @@ const yaml::Node* findKeyNode(const yaml::Node* map, std::string_view name)
 void setLabLocations(
     deploy::DeployedServer& server, const yaml::Node& root, const std::string& file, const std::string& timing)
 {
-    const auto* topology = deploy::memberOf(&root, "topology");
-    const auto* nodes = deploy::memberOf(topology, "nodes");
-    const auto* node = deploy::memberOf(nodes, server.name);
-    const std::string kind = deploy::scalarOf(deploy::memberOf(node, "kind"), file).value;
-    const auto* defaults = deploy::memberOf(deploy::memberOf(topology, "defaults"), kind);
-    const auto* timingArgs = deploy::memberOf(deploy::memberOf(deploy::memberOf(&root, "timings"), timing), "args");
+    const auto* topology = yaml::memberOf(&root, "topology");
+    const auto* nodes = yaml::memberOf(topology, "nodes");
+    const auto* node = yaml::memberOf(nodes, server.name);
+    const std::string kind = deploy::scalarOf(yaml::memberOf(node, "kind"), file).value;
+    const auto* defaults = yaml::memberOf(yaml::memberOf(topology, "defaults"), kind);
+    const auto* timingArgs = yaml::memberOf(yaml::memberOf(yaml::memberOf(&root, "timings"), timing), "args");
     const auto firstLocation = [&](std::initializer_list<const yaml::Node*> maps, std::string_view name) {
         for (const yaml::Node* map : maps)
             if (const auto* key = findKeyNode(map, name))
@@ -79,10 +79,9 @@ void setLabLocations(
     server.location = firstLocation({nodes}, server.name);
     server.storage.location = firstLocation({node, defaults}, "volume");
     for (deploy::ServerFlag& flag : server.flags)
-        flag.value.location =
-            firstLocation({deploy::memberOf(timingArgs, server.name), deploy::memberOf(timingArgs, kind),
-                              deploy::memberOf(node, "args"), deploy::memberOf(defaults, "args")},
-                flag.name);
+        flag.value.location = firstLocation({yaml::memberOf(timingArgs, server.name), yaml::memberOf(timingArgs, kind),
+                                                yaml::memberOf(node, "args"), yaml::memberOf(defaults, "args")},
+            flag.name);
 }
 
 /// Loads a lab. Unless `timing` names one, a user's cluster keeps the intervals of its files.

@@ -1,9 +1,9 @@
 #include "rootcause/finding_context.h"
 
-#include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "host/vocabulary.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -50,7 +50,7 @@ const deploy::ScrapeJob* findScrapeJob(const deploy::DeployedServer& server, con
 
 const yaml::Node* valueAt(const deploy::DeployedServer& server, const SourceLocation& map, std::string_view key)
 {
-    return deploy::memberOf(mapAt(server, map), key);
+    return yaml::memberOf(mapAt(server, map), key);
 }
 
 FindingContext::FindingContext(const DrillInput& drillInput, const std::vector<lint::CheckFinding>& findingsOfCheck,
@@ -165,7 +165,7 @@ SourceLocation FindingContext::locationOfKey(
         return server(node).location;
     const yaml::Node* value = file->document.root.get();
     for (const std::string_view key : path)
-        value = deploy::memberOf(value, key);
+        value = yaml::memberOf(value, key);
     return value == nullptr ? SourceLocation{.file = file->document.location.file}
                             : deploy::locationOf(*value, file->document.location.file);
 }

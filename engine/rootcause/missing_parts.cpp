@@ -8,12 +8,12 @@
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/yaml_values.h"
-#include "drill/alert_condition.h"
 #include "lint/deployment_view.h"
 #include "lint/heartbeats.h"
 #include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
+#include "settings/alert_condition.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <map>
@@ -33,11 +33,11 @@ constexpr std::size_t standInRulesMax = 50;
 /// for the root route. Adds the names of these receivers to `names`.
 void addStandInWebhooks(yaml::Node& root, std::set<std::string>& names)
 {
-    using deploy::kubernetes::ensureMember, deploy::kubernetes::memberText, deploy::kubernetes::parseSnippetAt;
+    using deploy::kubernetes::ensureMember, yaml::memberText, deploy::kubernetes::parseSnippetAt;
     const auto discards = [](const yaml::Node& receiver) {
         return lint::isDiscardReceiverName(memberText(&receiver, "name"));
     };
-    if (std::ranges::all_of(deploy::itemsOf(deploy::memberOf(&root, "receivers")), discards)) {
+    if (std::ranges::all_of(yaml::itemsOf(yaml::memberOf(&root, "receivers")), discards)) {
         deploy::kubernetes::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
         ensureMember(root, "receivers").items.push_back(parseSnippetAt("{name: stand-in}", root));
     }
@@ -109,7 +109,7 @@ std::string formatStandInRules(const deploy::Deployment& deployment)
 bool hasOrdinaryAlert(const deploy::DeployedServer& server)
 {
     return server.prometheus && std::ranges::any_of(server.prometheus->alerts, [&](const deploy::AlertRule& alert) {
-        return drill::AlertCondition(alert.expression.value).selectsSeries() &&
+        return deploy::AlertCondition(alert.expression.value).selectsSeries() &&
             !lint::isHeartbeatOf(*server.prometheus, promql::parseOfAnyRelease(alert.expression.value).get());
     });
 }

@@ -4,10 +4,10 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "deploy/paths.h"
-#include "deploy/yaml_values.h"
 #include "export/plan.h"
 #include "lint/advice.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <cassert>
@@ -20,8 +20,8 @@ namespace {
 SourceLocation firstAlertRelabelLocation(const deploy::DeployedServer& server)
 {
     const deploy::ServerFile* file = exports::mainConfigFile(server);
-    const auto* alerting = file == nullptr ? nullptr : deploy::memberOf(file->document.root.get(), "alerting");
-    const auto& rules = deploy::itemsOf(deploy::memberOf(alerting, "alert_relabel_configs"));
+    const auto* alerting = file == nullptr ? nullptr : yaml::memberOf(file->document.root.get(), "alerting");
+    const auto& rules = yaml::itemsOf(yaml::memberOf(alerting, "alert_relabel_configs"));
     return rules.empty() ? SourceLocation{} : deploy::locationOf(rules.front(), file->document.location.file);
 }
 
@@ -154,8 +154,8 @@ void raiseSeverity(const FindingContext& context, RootCause& cause, const std::s
     for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus)) {
         const deploy::AlertRule* rule = context.rule(node, name);
         const auto* labels =
-            rule == nullptr ? nullptr : deploy::memberOf(mapAt(context.server(node), rule->location), "labels");
-        if (const auto* severity = deploy::memberOf(labels, "severity");
+            rule == nullptr ? nullptr : yaml::memberOf(mapAt(context.server(node), rule->location), "labels");
+        if (const auto* severity = yaml::memberOf(labels, "severity");
             severity != nullptr && severity->scalar != urgent) {
             addLocation(context, cause, deploy::locationOf(*severity, rule->location.file));
             addEdit(cause, edit::newValue(*severity, rule->location.file, urgent));
@@ -171,7 +171,7 @@ void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const
         const deploy::DeployedIntegration* integration = context.integration(failureAtNode);
         if (const auto* value = integration == nullptr
                 ? nullptr
-                : deploy::memberOf(mapAt(context.server(node), integration->location), "timeout")) {
+                : yaml::memberOf(mapAt(context.server(node), integration->location), "timeout")) {
             addLocation(context, cause, deploy::locationOf(*value, integration->location.file));
             addEdit(cause, edit::newValue(*value, integration->location.file, "15s"));
         }

@@ -1,11 +1,11 @@
 #include "rootcause/setting_changes.h"
 
 #include "base/gotext.h"
+#include "base/yaml_writer.h"
 #include "convert/server_node.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/source.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -17,18 +17,13 @@ using deploy::kubernetes::ensureMember, deploy::kubernetes::setScalar;
 
 void setKey(yaml::Node& map, const SettingChange& change) { setScalar(ensureMember(map, change.key), change.value); }
 
-std::string textAt(const yaml::Node& map, std::string_view key)
-{
-    return deploy::scalarOf(deploy::memberOf(&map, key), {}).value;
-}
-
 void changeRoutes(yaml::Node& route, std::string receiver, const SettingChange& change)
 {
-    if (const std::string own = textAt(route, "receiver"); !own.empty())
+    if (const std::string own = memberText(&route, "receiver"); !own.empty())
         receiver = own;
     if (receiver == change.subject)
         setKey(route, change);
-    if (deploy::memberOf(&route, "routes") != nullptr)
+    if (yaml::memberOf(&route, "routes") != nullptr)
         for (yaml::Node& child : ensureMember(route, "routes").items)
             changeRoutes(child, receiver, change);
 }
@@ -39,7 +34,7 @@ void changeFirstRoute(yaml::Node& root, const SettingChange& change)
     yaml::Node& routes = ensureMember(root, "routes");
     routes.kind = yaml::Node::Kind::Sequence;
     const auto isOwnRoute = [&](const yaml::Node& route) {
-        const auto& matchers = deploy::itemsOf(deploy::memberOf(&route, "matchers"));
+        const auto& matchers = yaml::itemsOf(yaml::memberOf(&route, "matchers"));
         return matchers.size() == 1 && matchers.front().scalar == matcher;
     };
     if (routes.items.empty() || !isOwnRoute(routes.items.front())) {
@@ -58,7 +53,7 @@ void changeRules(yaml::Node& groups, const SettingChange& change)
     for (yaml::Node& group : groups.items) {
         bool hasRule = false;
         for (yaml::Node& rule : ensureMember(group, "rules").items) {
-            const bool isSubject = textAt(rule, "alert") == change.subject;
+            const bool isSubject = memberText(&rule, "alert") == change.subject;
             hasRule = hasRule || isSubject;
             if (isSubject && change.scope == SettingChange::Scope::Rule)
                 setKey(rule, change);
@@ -73,7 +68,7 @@ void changeFile(std::string& text, const SettingChange& change)
     using enum SettingChange::Scope;
     const char* section = change.scope == Route || change.scope == NewRoute ? "route" : "groups";
     const deploy::SourceDocument document = deploy::makeDocument(text, {});
-    if (deploy::memberOf(document.root.get(), section) == nullptr)
+    if (yaml::memberOf(document.root.get(), section) == nullptr)
         return;
     yaml::Node root = *document.root;
     if (change.scope == Route)
@@ -82,7 +77,7 @@ void changeFile(std::string& text, const SettingChange& change)
         changeFirstRoute(ensureMember(root, section), change);
     else
         changeRules(ensureMember(root, section), change);
-    text = deploy::toBlockYaml(root);
+    text = yaml::toBlockYaml(root);
 }
 
 } // namespace

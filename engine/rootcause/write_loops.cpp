@@ -5,8 +5,8 @@
 #include "convert/configuration_edits.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/yaml_values.h"
 #include "lint/deployment_view.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -17,14 +17,14 @@ namespace {
 const std::vector<yaml::Node>& remoteWritesOf(const deploy::DeployedServer& server)
 {
     const deploy::ServerFile* file = server.prometheus ? deploy::configurationFile(server) : nullptr;
-    return deploy::itemsOf(deploy::memberOf(file == nullptr ? nullptr : file->document.root.get(), "remote_write"));
+    return yaml::itemsOf(yaml::memberOf(file == nullptr ? nullptr : file->document.root.get(), "remote_write"));
 }
 
 lint::ResolvedAddress resolveRemoteWrite(
     const lint::DeploymentView& view, const deploy::DeployedServer& from, const yaml::Node& entry)
 {
     static const Regex aroundAddress = *Regex::compile(R"(^\w+://([^/]*@)?|/.*$)");
-    deploy::SourceValue address = deploy::scalarOf(deploy::memberOf(&entry, "url"), {});
+    deploy::SourceValue address = deploy::scalarOf(yaml::memberOf(&entry, "url"), {});
     address.value = aroundAddress.replaceAll(address.value, "");
     return view.resolveAddress(from, address, deploy::ServerKind::Prometheus);
 }

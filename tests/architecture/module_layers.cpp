@@ -39,10 +39,8 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"session", "prepared_run"}, {"loading"}, {"predicates"}, {"checks"}, {"words"}, {"runner"},
                 {"journal", "demo"}, {"recording", "pilot"}, {"live"}}},
         {"engine/deploy/", "deploy/",
-            {{"source_value", "annotated_line", "paths", "yaml_block", "yaml_serializer"},
-                {"yaml_values", "yaml_editor", "gaps"},
-                {"alertmanager_setup", "prometheus_setup", "placeholders", "platform_settings", "fields"},
-                {"deployment"}, {"sources"},
+            {{"annotated_line", "paths", "yaml_block"}, {"yaml_editor", "gaps"},
+                {"placeholders", "platform_settings", "fields"}, {"deployment"}, {"sources"},
                 {"setups", "referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}}},
         {"engine/alertmanager/", "alertmanager/",
             {

@@ -17,9 +17,9 @@ namespace {
     };
 
     /// From the ground up. Folders of one floor do not know each other, but for the exceptions.
-    constexpr std::array<Folder, 30> folders{{{"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
+    constexpr std::array<Folder, 31> folders{{{"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
         {"promql", 3}, {"memberlist", 3}, {"classroom", 3}, {"receiver", 4}, {"prometheus", 4}, {"alertmanager", 4}, {"explain", 5}, {"exercise", 5},
-        {"cluster", 6}, {"routetest", 6}, {"drill", 7}, {"deploy", 7}, {"lint", 8}, {"export", 9}, {"lab", 9}, {"share", 10},
+        {"settings", 5}, {"cluster", 6}, {"routetest", 6}, {"drill", 7}, {"deploy", 7}, {"lint", 8}, {"export", 9}, {"lab", 9}, {"share", 10},
         {"convert", 10}, {"rootcause", 11}, {"export_trial", 12}, {"pairing", 12}, {"observe", 12}, {"app", 13}}};
 
     /// PromQL evaluates over the head, as in the original.

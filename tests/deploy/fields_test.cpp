@@ -3,8 +3,8 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "deploy/fields/tables.h"
-#include "deploy/yaml_values.h"
 #include "export/export_support.h"
+#include "settings/yaml_values.h"
 #include "support/registry.h"
 
 using namespace halab;

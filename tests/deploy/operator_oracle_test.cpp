@@ -9,10 +9,10 @@
 #include "base/ranges.h"
 #include "deploy/operator_sets.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "export/export_support.h"
 #include "lint/linter.h"
 #include "oracle/processes.h"
+#include "settings/yaml_values.h"
 #include "support/registry.h"
 
 #include <set>

@@ -66,11 +66,11 @@ class ExportOperatorTest : public QObject {
 
     static void addRuleTexts(const yaml::Node* file, std::set<std::string>& out)
     {
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file, "groups")))
-            for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&group, "rules")))
-                out.insert(exports::memberText(&rule, "alert") + exports::memberText(&rule, "record") + ": " +
-                    trimSpace(exports::memberText(&rule, "expr")) + " " +
-                    joined(deploy::stringMapOf(deploy::memberOf(&rule, "labels")), ",",
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(file, "groups")))
+            for (const yaml::Node& rule : yaml::itemsOf(yaml::memberOf(&group, "rules")))
+                out.insert(yaml::memberText(&rule, "alert") + yaml::memberText(&rule, "record") + ": " +
+                    trimSpace(yaml::memberText(&rule, "expr")) + " " +
+                    joined(yaml::stringMapOf(yaml::memberOf(&rule, "labels")), ",",
                         [](const auto& label) { return label.first + "=" + label.second; }));
     }
 
@@ -117,7 +117,7 @@ class ExportOperatorTest : public QObject {
         const yaml::Node configuration = exports::parseResolvedYaml(generated(installation, "prometheus.yml"));
         QVERIFY2(
             generated(installation, "statefulsets.json").find("retention.time=" + value + "\"") != std::string::npos ||
-                exports::memberText(exports::memberAt(&configuration, "storage.tsdb.retention"), "time") == value,
+                yaml::memberText(yaml::memberAt(&configuration, "storage.tsdb.retention"), "time") == value,
             value.c_str());
     }
 

@@ -1,10 +1,10 @@
 // Tests exports against the upstream binaries of each targeted release, which must accept the config files, rules and
 // flags. Also uses `promtool test rules` to verify that an alert fires when one Prometheus stops.
 
-#include "deploy/yaml_values.h"
 #include "export/export_cases.h"
 #include "export/export_support.h"
 #include "oracle/processes.h"
+#include "settings/yaml_values.h"
 #include "support/registry.h"
 
 #include <QDirIterator>
@@ -31,15 +31,15 @@ std::multimap<std::string, std::string> instancesByJob(const std::string& text)
 {
     std::multimap<std::string, std::string> out;
     const auto root = yaml::load(text, "prometheus.yml", yaml::Dialect::GoV2);
-    for (const yaml::Node& job : deploy::itemsOf(root ? deploy::memberOf(&*root, "scrape_configs") : nullptr)) {
+    for (const yaml::Node& job : yaml::itemsOf(root ? yaml::memberOf(&*root, "scrape_configs") : nullptr)) {
         std::map<std::string, std::string> names;
-        for (const yaml::Node& rule : deploy::itemsOf(deploy::memberOf(&job, "relabel_configs")))
+        for (const yaml::Node& rule : yaml::itemsOf(yaml::memberOf(&job, "relabel_configs")))
             if (rule.find("regex") != nullptr && rule.find("replacement") != nullptr)
                 names[QString(rule.find("regex")->scalar.c_str()).remove(u'\\').toStdString()] =
                     rule.find("replacement")->scalar;
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&job, "static_configs"))) {
-            const yaml::Node* label = deploy::memberOf(deploy::memberOf(&group, "labels"), "instance");
-            for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(&job, "static_configs"))) {
+            const yaml::Node* label = yaml::memberOf(yaml::memberOf(&group, "labels"), "instance");
+            for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&group, "targets")))
                 out.emplace(job.find("job_name")->scalar,
                     names.try_emplace(target.scalar, (label != nullptr ? *label : target).scalar).first->second);
         }
@@ -240,7 +240,7 @@ private:
             const bool runsProgram = image != nullptr &&
                 image->scalar.starts_with(program == "prometheus" ? "prom/prometheus:" : "prom/alertmanager:");
             QStringList out;
-            for (const yaml::Node& argument : deploy::itemsOf(service.value.find("command")))
+            for (const yaml::Node& argument : yaml::itemsOf(service.value.find("command")))
                 out << QString::fromStdString(argument.scalar);
             if (runsProgram)
                 return out;

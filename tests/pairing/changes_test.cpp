@@ -4,10 +4,10 @@
 #include "convert/cluster_nodes.h"
 #include "convert/design_deployment.h"
 #include "deploy/setups.h"
-#include "export/configuration/static_targets.h"
 #include "lint/server_facts.h"
 #include "pairing/design_patch.h"
 #include "pairing/pair_inputs.h"
+#include "settings/static_targets.h"
 #include "support/registry.h"
 
 using namespace halab;
@@ -158,7 +158,7 @@ std::vector<model::Labels> listTargetLabels(const deploy::Deployment& deployment
 {
     std::vector<model::Labels> out;
     if (const auto* file = deploy::configurationFile(*deployment.serversOfKind(deploy::ServerKind::Prometheus).front()))
-        for (const exports::StaticTarget& target : exports::listStaticTargets(*file->document.root))
+        for (const deploy::StaticTarget& target : deploy::listStaticTargets(deploy::readJobs(*file->document.root)))
             out.push_back(target.labels);
     return out;
 }

@@ -25,7 +25,7 @@ std::string varyStyle(std::string text, const std::string& path, std::mt19937& r
     const auto sometimes = [&] { return random() % 3 == 0; };
     const bool isYaml = path.ends_with("ml");
     if (isYaml && text.find(": |") == std::string::npos && sometimes())
-        text = exports::formatYaml(exports::parseResolvedYaml(text));
+        text = yaml::formatYaml(exports::parseResolvedYaml(text));
     if (isYaml && sometimes())
         text = Regex::compile(R"((?m)^( *\w+:)$)")->replaceAll(text, sometimes() ? "$1  " : "$1 # größer");
     if (isYaml && sometimes())

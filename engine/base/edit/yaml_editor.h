@@ -4,6 +4,7 @@
 // follows the user's indentation. Each line records how it was changed, and why.
 
 #include "base/edit/annotated_line.h"
+#include "base/edit/yaml_path.h"
 #include "base/result.h"
 #include "base/yaml.h"
 
@@ -13,21 +14,6 @@
 #include <vector>
 
 namespace halab::edit {
-
-/// A path of map keys and list indices, such as {"receivers", "0", "name"}.
-using YamlPath = std::vector<std::string>;
-
-inline YamlPath operator/(YamlPath path, std::string_view name)
-{
-    path.emplace_back(name);
-    return path;
-}
-
-inline YamlPath operator/(YamlPath path, std::size_t index)
-{
-    path.push_back(std::to_string(index));
-    return path;
-}
 
 class YamlEditor {
 public:

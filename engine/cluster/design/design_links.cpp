@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
@@ -74,7 +75,7 @@ std::vector<std::string> listPrometheusAddresses(const edit::YamlEditor& file)
     });
     const auto* writes = file.at({"remote_write"});
     for (std::size_t i = 0; writes && i < writes->items.size(); ++i)
-        if (const auto url = parseUrl(scalarAtKey(writes->items[i], "url")))
+        if (const auto url = parseUrl(memberText(&writes->items[i], "url")))
             out.push_back(Endpoint{.host = url->host, .port = url->portOrDefault()}.toString());
     return out;
 }

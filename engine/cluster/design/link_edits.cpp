@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/nodes/kinds.h"
@@ -169,7 +170,7 @@ private:
             const auto& job = *file.at(owner);
             // Under these settings, the plain address of the new end would not be used as it is.
             const bool changesAddress = job.find("relabel_configs") || job.find("metrics_path");
-            const bool isOwnEmptyJob = scalarAtKey(job, "job_name") == m_to.name && file.at(list)->items.empty();
+            const bool isOwnEmptyJob = memberText(&job, "job_name") == m_to.name && file.at(list)->items.empty();
             if (chosen.empty() && owner.front() == section().front() && !changesAddress &&
                 (isOwnEmptyJob || isSuitableList(*file.at(list))))
                 chosen = list;
@@ -185,7 +186,7 @@ private:
     std::string unusedJobName(const YamlEditor& file) const
     {
         const auto* jobs = file.at(section());
-        const auto jobName = [](const yaml::Node& job) { return scalarAtKey(job, "job_name"); };
+        const auto jobName = [](const yaml::Node& job) { return memberText(&job, "job_name"); };
         std::string name = m_to.name;
         for (int number = 2; jobs && std::ranges::count(jobs->items, name, jobName) > 0; ++number)
             name = m_to.name + "-" + std::to_string(number);
@@ -210,7 +211,7 @@ private:
     {
         const YamlPath list{"remote_write"};
         for (std::size_t i = file.at(list) ? file.at(list)->items.size() : 0; i-- > 0;) {
-            const auto url = parseUrl(scalarAtKey(file.at(list)->items[i], "url"));
+            const auto url = parseUrl(memberText(&file.at(list)->items[i], "url"));
             if (url && leadsToEnd(Endpoint{.host = url->host, .port = url->portOrDefault()}.toString()))
                 HALAB_TRY(removeListItem(file, list, i));
         }

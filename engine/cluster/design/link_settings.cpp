@@ -34,19 +34,6 @@ std::string mainConfigPathOf(const NodeSpec& node)
     return !paths.empty() && node.files.contains(paths.back()) ? paths.back() : std::string();
 }
 
-std::string scalarAtKey(const yaml::Node& map, std::string_view key)
-{
-    const auto* value = map.find(key);
-    return value == nullptr ? std::string() : value->scalar;
-}
-
-const std::vector<yaml::Node>& itemsAtKey(const yaml::Node& map, std::string_view key)
-{
-    static const std::vector<yaml::Node> none;
-    const auto* value = map.find(key);
-    return value == nullptr ? none : value->items;
-}
-
 Result<yaml::Node> loadMainConfig(const NodeSpec& node)
 {
     const auto path = mainConfigPathOf(node);
@@ -55,13 +42,14 @@ Result<yaml::Node> loadMainConfig(const NodeSpec& node)
     return yaml::load(node.files.at(path), path, yaml::Dialect::GoV2);
 }
 
-std::vector<std::string> listStaticTargetsOfJob(const yaml::Node& job)
+std::vector<deploy::ScrapeJob> readJobsOf(const NodeSpec& prometheus)
 {
-    std::vector<std::string> out;
-    for (const yaml::Node& group : itemsAtKey(job, "static_configs"))
-        for (const yaml::Node& target : itemsAtKey(group, "targets"))
-            out.push_back(target.scalar);
-    return out;
+    return deploy::readJobs(loadMainConfig(prometheus).value_or(yaml::Node()));
+}
+
+deploy::AlertmanagerSetup readRoutesOf(const NodeSpec& alertmanager)
+{
+    return deploy::readRoutes(loadMainConfig(alertmanager).value_or(yaml::Node()));
 }
 
 void forEachTargetList(const edit::YamlEditor& file, const TargetListVisitor& visit)

@@ -4,6 +4,8 @@
 
 #include "base/edit/yaml_editor.h"
 #include "exercise/exercise.h"
+#include "settings/alertmanager_setup.h"
+#include "settings/prometheus_setup.h"
 
 #include <functional>
 #include <string>
@@ -23,16 +25,13 @@ std::string webAddressOf(const NodeSpec& node);
 
 /// Returns the path of the file that --config.file names, or an empty string if the node has no such file.
 std::string mainConfigPathOf(const NodeSpec& node);
-/// Returns the scalar at `key`, or an empty string.
-std::string scalarAtKey(const yaml::Node& map, std::string_view key);
-
-/// Returns the items of the list at `key`, or an empty list.
-const std::vector<yaml::Node>& itemsAtKey(const yaml::Node& map, std::string_view key);
-
 /// Parses the file that --config.file names. Returns an error if there is none, or if it is no YAML.
 Result<yaml::Node> loadMainConfig(const NodeSpec& node);
 
-std::vector<std::string> listStaticTargetsOfJob(const yaml::Node& job);
+/// Returns the scrape jobs in that file. Empty if it cannot be parsed.
+std::vector<deploy::ScrapeJob> readJobsOf(const NodeSpec& prometheus);
+/// Returns the routes and receivers in that file. There are none if it cannot be parsed.
+deploy::AlertmanagerSetup readRoutesOf(const NodeSpec& alertmanager);
 
 /// Called with a static target list of a prometheus.yml, and with the job or Alertmanager entry that owns it.
 using TargetListVisitor = std::function<void(const edit::YamlPath& owner, const edit::YamlPath& list)>;

@@ -3,12 +3,14 @@
 #include "alertmanager/config/matcher_parser.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/services.h"
 
 #include <algorithm>
 #include <functional>
 #include <optional>
+#include <ranges>
 
 namespace halab::lab {
 
@@ -34,12 +36,6 @@ Status editAlertmanagerConfig(NodeSpec& node, const std::function<Result<bool>(Y
             text = edit::textOf(file->lines());
     }
     return {};
-}
-
-/// Returns true for a route without matchers that has `continue: true`.
-bool isCopyAllRoute(const yaml::Node& route)
-{
-    return route.members.size() == 2 && scalarAtKey(route, "continue") == "true";
 }
 
 /// Moves the existing routes in alertmanager.yml under the catch-all fallback route. They cannot be siblings of the
@@ -72,15 +68,6 @@ Status nestRoutes(YamlEditor& file, const std::string& path)
     return {};
 }
 
-std::optional<std::size_t> findReceiverIndex(const YamlEditor& file, const std::string& name)
-{
-    const auto* receivers = file.at({"receivers"});
-    for (std::size_t i = 0; receivers && i < receivers->items.size(); ++i)
-        if (scalarAtKey(receivers->items[i], "name") == name)
-            return i;
-    return std::nullopt;
-}
-
 std::string formatWebhookItem(const NodeSpec& receiver) { return "- url: http://" + webAddressOf(receiver) + "/\n"; }
 
 /// Returns a route that sends copies of alerts to the receiver `name`. `matcherLines` is its `matchers` member, if any.
@@ -104,7 +91,7 @@ Result<bool> addReceiverTo(YamlEditor& file, const NodeSpec& receiver)
 {
     if (edit::textOf(file.lines()).find("//" + receiver.name + ":") != std::string::npos)
         return false;
-    if (findReceiverIndex(file, receiver.name))
+    if (findReceiverIn(file, receiver.name))
         return fail(ErrorKind::InvalidInput, "the Alertmanagers already have another receiver “" + receiver.name + "”");
     HALAB_TRY(addWebhookReceiver(file, receiver.name, receiver));
     HALAB_TRY(addCopyRoute(file, receiver.name, {}));
@@ -151,56 +138,41 @@ void removeIntegrations(
 void removeEmptyReceiver(YamlEditor& file, const std::string& name)
 {
     const YamlPath routes{"route", "routes"};
-    for (std::size_t i = file.at(routes) ? file.at(routes)->items.size() : 0; i-- > 0;) {
-        const yaml::Node& route = file.at(routes)->items[i];
-        if (scalarAtKey(route, "receiver") == name && scalarAtKey(route, "continue") == "true" && !route.find("routes"))
-            (void)file.removeItem(routes / i, {}); // a route to an empty receiver is harmless
-    }
+    const auto root = readRootRoute(file);
+    for (const deploy::DeployedRoute& route : std::views::reverse(root.routes))
+        if (route.routes.empty() && route.continues && route.namesReceiver(name))
+            (void)file.removeItem(route.path, {}); // a route to an empty receiver is harmless
     const auto* left = file.at(routes);
     if (left &&
         (left->items.empty() ||
             (left->items.size() == 1 && hasFallbackRoute(file) && !left->items.front().find("routes"))))
         (void)file.removeMember(routes);
-    if (!usesReceiver(*file.at({"route"}), name))
-        (void)file.removeItem(YamlPath{"receivers"} / findReceiverIndex(file, name).value_or(0), {});
-}
-
-void renameInRoute(YamlEditor& file, const YamlPath& route, const std::string& name, const std::string& newName)
-{
-    if (const auto* receiver = file.at(route / "receiver"); receiver && receiver->scalar == name)
-        (void)file.replace(route / "receiver", newName, {});
-    for (std::size_t i = 0; file.at(route / "routes") && i < file.at(route / "routes")->items.size(); ++i)
-        renameInRoute(file, route / "routes" / i, name, newName);
+    if (const auto receiver = findReceiverIn(file, name); receiver && !readRootRoute(file).namesReceiver(name))
+        (void)file.removeItem(receiver->path, {});
 }
 
 Result<bool> removeReceiverFrom(YamlEditor& file, const std::string& receiver)
 {
-    const auto indexIn = [&](const edit::YamlPath& list, const auto& matches) -> std::optional<std::string> {
-        const auto* sequence = file.at(list);
-        for (std::size_t i = 0; sequence != nullptr && i < sequence->items.size(); ++i)
-            if (matches(sequence->items[i]))
-                return std::to_string(i);
-        return std::nullopt;
-    };
-    const auto route = indexIn({"route", "routes"},
-        [&](const yaml::Node& item) { return isCopyAllRoute(item) && scalarAtKey(item, "receiver") == receiver; });
-    if (!route || !file.removeItem({"route", "routes", *route}, {})) // an item of a flow-style list cannot be removed
+    const auto root = readRootRoute(file);
+    const auto route = std::ranges::find_if(root.routes, [&](const deploy::DeployedRoute& item) {
+        return item.continues && item.namesReceiver(receiver) && nodeAt(file.root(), item.path)->members.size() == 2;
+    });
+    if (route == root.routes.end() || !file.removeItem(route->path, {})) // an item of a flow list cannot be removed
         return false;
-    const auto entry =
-        indexIn({"receivers"}, [&](const yaml::Node& item) { return scalarAtKey(item, "name") == receiver; });
-    if (entry && !usesReceiver(*file.at({"route"}), receiver))
-        (void)file.removeItem({"receivers", *entry}, {}); // a leftover receiver without a route is harmless
+    if (const auto entry = findReceiverIn(file, receiver); entry && !readRootRoute(file).namesReceiver(receiver))
+        (void)file.removeItem(entry->path, {}); // a leftover receiver without a route is harmless
     return true;
 }
 
 } // namespace
 
-bool usesReceiver(const yaml::Node& route, const std::string& receiver)
+deploy::DeployedRoute readRootRoute(const YamlEditor& file) { return deploy::readRoutes(file.root()).route; }
+
+std::optional<deploy::DeployedReceiver> findReceiverIn(const YamlEditor& file, const std::string& name)
 {
-    const auto* children = route.find("routes");
-    return scalarAtKey(route, "receiver") == receiver ||
-        (children != nullptr &&
-            std::ranges::any_of(children->items, [&](const auto& item) { return usesReceiver(item, receiver); }));
+    const auto setup = deploy::readRoutes(file.root());
+    const auto* found = setup.receiver(name);
+    return found ? std::optional(*found) : std::nullopt;
 }
 
 bool hasFallbackRoute(const YamlEditor& file)
@@ -210,13 +182,7 @@ bool hasFallbackRoute(const YamlEditor& file)
         return false;
     const yaml::Node& last = routes->items.back();
     return last.members.size() == (last.find("routes") != nullptr ? 2U : 1U) &&
-        scalarAtKey(last, "receiver") == file.at({"route", "receiver"})->scalar;
-}
-
-bool hasIntegrations(const yaml::Node& receiver)
-{
-    return std::ranges::any_of(
-        receiver.members, [](const yaml::Member& member) { return !member.value.items.empty(); });
+        memberText(&last, "receiver") == file.at({"route", "receiver"})->scalar;
 }
 
 Status addFallbackRoute(YamlEditor& file)
@@ -230,21 +196,16 @@ Status addFallbackRoute(YamlEditor& file)
 Status insertCopyRoute(YamlEditor& file, std::size_t index, const std::string& route)
 {
     const YamlPath routes{"route", "routes"};
-    if (itemsAtKey(*file.at({"route"}), "routes").empty()) {
+    if (itemsOf(file.at({"route"}), "routes").empty()) {
         HALAB_TRY(appendListItem(file, routes, route));
         return addFallbackRoute(file);
     }
-    if (!hasFallbackRoute(file) && std::ranges::any_of(file.at(routes)->items, continuesAfterMatch)) {
+    if (!hasFallbackRoute(file) && std::ranges::any_of(readRootRoute(file).routes, &deploy::DeployedRoute::continues)) {
         HALAB_TRY(nestRoutes(file, "alertmanager.yml"));
         index = 0;
     }
     HALAB_TRY(file.insertItem(routes, index, route, {}));
     return addFallbackRoute(file);
-}
-
-bool continuesAfterMatch(const yaml::Node& route)
-{
-    return route.find("continue") != nullptr && scalarAtKey(route, "continue") != "false";
 }
 
 Status addReceiverRoute(NodeSpec& alertmanager, const NodeSpec& receiver)
@@ -263,18 +224,17 @@ Status linkReceiver(YamlEditor& file, const NodeSpec& receiver, const std::strin
     const auto matcherLines = formatMatcherLines(matchers);
     HALAB_TRY(matcherLines);
     const auto* rootName = file.at({"route", "receiver"});
-    const auto root = rootName ? findReceiverIndex(file, rootName->scalar) : std::nullopt;
+    const auto root = rootName ? findReceiverIn(file, rootName->scalar) : std::nullopt;
     if (!root)
         return fail(ErrorKind::InvalidInput, I18n::tr("alertmanager.yml has no default receiver. Correct it first."));
-    const auto rootPath = YamlPath{"receivers"} / *root;
-    if (matcherLines->empty() && !file.at({"route", "routes"}) && !hasIntegrations(*file.at(rootPath))) {
+    const bool dropsOtherAlerts = root->integrations.empty();
+    if (matcherLines->empty() && !file.at({"route", "routes"}) && dropsOtherAlerts) {
         renameReceiver(file, rootName->scalar, receiver.name);
-        return appendListItem(file, rootPath / "webhook_configs", formatWebhookItem(receiver));
+        return appendListItem(file, root->path / "webhook_configs", formatWebhookItem(receiver));
     }
     std::string name = receiver.name;
-    for (int number = 2; findReceiverIndex(file, name); ++number)
+    for (int number = 2; findReceiverIn(file, name); ++number)
         name = receiver.name + "-" + std::to_string(number);
-    const bool dropsOtherAlerts = !hasIntegrations(*file.at(rootPath));
     HALAB_TRY(addWebhookReceiver(file, name, receiver));
     if (!dropsOtherAlerts)
         return addCopyRoute(file, name, *matcherLines);
@@ -287,12 +247,9 @@ Status unlinkReceiver(YamlEditor& file, const std::function<bool(const Endpoint&
 {
     for (const auto& service : notificationEndpointsOf(edit::textOf(file.lines()))) {
         for (const std::string& name : isTarget(service.endpoint) ? service.receivers : std::vector<std::string>()) {
-            const auto index = findReceiverIndex(file, name);
-            if (!index)
-                continue;
-            const auto path = YamlPath{"receivers"} / *index;
-            removeIntegrations(file, path, isTarget);
-            if (hasIntegrations(*file.at(path)))
+            if (const auto receiver = findReceiverIn(file, name))
+                removeIntegrations(file, receiver->path, isTarget);
+            if (const auto left = findReceiverIn(file, name); !left || !left->integrations.empty())
                 continue;
             removeEmptyReceiver(file, name);
             renameReceiver(file, name, "unlinked"); // if routes still lead to it
@@ -303,14 +260,16 @@ Status unlinkReceiver(YamlEditor& file, const std::function<bool(const Endpoint&
 
 void renameReceiver(YamlEditor& file, const std::string& name, const std::string& newName)
 {
-    const auto index = findReceiverIndex(file, name);
-    if (!index || findReceiverIndex(file, newName))
+    const auto setup = deploy::readRoutes(file.root());
+    const auto* receiver = setup.receiver(name);
+    if (!receiver || setup.receiver(newName))
         return;
     auto renamed = file;
-    renameInRoute(renamed, {"route"}, name, newName);
-    const auto* route = renamed.at({"route"});
+    for (const deploy::DeployedRoute* route : setup.route.flattened())
+        if (route->receiver.value == name && renamed.at(route->path / "receiver"))
+            (void)renamed.replace(route->path / "receiver", newName, {});
     // A route that inherits the name through a merge key cannot be edited.
-    if (route && !usesReceiver(*route, name) && renamed.replace(YamlPath{"receivers"} / *index / "name", newName, {}))
+    if (!readRootRoute(renamed).namesReceiver(name) && renamed.replace(receiver->path / "name", newName, {}))
         file = std::move(renamed);
 }
 

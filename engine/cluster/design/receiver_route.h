@@ -7,6 +7,7 @@
 #include "base/result.h"
 #include "exercise/exercise.h"
 #include "host/address.h"
+#include "settings/alertmanager_setup.h"
 
 #include <functional>
 #include <string>
@@ -34,10 +35,9 @@ bool hasFallbackRoute(const edit::YamlEditor& file);
 /// Appends such a route to the existing ones, unless it is there.
 Status addFallbackRoute(edit::YamlEditor& file);
 
-bool continuesAfterMatch(const yaml::Node& route);
-/// Returns true if `route` or a route below it names `receiver`.
-bool usesReceiver(const yaml::Node& route, const std::string& receiver);
-bool hasIntegrations(const yaml::Node& receiver);
+/// Returns the root route, as the file now is.
+deploy::DeployedRoute readRootRoute(const edit::YamlEditor& file);
+std::optional<deploy::DeployedReceiver> findReceiverIn(const edit::YamlEditor& file, const std::string& name);
 
 /// Renames a receiver, also in its routes. Does nothing if another receiver has the new name.
 void renameReceiver(edit::YamlEditor& file, const std::string& name, const std::string& newName);

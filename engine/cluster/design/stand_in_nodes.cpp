@@ -88,25 +88,4 @@ std::string describeJobTargets(const std::string& job, const std::vector<Endpoin
                                  : formatText(I18n::tr("%1 of the job %2"), {formatTargetCount(endpoints.size()), job});
 }
 
-std::optional<std::string> relabelledExporterAddress(const yaml::Node& job)
-{
-    for (const yaml::Node& rule : itemsAtKey(job, "relabel_configs")) {
-        const auto* address = rule.find("replacement");
-        const bool isForSomeTargets = rule.find("source_labels") != nullptr && rule.find("regex") != nullptr &&
-            scalarAtKey(rule, "regex").find_first_of("*+") == std::string::npos;
-        if (address && !isForSomeTargets && scalarAtKey(rule, "target_label") == "__address__" &&
-            address->scalar.find('$') == std::string::npos)
-            return address->scalar;
-    }
-    return std::nullopt;
-}
-
-std::vector<std::string> listJobAddresses(const yaml::Node& job)
-{
-    auto out = listStaticTargetsOfJob(job);
-    if (const auto exporter = relabelledExporterAddress(job); exporter && !out.empty())
-        return {*exporter};
-    return out;
-}
-
 } // namespace halab::lab

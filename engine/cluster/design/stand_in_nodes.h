@@ -35,11 +35,4 @@ std::string formatTargetCount(std::size_t count);
 /// Returns NodeSpec::plays for the stand-in of these targets.
 std::string describeJobTargets(const std::string& job, const std::vector<Endpoint>& endpoints);
 
-/// Returns the fixed address that a scrape job's relabelling writes to __address__, or std::nullopt. Such a job queries
-/// an exporter about its targets.
-std::optional<std::string> relabelledExporterAddress(const yaml::Node& job);
-
-/// Returns the static targets of a scrape job, or the exporter that it queries about them.
-std::vector<std::string> listJobAddresses(const yaml::Node& job);
-
 } // namespace halab::lab

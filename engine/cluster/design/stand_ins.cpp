@@ -36,9 +36,9 @@ public:
         }
     }
 
-    void addJob(const NodeSpec& server, const yaml::Node& job)
+    void addJob(const NodeSpec& server, const deploy::ScrapeJob& job)
     {
-        auto addresses = listJobAddresses(job);
+        auto addresses = job.scrapedAddresses();
         bool scrapesLabNodes = false;
         std::erase_if(addresses, [&](const std::string& address) {
             const auto found = m_names.resolve(server, address);
@@ -50,8 +50,7 @@ public:
             if (!alias || alias->inside != 0 || !isRealHost(alias->name, scrapesLabNodes) ||
                 m_serverHosts.contains(alias->name) || !m_seenAddresses.insert(address).second)
                 continue;
-            m_jobs[{scalarAtKey(job, "job_name"), machineAt(alias->name)}].push_back(
-                {.host = alias->name, .port = alias->port});
+            m_jobs[{job.name.value, machineAt(alias->name)}].push_back({.host = alias->name, .port = alias->port});
         }
     }
 
@@ -139,7 +138,7 @@ std::vector<NodeSpec> withStandIns(std::vector<NodeSpec> nodes, const Site& site
         const auto path = mainConfigPathOf(node);
         auto secrets = listSecretStandIns(*config, path);
         node.files.merge(secrets.files);
-        for (const yaml::Node& job : itemsAtKey(*config, "scrape_configs"))
+        for (const deploy::ScrapeJob& job : deploy::readJobs(*config))
             planner.addJob(node, job);
         if (node.kind != NodeKind::Alertmanager)
             continue;

@@ -3,11 +3,12 @@
 #include "base/text.h"
 #include "base/url.h"
 #include "base/yaml.h"
-#include "host/vocabulary.h"
+#include "base/yaml_access.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
-#include "cluster/nodes/services.h"
 #include "cluster/nodes/route_text.h"
+#include "cluster/nodes/services.h"
+#include "host/vocabulary.h"
 
 #include <algorithm>
 #include <fnmatch.h>
@@ -19,20 +20,14 @@ namespace wiring_detail {
 
 using Names = std::vector<std::string>;
 
-const std::vector<yaml::Node>& itemsOf(const yaml::Node* node, std::string_view key)
-{
-    static const std::vector<yaml::Node> none;
-    const auto* found = node ? node->find(key) : nullptr;
-    return found ? found->items : none;
-}
-
 void add(const Names& nodes, Names& out)
 {
     std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(out),
         [&](const std::string& node) { return std::find(out.begin(), out.end(), node) == out.end(); });
 }
 
-/// Those that a job or an entry of `alertmanagers` lists: itself, or in files of the node. `folder` is that of its file.
+/// Those that a job or an entry of `alertmanagers` lists: itself, or in files of the node. `folder` is that of its
+/// file.
 Names addressesOf(const yaml::Node& job, const NodeSpec& node, const std::string& folder)
 {
     Names out;
@@ -68,8 +63,8 @@ void addLinks(const std::string& from, const Names& to, LinkLayer layer, std::ve
     }
 }
 
-void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::string& folder, const NodeNameResolver& names,
-    ScrapedNodes& all, std::vector<LinkView>& out)
+void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::string& folder,
+    const NodeNameResolver& names, ScrapedNodes& all, std::vector<LinkView>& out)
 {
     Names scraped, told;
     std::map<std::pair<LinkLayer, std::string>, std::uint16_t> wrongPorts; // 0 once any address of the node is right
@@ -87,7 +82,8 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
             notePort(LinkLayer::Scrape, address, found);
             for (const auto& name : found) {
                 all[name].jobs.insert(jobName ? jobName->scalar : std::string());
-                if (!kernel::HostAliasTable::isLocalhost(address.substr(0, address.rfind(':')))) // others have its real one
+                if (!kernel::HostAliasTable::isLocalhost(
+                        address.substr(0, address.rfind(':')))) // others have its real one
                     all[name].addresses.insert(address);
             }
         }
@@ -124,12 +120,14 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
 void alertmanagerLinks(const NodeSpec& node, const std::string& path, const yaml::Node* routes,
     const NodeNameResolver& names, std::vector<LinkView>& out)
 {
+    const auto root = routes ? deploy::readRoutes(*routes).route : deploy::DeployedRoute();
     Names receivers;
     std::map<std::string, std::vector<std::string>> configuredNames; // by node
     std::map<std::string, std::uint16_t> wrongPorts; // by node; 0 once any address of the node is right
     for (const auto& service : notificationEndpointsOf(node, path)) {
         add(names.resolve(node, service.endpoint), receivers);
-        const auto port = service.integration == "email" ? std::uint16_t{0} : names.findWrongWebPort(node, service.endpoint.toString());
+        const auto port = service.integration == "email" ? std::uint16_t{0}
+                                                         : names.findWrongWebPort(node, service.endpoint.toString());
         for (const auto& target : names.resolve(node, service.endpoint))
             if (const auto [entry, isFirst] = wrongPorts.try_emplace(target, port); !isFirst && port == 0)
                 entry->second = 0;
@@ -143,12 +141,13 @@ void alertmanagerLinks(const NodeSpec& node, const std::string& path, const yaml
     for (auto i = firstLink; i < out.size(); ++i) {
         out[i].receivers = joined(configuredNames[out[i].to]);
         out[i].wrongPort = wrongPorts[out[i].to];
-        out[i].routeText = routes ? describeRoutesTo(*routes, configuredNames[out[i].to]) : std::string();
+        out[i].routeText = describeRoutesTo(root, configuredNames[out[i].to]);
     }
 }
 
 /// Of a node that passes alerts on.
-void targetLinks(const NodeSpec& node, std::string_view targetFlag, const NodeNameResolver& names, std::vector<LinkView>& out)
+void targetLinks(
+    const NodeSpec& node, std::string_view targetFlag, const NodeNameResolver& names, std::vector<LinkView>& out)
 {
     const auto flag = "--" + std::string(targetFlag) + "=";
     Names told;

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

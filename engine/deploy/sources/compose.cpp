@@ -11,9 +11,9 @@
 #include "deploy/sources/proxies.h"
 #include "deploy/sources/readers.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_values.h"
 #include "host/address.h"
 #include "host/standard_input.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <set>

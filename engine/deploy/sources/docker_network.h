@@ -3,7 +3,7 @@
 // The properties of Docker networks that determine whether containers can reach each other.
 
 #include "deploy/gaps.h"
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <string>
 #include <vector>

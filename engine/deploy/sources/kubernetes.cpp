@@ -11,7 +11,7 @@
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/readers.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>

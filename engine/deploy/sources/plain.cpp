@@ -7,7 +7,7 @@
 #include "deploy/sources/folders.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/readers.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

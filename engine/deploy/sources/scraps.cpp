@@ -7,7 +7,7 @@
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <optional>
@@ -19,7 +19,7 @@ namespace halab::deploy {
 
 namespace {
 
-using kubernetes::memberAt, kubernetes::memberText;
+using yaml::memberAt, yaml::memberText;
 
 constexpr std::size_t scrapFilesMax = 10, scrapBytesMax = std::size_t{256} * 1024;
 

@@ -3,7 +3,6 @@
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
-#include "deploy/yaml_values.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/reasons.h"
@@ -12,6 +11,7 @@
 #include "export/targets/yaml_nodes.h"
 #include "lint/rules/sending.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -58,7 +58,7 @@ Duration durationAt(const deploy::YamlEditor& file, const deploy::YamlPath& path
 Status pinHeartbeatInterval(deploy::YamlEditor& file, const HeartbeatRouting& heartbeats, const deploy::YamlPath& route,
     const std::string& key, const std::string& value)
 {
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at(route / "routes")).size(); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(route / "routes")).size(); ++i)
         if (const deploy::YamlPath child = route / "routes" / i; file.at(child / key) == nullptr)
             HALAB_TRY(heartbeats.routes.contains(child)
                     ? file.addMembers(child, key + ": " + value + "\n", reasons::heartbeatInterval)

@@ -2,10 +2,10 @@
 // `up` series in which that server's value drops to 0.
 
 #include "export/configuration/pair_needs.h"
-#include "export/configuration/static_targets.h"
 #include "export/configuration/target_selector.h"
 #include "export/plan.h"
 #include "promql/engine.h"
+#include "settings/static_targets.h"
 #include "tsdb/head.h"
 
 #include <algorithm>
@@ -30,10 +30,10 @@ std::int64_t inMilliseconds(Duration duration)
 /// `stoppedAddress` drops to 0 at `outageStart`.
 class OutageSimulation {
 public:
-    OutageSimulation(const std::vector<StaticTarget>& targets, const std::string& stoppedAddress)
+    OutageSimulation(const std::vector<deploy::StaticTarget>& targets, const std::string& stoppedAddress)
     {
         auto appender = m_head.appender();
-        for (const StaticTarget& target : targets) {
+        for (const deploy::StaticTarget& target : targets) {
             model::Labels labels = target.labels;
             labels.set(model::metricNameLabel, "up");
             for (Duration now{}; now <= outageEvaluationTime; now += std::chrono::seconds{15})
@@ -91,7 +91,7 @@ bool reachesIntegration(
 
 } // namespace
 
-std::string findDownAlert(const std::vector<StaticTarget>& targets, const std::string& address,
+std::string findDownAlert(const std::vector<deploy::StaticTarget>& targets, const std::string& address,
     const std::vector<deploy::AlertRule>& alerts, const deploy::AlertmanagerSetup* routes)
 {
     const OutageSimulation simulation(targets, address);
@@ -114,7 +114,7 @@ std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& co
     const deploy::DeployedServer* server =
         plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
     const auto* routes = server != nullptr && server->alertmanager ? &*server->alertmanager : nullptr;
-    const auto targets = listStaticTargets(configuration);
+    const auto targets = deploy::listStaticTargets(deploy::readJobs(configuration));
     std::string alertName;
     for (const PlannedServer& member : plan.prometheus.members) {
         alertName = findDownAlert(targets, plan.prometheus.addressOf(member), rules.alerts, routes);
@@ -135,9 +135,9 @@ ServerSeries findServerSeries(const ExportPlan& plan, const ServerGroup& group, 
                 {"namespace", plan.platform.nameSpace}, {"pod", member.name}});
         return out;
     }
-    const auto targets = listStaticTargets(configuration);
+    const auto targets = deploy::listStaticTargets(deploy::readJobs(configuration));
     for (const PlannedServer& member : group.members) {
-        const auto found = std::ranges::find(targets, group.addressOf(member), &StaticTarget::address);
+        const auto found = std::ranges::find(targets, group.addressOf(member), &deploy::StaticTarget::address);
         out.labels.push_back(
             found == targets.end() ? model::Labels{{"instance", group.addressOf(member)}} : found->labels);
     }

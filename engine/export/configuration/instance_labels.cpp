@@ -77,7 +77,7 @@ std::string chooseInstance(const ExportPlan& plan, const std::vector<model::Matc
 /// Returns the index of the relabelling rule that names the target at `address`, or std::nullopt.
 std::optional<std::size_t> findNamingRule(const yaml::Node* rules, const std::string& address)
 {
-    const auto& items = deploy::itemsOf(rules);
+    const auto& items = yaml::itemsOf(rules);
     const auto found = std::ranges::find_if(items, [&](const yaml::Node& rule) {
         return memberText(&rule, "target_label") == "instance" &&
             memberText(&rule, "regex") == patternForAddress(address);
@@ -99,15 +99,15 @@ std::string serverInstanceAt(const ExportPlan& plan, const std::string& address)
 Status PrometheusConfigEditor::keepInstanceLabels()
 {
     const auto matchers = findInstanceMatchers(*this);
-    for (std::size_t job = 0; job < deploy::itemsOf(file.at({"scrape_configs"})).size(); ++job) {
+    for (std::size_t job = 0; job < yaml::itemsOf(file.at({"scrape_configs"})).size(); ++job) {
         const deploy::YamlPath path = deploy::YamlPath{"scrape_configs"} / job, list = path / "relabel_configs";
         const yaml::Node* rules = file.at(path)->find("relabel_configs");
         if (rules != nullptr && (rules != file.at(list) || rules->anchorLine != 0 || file.hasAnchor(*rules)))
             continue; // other jobs share the list
         const std::string name = memberText(file.at(path), "job_name");
         std::vector<std::string> addresses;
-        for (const yaml::Node& group : deploy::itemsOf(file.at(path / "static_configs")))
-            for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
+        for (const yaml::Node& group : yaml::itemsOf(file.at(path / "static_configs")))
+            for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&group, "targets")))
                 if (memberAt(&group, "labels.instance") == nullptr)
                     addresses.push_back(target.scalar);
         std::string added;

@@ -32,8 +32,8 @@ yaml::Node alertmanagerDiscoveryOf(const yaml::Node& endpoint, const std::vector
     const std::string nameSpace = memberText(&endpoint, "namespace");
     return parseResolvedYaml(fillPlaceholders(serviceDiscoveryTemplate,
         {{"PORT",
-             deploy::kubernetes::numberOf(deploy::memberOf(&endpoint, "port")) ? "pod_container_port_number"
-                                                                               : "endpoint_port_name"},
+             deploy::kubernetes::numberOf(yaml::memberOf(&endpoint, "port")) ? "pod_container_port_number"
+                                                                             : "endpoint_port_name"},
             {"REGEX",
                 yaml::quoteScalar((nameSpace.empty() ? ".+" : nameSpace) + ";" + memberText(&endpoint, "name") + ";" +
                     memberText(&endpoint, "port"))}}));
@@ -41,15 +41,15 @@ yaml::Node alertmanagerDiscoveryOf(const yaml::Node& endpoint, const std::vector
 
 void completeAlertingSettings(const deploy::PrometheusSetup& setup, const yaml::Node& spec, yaml::Node& settings)
 {
-    auto entries = deploy::itemsOf(memberAt(&settings, "alerting.alertmanagers"));
-    const auto& endpoints = deploy::itemsOf(memberAt(&spec, "alerting.alertmanagers"));
+    auto entries = yaml::itemsOf(memberAt(&settings, "alerting.alertmanagers"));
+    const auto& endpoints = yaml::itemsOf(memberAt(&spec, "alerting.alertmanagers"));
     for (std::size_t i = 0; i < std::min(entries.size(), setup.alertmanagers.size()); ++i)
         deploy::kubernetes::mergePatch(
             entries[i], alertmanagerDiscoveryOf(endpoints[i], setup.alertmanagers[i].targets.staticTargets));
-    const auto& moreEntries = deploy::itemsOf(deploy::memberOf(&spec, "additionalAlertManagerConfigs"));
+    const auto& moreEntries = yaml::itemsOf(yaml::memberOf(&spec, "additionalAlertManagerConfigs"));
     entries.insert(entries.end(), moreEntries.begin(), moreEntries.end());
-    auto rules = deploy::itemsOf(deploy::memberOf(&spec, "additionalAlertRelabelConfigs"));
-    const yaml::Node* label = deploy::memberOf(&spec, "replicaExternalLabelName");
+    auto rules = yaml::itemsOf(yaml::memberOf(&spec, "additionalAlertRelabelConfigs"));
+    const yaml::Node* label = yaml::memberOf(&spec, "replicaExternalLabelName");
     if (const std::string name = label != nullptr ? label->scalar : "prometheus_replica"; !name.empty())
         rules.insert(rules.begin(), parseResolvedYaml("regex: " + yaml::quoteScalar(name) + "\naction: labeldrop"));
     if (!rules.empty())
@@ -93,15 +93,15 @@ void readRemainingFields(yaml::Node spec, deploy::DeployedServer& server)
 {
     const std::string program = programName(server.kind);
     auto& others = server.platform.others;
-    for (yaml::Node container : deploy::itemsOf(deploy::memberOf(&spec, "containers"))) {
+    for (yaml::Node container : yaml::itemsOf(yaml::memberOf(&spec, "containers"))) {
         const std::string name = takeMember(container, "name").scalar;
         const yaml::Node variables = name == program ? takeMember(container, "env") : yaml::Node{};
         for (const yaml::Node& variable : variables.items)
             server.environment[memberText(&variable, "name")] = {.value = memberText(&variable, "value"),
                 .location = server.location,
-                .known = deploy::memberOf(&variable, "value") != nullptr};
+                .known = yaml::memberOf(&variable, "value") != nullptr};
         if (!container.members.empty())
-            others["container " + name] = deploy::canonicalYaml(container);
+            others["container " + name] = yaml::canonicalYaml(container);
     }
     std::erase_if(spec.members, [](const yaml::Member& member) { // these have become flags and settings
         const std::string& key = member.key.scalar;
@@ -145,7 +145,7 @@ Status resolveOperatorServer(deploy::DeployedServer& server)
             text = deploy::textOf(editor->lines());
         }
         if (server.platform.chartValues && server.prometheus &&
-            deploy::memberOf(document.root.get(), "groups") == nullptr)
+            yaml::memberOf(document.root.get(), "groups") == nullptr)
             replaceAll(text, escapedHelmBraces, "{{");
         if (text != document.text)
             document = deploy::makeDocument(text, document.location);

@@ -70,7 +70,7 @@ Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, con
     const edit::YamlPath receivers = root / "receivers", routes = root / "route" / "routes";
     std::string name = "heartbeat";
     const auto hasName = [&](const yaml::Node& receiver) { return memberText(&receiver, "name") == name; };
-    while (std::ranges::any_of(deploy::itemsOf(file.at(receivers)), hasName))
+    while (std::ranges::any_of(yaml::itemsOf(file.at(receivers)), hasName))
         name += "-of-the-pair";
     const std::string interval = route.alertmanagerCount > 4 ? "5m" : "1m"; // longer than the last member's peer wait
     std::string matcher = "alertname = " + goQuote(route.alert);
@@ -98,7 +98,7 @@ Status dropLabelsFromAlerts(edit::YamlEditor& file, const std::set<std::string>&
     std::string missing;
     for (const std::string& label : labels) {
         const auto drops = [&](const yaml::Node& rule) {
-            const yaml::Node* pattern = deploy::memberOf(&rule, "regex");
+            const yaml::Node* pattern = yaml::memberOf(&rule, "regex");
             const auto regex = Regex::compileAnchored(pattern != nullptr ? pattern->scalar : ".*");
             return memberText(&rule, "action") == "labeldrop" && regex && regex->matches(label);
         };

@@ -5,7 +5,7 @@
 
 #include "base/edit/yaml_editor.h"
 #include "deploy/deployment.h"
-#include "export/configuration/static_targets.h"
+#include "settings/static_targets.h"
 
 #include <set>
 #include <string>
@@ -32,7 +32,7 @@ std::string formatHeartbeatRule(const std::string& alert);
 
 /// Returns the first of `alerts` that notifies somebody when the target at `address` stops, or an empty string.
 /// `routes` is nullptr if they are unknown.
-std::string findDownAlert(const std::vector<StaticTarget>& targets, const std::string& address,
+std::string findDownAlert(const std::vector<deploy::StaticTarget>& targets, const std::string& address,
     const std::vector<deploy::AlertRule>& alerts, const deploy::AlertmanagerSetup* routes);
 
 /// Returns the name of the user's heartbeat alert. Without one, returns a name that none of their alerts has.

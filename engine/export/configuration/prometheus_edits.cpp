@@ -3,7 +3,6 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "deploy/yaml_values.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/file_index.h"
@@ -12,6 +11,7 @@
 #include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 #include "prometheus/traits.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>
@@ -55,8 +55,8 @@ std::set<std::string> listValuesAt(const deploy::YamlEditor& file, const deploy:
 /// Returns whether the job rewrites __address__, so that its targets are probed through an exporter.
 bool isProbeJob(const yaml::Node& job)
 {
-    return std::ranges::any_of(deploy::itemsOf(deploy::memberOf(&job, "relabel_configs")), [](const yaml::Node& rule) {
-        return deploy::scalarOf(deploy::memberOf(&rule, "target_label"), {}).value == "__address__";
+    return std::ranges::any_of(yaml::itemsOf(yaml::memberOf(&job, "relabel_configs")), [](const yaml::Node& rule) {
+        return deploy::scalarOf(yaml::memberOf(&rule, "target_label"), {}).value == "__address__";
     });
 }
 
@@ -195,7 +195,7 @@ Status PrometheusConfigEditor::addFallbackProtocols()
     };
     // The first pass takes linear time. The second edits what that one skips: jobs in flow style or with aliases.
     (void)file.editItems(scrapeConfigsPath, [&](deploy::YamlEditor& job) { return addTo(job, {}); });
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at(scrapeConfigsPath)).size(); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(scrapeConfigsPath)).size(); ++i)
         HALAB_TRY(addTo(file, scrapeConfigsPath / i));
     return {};
 }
@@ -232,7 +232,7 @@ Status PrometheusConfigEditor::resolveLabelVariables()
 {
     const auto expandedLabels = lint::externalLabelsOf(server);
     const auto pod = server.environment.find("POD_NAME");
-    for (const auto& [name, value] : deploy::stringMapOf(file.at(externalLabelsPath))) {
+    for (const auto& [name, value] : yaml::stringMapOf(file.at(externalLabelsPath))) {
         const deploy::YamlPath path = externalLabelsPath / name;
         const bool expandsVariables = lint::expandsExternalLabels(server) == deploy::Tristate::Yes;
         const bool isPod = server.isOperatorManaged && pod != server.environment.end() &&
@@ -274,7 +274,7 @@ Status PrometheusConfigEditor::rewritePathList(const deploy::YamlPath& list, con
 {
     const deploy::ServerFile& main = *mainConfigFile(server);
     const ServerFileIndex index(server, &main);
-    const std::size_t count = deploy::itemsOf(file.at(list)).size();
+    const std::size_t count = yaml::itemsOf(file.at(list)).size();
     for (std::size_t i = 0; i < count; ++i) {
         const std::string pattern = file.at(list)->items[i].scalar;
         const auto matches = index.findMatches(pattern);
@@ -301,8 +301,8 @@ Status PrometheusConfigEditor::rewriteFilePaths()
     HALAB_TRY(rewritePathList({"rule_files"}, {}));
     HALAB_TRY(rewritePathList({"scrape_config_files"}, {}));
     for (const deploy::YamlPath& entries : {alertmanagersPath, scrapeConfigsPath})
-        for (std::size_t i = 0; i < deploy::itemsOf(file.at(entries)).size(); ++i)
-            for (std::size_t k = 0; k < deploy::itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
+        for (std::size_t i = 0; i < yaml::itemsOf(file.at(entries)).size(); ++i)
+            for (std::size_t k = 0; k < yaml::itemsOf(file.at(entries / i / "file_sd_configs")).size(); ++k) {
                 const deploy::YamlPath list = entries / i / "file_sd_configs" / k / "files";
                 HALAB_TRY(rewritePathList(list, plan.platform.targetsFolder));
             }
@@ -427,9 +427,9 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
         } else if (!addresses.empty()) {
             std::string name = selfMonitoringName + std::string(isFirst ? "" : "-alertmanagers");
             const auto hasName = [&](const yaml::Node& job) {
-                return deploy::scalarOf(deploy::memberOf(&job, "job_name"), {}).value == name;
+                return deploy::scalarOf(yaml::memberOf(&job, "job_name"), {}).value == name;
             };
-            while (std::ranges::any_of(deploy::itemsOf(file.at(scrapeConfigsPath)), hasName))
+            while (std::ranges::any_of(yaml::itemsOf(file.at(scrapeConfigsPath)), hasName))
                 name += "-2";
             const std::string block = "- job_name: " + name + "\n" +
                 (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +

@@ -2,7 +2,6 @@
 
 #include "base/durations.h"
 #include "deploy/yaml_editor.h"
-#include "deploy/yaml_values.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
@@ -13,6 +12,7 @@
 #include "export/review/missing_values.h"
 #include "export/targets/writers.h"
 #include "prometheus/traits.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>
@@ -41,9 +41,9 @@ Result<deploy::AnnotatedLines> adaptReferencedYamlFile(
         const deploy::YamlPath path = deploy::YamlPath{"groups"} / i / "rules";
         const yaml::Node* list = editor->at(path);
         for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = editor->at(path)) {
-            const yaml::Node* name = deploy::memberOf(&list->items[k], "alert");
+            const yaml::Node* name = yaml::memberOf(&list->items[k], "alert");
             plan.hasOwnHeartbeat = plan.hasOwnHeartbeat || (name != nullptr && name->scalar == plan.heartbeatAlert);
-            const auto forDuration = deploy::durationOf(deploy::memberOf(&list->items[k], "for"));
+            const auto forDuration = deploy::durationOf(yaml::memberOf(&list->items[k], "for"));
             if (forDuration && *forDuration > Duration{} && *forDuration < minForDuration && plan.isLab &&
                 !plan.options->keepLabTimings)
                 HALAB_TRY(editor->replace(path / k / "for", formatDuration(minForDuration), reasons::forDuration));
@@ -67,10 +67,10 @@ std::size_t countConfiguredAlertmanagers(const deploy::YamlEditor& file, const E
 {
     std::size_t out = plan.alertmanager.size();
     const yaml::Node* entries = out > 0 ? nullptr : file.at({"alerting", "alertmanagers"});
-    for (const yaml::Node& entry : deploy::itemsOf(entries)) {
+    for (const yaml::Node& entry : yaml::itemsOf(entries)) {
         std::size_t staticTargetCount = 0;
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&entry, "static_configs")))
-            staticTargetCount += deploy::itemsOf(deploy::memberOf(&group, "targets")).size();
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(&entry, "static_configs")))
+            staticTargetCount += yaml::itemsOf(yaml::memberOf(&group, "targets")).size();
         out += std::max<std::size_t>(staticTargetCount, 1);
     }
     return out;
@@ -108,7 +108,7 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
                              : Result<deploy::AnnotatedLines>(deploy::linesOf(file->document.text));
         HALAB_TRY(lines);
         redactRemainingSecrets(*lines, plan, path);
-        if (deploy::memberOf(file->document.root.get(), "groups") != nullptr) {
+        if (yaml::memberOf(file->document.root.get(), "groups") != nullptr) {
             migrateExpressions(*lines, server, plan);
             commentOutUnknownSettings(*lines, plan, plan.prometheus.release, path);
         }
@@ -150,7 +150,7 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
     HALAB_TRY(editor.keepInstanceLabels());
     ruleOptions.prometheus = findServerSeries(plan, plan.prometheus, editor.file.root());
     ruleOptions.alertmanager = findServerSeries(plan, plan.alertmanager, editor.file.root());
-    ruleOptions.hasRemoteWrite = !deploy::itemsOf(editor.file.at({"remote_write"})).empty();
+    ruleOptions.hasRemoteWrite = !yaml::itemsOf(editor.file.at({"remote_write"})).empty();
     return PrometheusDraft{std::move(editor), std::move(out), ownFolder, haRulesFile, std::move(ruleOptions)};
 }
 
@@ -207,9 +207,9 @@ Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft& dra
 /// Serializes a prometheus.yml without its external labels, for comparison.
 std::string settingsWithoutLabels(const yaml::Node& root)
 {
-    const yaml::Node* global = deploy::memberOf(&root, "global");
-    return deploy::canonicalYaml(root, {"global"}) +
-        (global != nullptr ? deploy::canonicalYaml(*global, {"external_labels"}) : "");
+    const yaml::Node* global = yaml::memberOf(&root, "global");
+    return yaml::canonicalYaml(root, {"global"}) +
+        (global != nullptr ? yaml::canonicalYaml(*global, {"external_labels"}) : "");
 }
 
 /// Returns whether there are several servers and no two have the same values for `labels`.
@@ -218,8 +218,8 @@ bool haveUniqueSiteLabels(
 {
     std::set<std::string> siteKeys;
     for (const deploy::DeployedServer* server : servers) {
-        const auto values = deploy::stringMapOf(deploy::memberOf(
-            deploy::memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
+        const auto values = yaml::stringMapOf(
+            yaml::memberOf(yaml::memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
         std::string siteKey;
         for (const std::string& label : labels)
             siteKey.append(values.contains(label) ? values.at(label) : "").append("\n");

@@ -4,11 +4,11 @@
 #include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
-#include "deploy/yaml_values.h"
 #include "export/configuration/reasons.h"
 #include "exposition/page_writer.h"
 #include "lint/releases.h"
 #include "prometheus/traits.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <utility>
@@ -88,12 +88,12 @@ Status addMissingLabels(
 
 Status moveLabelsOfGroup(deploy::YamlEditor& file, const deploy::YamlPath& group)
 {
-    const auto labels = deploy::stringMapOf(file.at(group / "labels"));
+    const auto labels = yaml::stringMapOf(file.at(group / "labels"));
     if (labels.empty())
         return {};
     // The first pass takes linear time. The second edits what that one skips: rules in flow style or with aliases.
     (void)file.editItems(group / "rules", [&](deploy::YamlEditor& rule) { return addMissingLabels(rule, {}, labels); });
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at(group / "rules")).size(); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(group / "rules")).size(); ++i)
         HALAB_TRY(addMissingLabels(file, group / "rules" / i, labels));
     (void)file.removeMember(group / "labels"); // otherwise it is removed with the other unknown keys
     return {};
@@ -103,10 +103,10 @@ Status moveLabelsOfGroup(deploy::YamlEditor& file, const deploy::YamlPath& group
 
 Status moveGroupLabelsIntoRules(deploy::YamlEditor& file)
 {
-    const auto hasLabels = [](const yaml::Node& group) { return deploy::memberOf(&group, "labels") != nullptr; };
-    if (std::ranges::any_of(deploy::itemsOf(file.at({"groups"})), hasLabels))
+    const auto hasLabels = [](const yaml::Node& group) { return yaml::memberOf(&group, "labels") != nullptr; };
+    if (std::ranges::any_of(yaml::itemsOf(file.at({"groups"})), hasLabels))
         (void)file.editItems({"groups"}, [](deploy::YamlEditor& group) { return moveLabelsOfGroup(group, {}); });
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"groups"})).size(); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at({"groups"})).size(); ++i)
         HALAB_TRY(moveLabelsOfGroup(file, deploy::YamlPath{"groups"} / i));
     return {};
 }

@@ -1,9 +1,9 @@
 // Replaces the scrape and evaluation intervals that a lab has shortened for the classroom.
 
 #include "base/regex.h"
-#include "deploy/yaml_values.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -20,7 +20,7 @@ Status applyProductionScrapeTimings(deploy::YamlEditor& file, const deploy::Depl
         return rangeInSeconds.replaceAll(rules.document.text, "") != rules.document.text;
     };
     std::vector<deploy::YamlPath> sections{{"global"}};
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"scrape_configs"})).size(); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at({"scrape_configs"})).size(); ++i)
         sections.push_back(deploy::YamlPath{"scrape_configs"} / i);
     for (const deploy::YamlPath& section : sections) {
         if (!isShort(section / "scrape_interval"))

@@ -1,13 +1,13 @@
 // Comments out the settings that an export's release does not know, because one of them makes it reject the entire
 // file. Debian's builds also have fewer discovery mechanisms and integrations than the upstream releases.
 
-#include "deploy/yaml_values.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
 #include "export/targets/yaml_nodes.h"
 #include "prometheus/traits.h"
 #include "promql/engine.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -63,10 +63,10 @@ std::optional<YamlElement> findUnsupportedRule(const yaml::Node& root, const Exp
 {
     promql::Semantics semantics = *prometheus::closestRelease(release.number()).semantics;
     semantics.hasExperimentalFunctions = release.source != ExportRelease::Source::Debian12And13;
-    for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&root, "groups")))
-        if (const yaml::Node* rules = deploy::memberOf(&group, "rules"))
-            for (const yaml::Node& rule : deploy::itemsOf(rules))
-                if (const yaml::Node* expression = deploy::memberOf(&rule, "expr");
+    for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(&root, "groups")))
+        if (const yaml::Node* rules = yaml::memberOf(&group, "rules"))
+            for (const yaml::Node& rule : yaml::itemsOf(rules))
+                if (const yaml::Node* expression = yaml::memberOf(&rule, "expr");
                     expression != nullptr && !promql::parseExpr(expression->scalar, semantics))
                     return YamlElement{.key = nullptr, .value = &rule, .parent = rules};
     return std::nullopt;

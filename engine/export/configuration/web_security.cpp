@@ -22,8 +22,8 @@ bool hasSecurityFlag(const deploy::DeployedServer& server, std::string_view flag
 /// Returns whether a scrape job or an `alertmanagers` entry has a server of `group` among its static targets.
 bool connectsToGroup(const ExportPlan& plan, const ServerGroup& group, const yaml::Node& entry)
 {
-    for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(&entry, "static_configs")))
-        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&config, "targets"))) {
+    for (const yaml::Node& config : yaml::itemsOf(yaml::memberOf(&entry, "static_configs")))
+        for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&config, "targets"))) {
             const auto [host, port] = lint::parseHostAndPort(target.scalar);
             if (lint::isLoopback(host)
                     ? port == lint::webPortOf(*group.members.front().server)
@@ -41,9 +41,9 @@ yaml::Node findClientSettings(const ExportPlan& plan, const ServerGroup& group)
         plan.prometheus.empty() ? nullptr : mainConfigFile(*plan.prometheus.members.front().server);
     const yaml::Node root = parseResolvedYaml(main != nullptr ? main->document.text : "");
     for (const char* list : {"alerting.alertmanagers", "scrape_configs"})
-        for (yaml::Node entry : deploy::itemsOf(memberAt(&root, list)))
+        for (yaml::Node entry : yaml::itemsOf(memberAt(&root, list)))
             if (connectsToGroup(plan, group, entry) &&
-                (memberText(&entry, "scheme") == "https" || deploy::memberOf(&entry, "basic_auth") != nullptr)) {
+                (memberText(&entry, "scheme") == "https" || yaml::memberOf(&entry, "basic_auth") != nullptr)) {
                 std::erase_if(entry.members,
                     [](const yaml::Member& member) { return !containsValue(clientKeys, member.key.scalar); });
                 return entry;
@@ -77,7 +77,7 @@ Status verifySecurityIsExportable(const ExportPlan& plan, const ServerGroup& gro
                     first.name + " restricts access with " + setting +
                         ", for which prometheus-operator has no field; use the target kubernetes");
         if (kind.name == "web" &&
-            memberText(deploy::memberOf(file->document.root.get(), "tls_server_config"), "client_auth_type")
+            memberText(yaml::memberOf(file->document.root.get(), "tls_server_config"), "client_auth_type")
                 .starts_with("Require"))
             return fail(ErrorKind::Unsupported,
                 first.name +
@@ -100,8 +100,8 @@ Status planWebSecurity(ExportPlan& plan, ServerGroup& group)
     const yaml::Node client = findClientSettings(plan, group);
     const deploy::ServerFile* file = fileNamedByFlag(server, "web.config.file");
     const yaml::Node* root = file != nullptr ? file->document.root.get() : nullptr;
-    const yaml::Node* tls = deploy::memberOf(root, "tls_server_config");
-    const auto users = deploy::stringMapOf(deploy::memberOf(root, "basic_auth_users"));
+    const yaml::Node* tls = yaml::memberOf(root, "tls_server_config");
+    const auto users = yaml::stringMapOf(yaml::memberOf(root, "basic_auth_users"));
     const bool needsCertificate = memberText(tls, "client_auth_type").starts_with("Require");
     group.web = {.hasTls = file != nullptr ? tls != nullptr : memberText(&client, "scheme") == "https",
         .mayNeedCredentials = file == nullptr || needsCertificate || !users.empty(),

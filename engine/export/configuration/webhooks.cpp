@@ -60,11 +60,11 @@ bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
 Status replaceLabWebhooks(
     deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder, const HeartbeatRouting& routing)
 {
-    for (std::size_t i = 0; i < deploy::itemsOf(file.at({"receivers"})).size(); ++i) {
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at({"receivers"})).size(); ++i) {
         const deploy::YamlPath receiver = deploy::YamlPath{"receivers"} / i, configs = receiver / "webhook_configs";
         const bool isHeartbeat = routing.receivers.contains(memberText(file.at(receiver), "name"));
         const std::string& givenUrl = isHeartbeat ? plan.options->heartbeatUrl : plan.options->notificationUrl;
-        for (std::size_t k = 0; k < deploy::itemsOf(file.at(configs)).size(); ++k) {
+        for (std::size_t k = 0; k < yaml::itemsOf(file.at(configs)).size(); ++k) {
             const std::string url = memberText(file.at(configs / k), "url");
             if (!givenUrl.empty() && (isHeartbeat ? isLabNodeUrl(plan, url) : isLabReceiverUrl(plan, url))) {
                 const auto [key, value] = useGivenUrl(plan, ownFolder, isHeartbeat);

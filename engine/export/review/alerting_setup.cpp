@@ -2,12 +2,12 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
-#include "drill/alert_condition.h"
 #include "export/plan.h"
 #include "export/review/matcher_examples.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 #include "prometheus/template/expander.h"
+#include "settings/alert_condition.h"
 
 #include <algorithm>
 #include <memory>
@@ -35,7 +35,8 @@ AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRe
     out.semantics.hasExperimentalFunctions = hasFeature("promql-experimental-functions");
     out.semantics.allowsDurationExpressions |= hasFeature("promql-duration-expr");
     if (const auto& root = mainConfigFile(server)->document.root)
-        out.targets = listStaticTargets(*root, traits.addsDefaultPort && !hasFeature("no-default-scrape-port"));
+        out.targets = deploy::listStaticTargets(
+            deploy::readJobs(*root), traits.addsDefaultPort && !hasFeature("no-default-scrape-port"));
     const auto expanded = lint::externalLabelsOf(server);
     for (const auto& [name, value] : server.prometheus->externalLabels)
         out.externalLabels.set(name, expanded && expanded->contains(name) ? expanded->at(name) : value.value);
@@ -123,13 +124,13 @@ void AlertingSetup::addRules(const AlertSender& sender)
 {
     for (const deploy::ServerFile* file : filesReferencedBy(*sender.server, *mainConfigFile(*sender.server))) {
         const bool isGenerated = file->document.text.starts_with(deploy::generatedRulesHeader);
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "groups")))
-            for (const yaml::Node& node : deploy::itemsOf(deploy::memberOf(&group, "rules"))) {
-                RuleText text{.isAlert = deploy::memberOf(&node, "alert") != nullptr,
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(file->document.root.get(), "groups")))
+            for (const yaml::Node& node : yaml::itemsOf(yaml::memberOf(&group, "rules"))) {
+                RuleText text{.isAlert = yaml::memberOf(&node, "alert") != nullptr,
                     .name = memberText(&node, "alert") + memberText(&node, "record"),
                     .expression = std::string(trimmed(memberText(&node, "expr"), " \n")),
-                    .labels = deploy::stringMapOf(deploy::memberOf(&node, "labels"))};
-                text.labels.merge(deploy::stringMapOf(deploy::memberOf(&group, "labels")));
+                    .labels = yaml::stringMapOf(yaml::memberOf(&node, "labels"))};
+                text.labels.merge(yaml::stringMapOf(yaml::memberOf(&group, "labels")));
                 // The user may have written a rule of their own into the generated file.
                 const bool isAdded = isGenerated && (isAddedAlert(text.name) || text.expression == "vector(1)");
                 auto& namesakes = m_rulesByName[text.name];
@@ -219,7 +220,7 @@ AlertDelivery AlertingSetup::deliver(const DeployedRule& rule, const model::Labe
 
 model::Labels predictSeriesLabels(const RuleText& rule)
 {
-    const drill::AlertCondition condition(rule.expression);
+    const deploy::AlertCondition condition(rule.expression);
     return condition.retainedLabels(condition.seriesOf({}, {}));
 }
 

@@ -6,9 +6,9 @@
 #include "alertmanager/config/config.h"
 #include "alertmanager/inhibit/inhibitor.h"
 #include "deploy/deployment.h"
-#include "export/configuration/static_targets.h"
 #include "export/releases.h"
 #include "prometheus/traits.h"
+#include "settings/static_targets.h"
 
 #include <map>
 #include <optional>
@@ -31,7 +31,7 @@ struct AlertSender {
     const deploy::DeployedServer* server = nullptr;
     const prometheus::Traits* release = nullptr;
     promql::Semantics semantics;
-    std::vector<StaticTarget> targets = {};
+    std::vector<deploy::StaticTarget> targets = {};
     model::Labels externalLabels = {};
 };
 

@@ -45,13 +45,13 @@ SettingsByClient readClientSettings(const std::string& text, const auto& environ
             variables.insert(name);
     const yaml::Node root = parseResolvedYaml(text);
     SettingsByClient out;
-    for (const yaml::Node& job : deploy::itemsOf(deploy::memberOf(&root, "scrape_configs")))
+    for (const yaml::Node& job : yaml::itemsOf(yaml::memberOf(&root, "scrape_configs")))
         collectClientSettings(&job, variables, out[{memberText(&job, "job_name"), {}}]);
-    for (const yaml::Node& receiver : deploy::itemsOf(deploy::memberOf(&root, "receivers")))
+    for (const yaml::Node& receiver : yaml::itemsOf(yaml::memberOf(&root, "receivers")))
         for (const auto& [type, integrations] : receiver.members)
             for (const yaml::Node& integration : integrations.items) {
                 const bool isMail = type.scalar == "email_configs";
-                const yaml::Node* own = deploy::memberOf(&integration, isMail ? "tls_config" : "http_config");
+                const yaml::Node* own = yaml::memberOf(&integration, isMail ? "tls_config" : "http_config");
                 const yaml::Node* global = memberAt(&root, isMail ? "global.smtp_tls_config" : "global.http_config");
                 SettingNames& names = out[{memberText(&receiver, "name"), type.scalar}];
                 collectClientSettings(&integration, variables, names);

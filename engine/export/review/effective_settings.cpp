@@ -35,7 +35,7 @@ std::string identifyListItem(const std::string& list, const yaml::Node& item)
     if (list.ends_with("relabel_configs") || list == "inhibit_rules")
         return summarizeYaml(item);
     for (const char* key : {"job_name", "alert", "record", "name", "matchers", "match", "match_re", "receiver"})
-        if (const yaml::Node* value = deploy::memberOf(&item, key))
+        if (const yaml::Node* value = yaml::memberOf(&item, key))
             return summarizeYaml(*value);
     return {};
 }
@@ -206,14 +206,14 @@ void EffectiveSettingsReader::resolveTargets(const deploy::DeployedServer& serve
     auto groups = takeMember(job, "static_configs").items;
     const yaml::Node lists = takeMember(job, "file_sd_configs");
     for (const yaml::Node& list : lists.items)
-        for (const yaml::Node& pattern : deploy::itemsOf(deploy::memberOf(&list, "files")))
+        for (const yaml::Node& pattern : yaml::itemsOf(yaml::memberOf(&list, "files")))
             for (const deploy::ServerFile* file :
                 ServerFileIndex(server, mainConfigFile(server)).findMatches(pattern.scalar))
                 groups.insert(groups.end(), parse(*file).items.begin(), parse(*file).items.end());
     std::map<std::string, std::set<std::string>> labelsByAddress;
     for (yaml::Node& group : groups) {
         const std::string labels = summarizeYaml(takeMember(group, "labels"));
-        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&group, "targets")))
+        for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&group, "targets")))
             labelsByAddress[target.scalar].insert(labels);
     }
     yaml::Node& targets = ensureMember(job, "targets");
@@ -242,14 +242,14 @@ yaml::Node EffectiveSettingsReader::resolveConfiguration(const deploy::DeployedS
         for (const yaml::Node& pattern : patterns.items)
             for (const deploy::ServerFile* file : index.findMatches(pattern.scalar))
                 for (const yaml::Node& item :
-                    deploy::itemsOf(seen.insert(file).second ? deploy::memberOf(&parse(*file), listKey) : nullptr))
+                    yaml::itemsOf(seen.insert(file).second ? yaml::memberOf(&parse(*file), listKey) : nullptr))
                     ensureMember(root, section).items.push_back(item);
     };
     include("rule_files", "groups", "rule groups");
     include("scrape_config_files", "scrape_configs", "scrape_configs");
     // Groups of several files may have one name, and the order of the files means nothing.
     std::ranges::stable_sort(ensureMember(root, "rule groups").items, {}, [](const yaml::Node& group) {
-        const auto& rules = deploy::itemsOf(deploy::memberOf(&group, "rules"));
+        const auto& rules = yaml::itemsOf(yaml::memberOf(&group, "rules"));
         return rules.empty() ? std::string() : identifyListItem("rules", rules.front());
     });
     if (server.isOperatorManaged && server.prometheus) // the reader adds a job in place of the servers' ServiceMonitors
@@ -298,8 +298,7 @@ EffectiveSetting EffectiveSettingsReader::read(
         for (EffectiveSetting& section : out.children)
             for (EffectiveSetting& setting : section.children)
                 setting.isDefault = (section.name == "global" || section.name == "route") &&
-                    deploy::memberOf(deploy::memberOf(main->document.root.get(), section.name), setting.name) ==
-                        nullptr;
+                    yaml::memberOf(yaml::memberOf(main->document.root.get(), section.name), setting.name) == nullptr;
     return out;
 }
 

@@ -255,7 +255,7 @@ bool hasChartAlerts(const deploy::Deployment& input)
     return std::ranges::any_of(input.servers, [](const deploy::DeployedServer& server) {
         const yaml::Node* values = server.platform.chartValues.get();
         return server.prometheus && values != nullptr &&
-            memberText(deploy::memberOf(values, "defaultRules"), "create") != "false";
+            memberText(yaml::memberOf(values, "defaultRules"), "create") != "false";
     });
 }
 

@@ -179,11 +179,11 @@ std::vector<std::pair<std::string, std::string>> listDestinations(const std::str
 {
     const yaml::Node root = parseResolvedYaml(text);
     std::vector<std::pair<std::string, std::string>> out;
-    for (const yaml::Node& receiver : deploy::itemsOf(deploy::memberOf(&root, "receivers")))
+    for (const yaml::Node& receiver : yaml::itemsOf(yaml::memberOf(&root, "receivers")))
         for (const auto& [key, integrations] : receiver.members)
             for (const yaml::Node& integration : integrations.items)
                 for (const std::string& destination : destinationsOf(
-                         key.scalar.substr(0, key.scalar.rfind('_')), integration, deploy::memberOf(&root, "global")))
+                         key.scalar.substr(0, key.scalar.rfind('_')), integration, yaml::memberOf(&root, "global")))
                     out.emplace_back(memberText(&receiver, "name"), destination);
     return out;
 }

@@ -80,16 +80,17 @@ void collectRuleInputs(const AlertingSetup& setup, const promql::Expr& expr, std
 /// A series as its target exposes it.
 struct ExposedSeries {
     model::Labels labels;
-    const StaticTarget* target = nullptr; ///< A target of the input, or nullptr if `labels` has those of a made-up one.
+    const deploy::StaticTarget* target =
+        nullptr; ///< A target of the input, or nullptr if `labels` has those of a made-up one.
     std::size_t selector = 0;
     double scale = 1;
 };
 
 /// Returns a static target whose series `matchers` may select, or nullptr. Prefers `previous`, so that series can join.
-const StaticTarget* chooseProbeTarget(
-    const AlertSender& sender, const std::vector<model::Matcher>& matchers, const StaticTarget* previous)
+const deploy::StaticTarget* chooseProbeTarget(
+    const AlertSender& sender, const std::vector<model::Matcher>& matchers, const deploy::StaticTarget* previous)
 {
-    const auto accepts = [&](const StaticTarget& target) {
+    const auto accepts = [&](const deploy::StaticTarget& target) {
         return std::ranges::all_of(matchers, [&](const model::Matcher& matcher) {
             return !target.labels.has(matcher.name()) || matcher.matches(target.labels);
         });
@@ -115,7 +116,7 @@ std::vector<ExposedSeries> makeExposedSeries(const AlertSender& sender, const Ru
 {
     std::vector<ExposedSeries> selected, out;
     for (const auto& matchers : inputs.selectors) {
-        const StaticTarget* target =
+        const deploy::StaticTarget* target =
             chooseProbeTarget(sender, matchers, selected.empty() ? nullptr : selected.back().target);
         selected.push_back({withExampleValues(target != nullptr ? target->labels : model::Labels(), matchers), target,
             selected.size()});
@@ -247,8 +248,8 @@ private:
             respellBounds(labels, [](double number) { return exposition::openMetricsFloat(number); });
         if (exposed.target == nullptr)
             return labels;
-        const auto own = std::ranges::find(m_sender.targets, exposed.target->position, &StaticTarget::position);
-        const StaticTarget& target = own == m_sender.targets.end() ? *exposed.target : *own;
+        const auto own = std::ranges::find(m_sender.targets, exposed.target->position, &deploy::StaticTarget::position);
+        const deploy::StaticTarget& target = own == m_sender.targets.end() ? *exposed.target : *own;
         for (const auto& [name, value] : target.labels)
             labels.set(name, value);
         const bool isScraped = labels.get(model::metricNameLabel) != "up";

@@ -84,7 +84,7 @@ public:
                                                                  : std::vector<deploy::SelectedResource>();
         for (const deploy::ScrapeJob& job : server.prometheus->jobs) {
             const auto resource = std::ranges::find_if(resources, [&](const deploy::SelectedResource& candidate) {
-                const std::string jobName = memberText(deploy::memberOf(candidate.root.get(), "spec"), "jobName");
+                const std::string jobName = memberText(yaml::memberOf(candidate.root.get(), "spec"), "jobName");
                 return candidate.kind != "PrometheusRule" && candidate.generatedName.empty() &&
                     (jobName.empty() ? candidate.name : jobName) == job.name.value;
             });
@@ -223,7 +223,7 @@ private:
         if (values == nullptr)
             return;
         const auto isOn = [&](std::string_view component) {
-            return memberText(deploy::memberOf(values, component), "enabled") != "false";
+            return memberText(yaml::memberOf(values, component), "enabled") != "false";
         };
         for (const auto& [job, component, prefixes] : stackChartJobs) {
             const bool isExporter = component == "kubeStateMetrics" || component == "nodeExporter";
@@ -232,10 +232,10 @@ private:
                     m_plan.platform.isForChart() ? AlertFate::Kept : AlertFate::Lost);
         }
         for (const std::string kind : {"ServiceMonitor", "PodMonitor"})
-            for (const yaml::Node& monitor : deploy::itemsOf(memberAt(values, "prometheus.additional" + kind + "s"))) {
+            for (const yaml::Node& monitor : yaml::itemsOf(memberAt(values, "prometheus.additional" + kind + "s"))) {
                 deploy::ScrapeJob job;
                 job.name.value = memberText(&monitor, "name");
-                job.canonicalSettings = deploy::canonicalYaml(monitor);
+                job.canonicalSettings = yaml::canonicalYaml(monitor);
                 addMonitor({.kind = kind, .name = job.name.value}, job);
             }
     }

@@ -1,7 +1,7 @@
 // Generates the RBAC rules that Prometheus needs for Kubernetes service discovery.
 
-#include "deploy/yaml_values.h"
 #include "export/targets/writers.h"
+#include "settings/yaml_values.h"
 
 #include <functional>
 #include <set>
@@ -42,10 +42,9 @@ struct DiscoveryPermissions {
 
 void addDiscoveryPermissions(const yaml::Node& discovery, DiscoveryPermissions& permissions)
 {
-    if (deploy::memberOf(&discovery, "api_server") != nullptr ||
-        deploy::memberOf(&discovery, "kubeconfig_file") != nullptr)
+    if (yaml::memberOf(&discovery, "api_server") != nullptr || yaml::memberOf(&discovery, "kubeconfig_file") != nullptr)
         return; // another cluster, with its own credentials
-    const yaml::Node* roleNode = deploy::memberOf(&discovery, "role");
+    const yaml::Node* roleNode = yaml::memberOf(&discovery, "role");
     const std::string role = roleNode != nullptr ? roleNode->scalar : "";
     if (role == "ingress") {
         permissions.groupedResources.insert("networking.k8s.io/ingresses");
@@ -58,9 +57,9 @@ void addDiscoveryPermissions(const yaml::Node& discovery, DiscoveryPermissions& 
     } else if (!role.empty()) {
         permissions.coreResources.insert(role + "s");
     }
-    if (const yaml::Node* metadata = deploy::memberOf(&discovery, "attach_metadata"))
+    if (const yaml::Node* metadata = yaml::memberOf(&discovery, "attach_metadata"))
         for (const char* resource : {"node", "namespace"})
-            if (const yaml::Node* value = deploy::memberOf(metadata, resource);
+            if (const yaml::Node* value = yaml::memberOf(metadata, resource);
                 value != nullptr && value->scalar == "true")
                 permissions.coreResources.insert(std::string(resource) + "s");
 }
@@ -73,7 +72,7 @@ DiscoveryPermissions requiredPermissions(const ExportPlan& plan)
             visit(item);
         for (const yaml::Member& member : node.members) {
             if (member.key.text() == "kubernetes_sd_configs")
-                for (const yaml::Node& discovery : deploy::itemsOf(&member.value))
+                for (const yaml::Node& discovery : yaml::itemsOf(&member.value))
                     addDiscoveryPermissions(discovery, out);
             out.scrapesClusterComponents = out.scrapesClusterComponents ||
                 member.value.scalar.find("kubernetes.io/serviceaccount/token") != std::string::npos;

@@ -178,7 +178,7 @@ std::string chartSpecYaml(const ServerGroup& group)
 {
     yaml::Node fields = group.operatorFields;
     for (const std::string label : {"replicaExternalLabelName", "prometheusExternalLabelName"})
-        if (deploy::memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
+        if (yaml::memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
             takeMember(fields, label);
             ensureMember(fields, label + "Clear") = parseResolvedYaml("true");
         }
@@ -211,8 +211,8 @@ std::string chartMonitorYaml(const ServerGroup& group, const std::vector<Embedde
         [&](const EmbeddedJob& candidate) { return deploy::textOf(candidate.lines).find(host) != std::string::npos; });
     if (!group.web.hasTls || job == jobs.end())
         return {};
-    yaml::Node tls = toOperatorTlsConfig(deploy::memberOf(&job->node, "tls_config"));
-    if (deploy::memberOf(&tls, "serverName") == nullptr)
+    yaml::Node tls = toOperatorTlsConfig(yaml::memberOf(&job->node, "tls_config"));
+    if (yaml::memberOf(&tls, "serverName") == nullptr)
         ensureMember(tls, "serverName") = makeStringNode(host);
     return "  serviceMonitor:\n    scheme: https\n    tlsConfig:\n" + indentedText(formatYaml(tls), 6);
 }
@@ -291,7 +291,7 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
     const PlatformTraits& platform = plan.platform;
     const std::string version(versions::kubePrometheusStack);
     const yaml::Node components = componentValues(plan);
-    const bool hasChartRules = memberText(deploy::memberOf(&components, "defaultRules"), "create") != "false";
+    const bool hasChartRules = memberText(yaml::memberOf(&components, "defaultRules"), "create") != "false";
     deploy::AnnotatedLines values = deploy::linesOf(fillPlaceholders(releaseValuesTemplate,
         {{"CHART", version}, {"NAME", platform.name}, {"FULLNAME", platform.chartFullName},
             {"NAMESPACE", platform.nameSpace},
@@ -323,7 +323,7 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
             "twice. "
             "To upgrade that release instead, export again with " +
             markdownCode("--name=" + former) + ".");
-    if (memberText(deploy::memberOf(&components, "nodeExporter"), "enabled") != "false")
+    if (memberText(yaml::memberOf(&components, "nodeExporter"), "enabled") != "false")
         out.runbook.prerequisites.emplace_back(
             "A namespace that allows privileged pods, for the chart's node exporter.");
     const std::string release = platform.name +

@@ -174,7 +174,7 @@ std::string selectorsYaml(const ExportPlan& plan)
     const KeptSelection& kept = plan.selection;
     std::string out = kept.selectors.isNull() ? "" : "# The selectors of your input.\n" + formatYaml(kept.selectors);
     for (const std::string field : {"ruleSelector", "scrapeConfigSelector"})
-        if (deploy::memberOf(&kept.selectors, field) == nullptr)
+        if (yaml::memberOf(&kept.selectors, field) == nullptr)
             out += field + ":\n  matchLabels: {app.kubernetes.io/instance: halab-" + plan.platform.name + "}\n";
     return indentedText(out, 2);
 }
@@ -223,15 +223,15 @@ std::optional<yaml::Node> toScrapeConfigSpec(yaml::Node job)
             ensureMember(spec, field) = std::move(value);
     // The resource needs a non-empty set of targets, and its jobName would overwrite a label `job`.
     const auto fitsResource = [](const yaml::Node& config) {
-        const auto& targets = deploy::itemsOf(deploy::memberOf(&config, "targets"));
+        const auto& targets = yaml::itemsOf(yaml::memberOf(&config, "targets"));
         std::set<std::string> distinct;
         for (const yaml::Node& target : targets)
             distinct.insert(target.scalar);
         return !targets.empty() && distinct.size() == targets.size() && memberAt(&config, "labels.job") == nullptr &&
-            config.find("labels") == deploy::memberOf(&config, "labels");
+            config.find("labels") == yaml::memberOf(&config, "labels");
     };
     if (!job.members.empty() ||
-        !std::ranges::all_of(deploy::itemsOf(deploy::memberOf(&spec, "staticConfigs")), fitsResource))
+        !std::ranges::all_of(yaml::itemsOf(yaml::memberOf(&spec, "staticConfigs")), fitsResource))
         return std::nullopt;
     convertToStrings(spec);
     return spec;

@@ -182,7 +182,7 @@ void removeMappedFields(yaml::Node& node, const OperatorFields& fields)
 
 void removeMappedField(yaml::Node& node, std::span<const std::string> path, const OperatorFields* members)
 {
-    if (deploy::memberOf(&node, path.front()) == nullptr)
+    if (yaml::memberOf(&node, path.front()) == nullptr)
         return;
     yaml::Node& child = ensureMember(node, path.front());
     if (path.size() > 1)
@@ -211,7 +211,7 @@ struct OperatorFieldMapper {
                 std::swap(source, destination);
             const yaml::Node* value = &from;
             for (const std::string& key : source)
-                value = deploy::memberOf(value, key);
+                value = yaml::memberOf(value, key);
             if (value == nullptr || row.setting == writtenSetting)
                 continue;
             yaml::Node converted = row.members != nullptr ? convert(*value, *row.members) : convertValue(*value, row);

@@ -82,10 +82,10 @@ std::vector<yaml::Node> takeForeignAlertmanagers(const ExportPlan& plan, yaml::N
             ownCount += std::erase_if(ensureMember(config, "targets").items,
                 [&](const yaml::Node& target) { return isAddressOfGroup(plan.alertmanager, target.scalar); });
         std::erase_if(configs,
-            [](const yaml::Node& config) { return deploy::itemsOf(deploy::memberOf(&config, "targets")).empty(); });
+            [](const yaml::Node& config) { return yaml::itemsOf(yaml::memberOf(&config, "targets")).empty(); });
         if (memberText(&entry, "path_prefix") == "/")
             takeMember(entry, "path_prefix");
-        if (ownCount > 0 && deploy::memberOf(&alerting, "alertmanagers") == nullptr)
+        if (ownCount > 0 && yaml::memberOf(&alerting, "alertmanagers") == nullptr)
             ensureMember(alerting, "alertmanagers") = makeListNode({entry});
         if (!configs.empty())
             ensureMember(entry, "static_configs") = makeListNode(configs);
@@ -117,10 +117,10 @@ yaml::Node toPrometheusFields(const ExportPlan& plan, yaml::Node settings, const
     yaml::Node out = toOperatorFields(deploy::ServerKind::Prometheus, settings, provideSecret);
     ensureMember(out, "replicaExternalLabelName") = makeStringNode(replicaLabel);
     const auto& original = plan.prometheus.members.front().server->platform.operatorSpec;
-    if (!original || deploy::memberOf(original.get(), "prometheusExternalLabelName") != nullptr)
+    if (!original || yaml::memberOf(original.get(), "prometheusExternalLabelName") != nullptr)
         ensureMember(out, "prometheusExternalLabelName") =
             makeStringNode(memberText(original.get(), "prometheusExternalLabelName"));
-    if (deploy::memberOf(&out, "alerting") != nullptr) {
+    if (yaml::memberOf(&out, "alerting") != nullptr) {
         yaml::Node& endpoint = ensureMember(ensureMember(out, "alerting"), "alertmanagers").items.front();
         ensureMember(endpoint, "namespace") = makeStringNode(platform.nameSpace);
         ensureMember(endpoint, "name") =

@@ -99,7 +99,7 @@ std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan)
     std::vector<EmbeddedJob> out;
     for (const ExportedFile& file : plan.prometheus.files.front()) {
         const yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
-        const auto& jobs = deploy::itemsOf(deploy::memberOf(&root, "scrape_configs"));
+        const auto& jobs = yaml::itemsOf(yaml::memberOf(&root, "scrape_configs"));
         auto texts = splitListItems(topLevelListItems(file.lines, "scrape_configs"));
         texts.resize(jobs.size());
         for (std::size_t i = 0; i < jobs.size(); ++i)
@@ -137,7 +137,7 @@ void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out)
 {
     for (const ExportedFile& file : plan.prometheus.files.front()) {
         const yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
-        for (const yaml::Node& group : deploy::itemsOf(deploy::memberOf(&root, "groups")))
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(&root, "groups")))
             if (formatYaml(group).size() > ruleResourceSizeMax)
                 out.newErrors.push_back("The operator skips the rule group " +
                     markdownCode(memberText(&group, "name")) +
@@ -194,8 +194,8 @@ bool usesServiceDiscovery(const yaml::Node& job)
 
 bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
 {
-    for (const yaml::Node& config : deploy::itemsOf(deploy::memberOf(&job, "static_configs")))
-        for (const yaml::Node& target : deploy::itemsOf(deploy::memberOf(&config, "targets")))
+    for (const yaml::Node& config : yaml::itemsOf(yaml::memberOf(&job, "static_configs")))
+        for (const yaml::Node& target : yaml::itemsOf(yaml::memberOf(&config, "targets")))
             if (!isAddressOfGroup(plan.prometheus, target.scalar) &&
                 !isAddressOfGroup(plan.alertmanager, target.scalar))
                 return false;

@@ -34,9 +34,9 @@ bool belongsToExport(const LabelMap& labels)
 /// Returns whether the selector chooses only the objects of an earlier export, which this one replaces.
 bool selectsOnlyExport(const yaml::Node& selector, const deploy::PlatformSettings& input)
 {
-    const LabelMap labels = deploy::stringMapOf(deploy::memberOf(&selector, "matchLabels"));
+    const LabelMap labels = yaml::stringMapOf(yaml::memberOf(&selector, "matchLabels"));
     const bool isExportedRelease =
-        memberText(deploy::memberOf(input.chartValues.get(), "prometheusOperator"), "prometheusInstanceSelector")
+        memberText(yaml::memberOf(input.chartValues.get(), "prometheusOperator"), "prometheusInstanceSelector")
             .starts_with("release=");
     return selector.members.size() == 1 && labels.size() == 1 &&
         (belongsToExport(labels) || (isExportedRelease && labels.contains("release")));
@@ -47,7 +47,7 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
 {
     auto expressions = takeMember(selector, "matchExpressions").items;
     yaml::Node labels = takeMember(selector, "matchLabels");
-    if (const yaml::Node* required = deploy::memberOf(&labels, key); required != nullptr && required->scalar != value) {
+    if (const yaml::Node* required = yaml::memberOf(&labels, key); required != nullptr && required->scalar != value) {
         expressions.push_back(parseResolvedYaml("{key: " + key + ", operator: In}"));
         ensureMember(expressions.back(), "values") = makeListNode({takeMember(labels, key)});
     }
@@ -71,9 +71,9 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
 /// Returns labels with which an object matches the selector.
 LabelMap labelsSelectedBy(const yaml::Node& selector)
 {
-    LabelMap out = deploy::stringMapOf(deploy::memberOf(&selector, "matchLabels"));
-    for (const yaml::Node& expression : deploy::itemsOf(deploy::memberOf(&selector, "matchExpressions"))) {
-        const auto& values = deploy::itemsOf(deploy::memberOf(&expression, "values"));
+    LabelMap out = yaml::stringMapOf(yaml::memberOf(&selector, "matchLabels"));
+    for (const yaml::Node& expression : yaml::itemsOf(yaml::memberOf(&selector, "matchExpressions"))) {
+        const auto& values = yaml::itemsOf(yaml::memberOf(&expression, "values"));
         if (const std::string how = memberText(&expression, "operator"); how == "In" || how == "Exists")
             out.try_emplace(memberText(&expression, "key"), values.empty() ? "halab" : values.front().scalar);
     }
@@ -85,7 +85,7 @@ void keepSelectors(const ExportPlan& plan, const deploy::PlatformSettings& input
     const PlatformTraits& platform = plan.platform;
     for (const auto& [kind, prefix] : selectableKinds) {
         const std::string field = std::string(prefix) + "Selector", scope = std::string(prefix) + "NamespaceSelector";
-        const yaml::Node* written = deploy::memberOf(input.operatorSpec.get(), field);
+        const yaml::Node* written = yaml::memberOf(input.operatorSpec.get(), field);
         if (written == nullptr || selectsOnlyExport(*written, input))
             continue;
         yaml::Node selector = *written;
@@ -94,7 +94,7 @@ void keepSelectors(const ExportPlan& plan, const deploy::PlatformSettings& input
             out.formerRelease = former;
         if (platform.isForChart() || kind == "PrometheusRule" || kind == "ScrapeConfig")
             out.objectLabels.merge(labelsSelectedBy(selector));
-        const yaml::Node* writtenScope = deploy::memberOf(input.operatorSpec.get(), scope);
+        const yaml::Node* writtenScope = yaml::memberOf(input.operatorSpec.get(), scope);
         yaml::Node namespaces = writtenScope != nullptr ? *writtenScope : yaml::Node{};
         if (writtenScope == nullptr) // it means the namespace of the resource
             ensureMember(ensureMember(namespaces, "matchLabels"), namespaceNameLabel) =
@@ -116,13 +116,12 @@ std::vector<deploy::SelectedResource> monitorsInChartValues(
 {
     std::vector<deploy::SelectedResource> out;
     for (const std::string kind : {"ServiceMonitor", "PodMonitor"})
-        for (yaml::Node spec :
-            deploy::itemsOf(memberAt(input.chartValues.get(), "prometheus.additional" + kind + "s"))) {
+        for (yaml::Node spec : yaml::itemsOf(memberAt(input.chartValues.get(), "prometheus.additional" + kind + "s"))) {
             deploy::SelectedResource& monitor = out.emplace_back();
             monitor.kind = kind;
             monitor.name = takeMember(spec, "name").scalar;
             const yaml::Node ownLabels = takeMember(spec, "additionalLabels");
-            monitor.labels = deploy::stringMapOf(&ownLabels);
+            monitor.labels = yaml::stringMapOf(&ownLabels);
             monitor.labels.insert(labels.begin(), labels.end());
             yaml::Node root;
             ensureMember(root, "spec") = std::move(spec);
@@ -145,7 +144,7 @@ deploy::AnnotatedLines renderSelectedSpec(
         appendLines(lines, embeddableRuleGroups(*file));
         return lines;
     }
-    yaml::Node spec = *deploy::memberOf(resource.root.get(), "spec");
+    yaml::Node spec = *yaml::memberOf(resource.root.get(), "spec");
     if (!resource.generatedName.empty()) {
         out.jobs.insert(resource.generatedName);
         auto jobs = collectScrapeJobs(plan);
@@ -163,7 +162,7 @@ deploy::AnnotatedLines renderSelectedSpec(
 /// Adds the names in all references of the form {name: …, key: …}.
 void collectReferencedNames(const yaml::Node& node, std::set<std::string>& out)
 {
-    if (deploy::memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
+    if (yaml::memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
         out.insert(memberText(&node, "name"));
     for (const yaml::Node& item : node.items)
         collectReferencedNames(item, out);
@@ -184,7 +183,7 @@ void addSelectedManifest(ExportPlan& plan, const deploy::PlatformSettings& input
         out.namespaces.insert(nameSpace);
     std::set<std::string> references;
     if (resource.kind != "PrometheusRule")
-        collectReferencedNames(*deploy::memberOf(resource.root.get(), "spec"), references);
+        collectReferencedNames(*yaml::memberOf(resource.root.get(), "spec"), references);
     for (const std::string& name : references)
         out.monitorsByReference[nameSpace + "/" + name].insert(resource.name);
     yaml::Node head = parseResolvedYaml("{apiVersion: monitoring.coreos.com/" +
@@ -209,7 +208,7 @@ bool KeptSelection::keepsSelectorOf(std::string_view kind) const
 {
     const auto* found = std::ranges::find(selectableKinds, kind, &SelectableKind::kind);
     return found != selectableKinds.end() &&
-        deploy::memberOf(&selectors, std::string(found->selectorPrefix) + "Selector") != nullptr;
+        yaml::memberOf(&selectors, std::string(found->selectorPrefix) + "Selector") != nullptr;
 }
 
 bool KeptSelection::selectsMonitors() const
@@ -227,14 +226,14 @@ KeptSelection planKeptSelection(ExportPlan& plan)
     keepSelectors(plan, input, out);
     std::vector<deploy::SelectedResource> resources = *input.selectedResources;
     if (!plan.platform.isForChart()) { // the values keep these otherwise
-        const yaml::Node* selector = deploy::memberOf(&out.selectors, "serviceMonitorSelector");
+        const yaml::Node* selector = yaml::memberOf(&out.selectors, "serviceMonitorSelector");
         for (auto& monitor :
             monitorsInChartValues(input, selector != nullptr ? labelsSelectedBy(*selector) : LabelMap()))
             resources.push_back(std::move(monitor));
     }
     for (const deploy::SelectedResource& resource : resources)
         if (out.keepsSelectorOf(resource.kind) && !resource.isFromChart && !resource.watchesServers &&
-            !belongsToExport(resource.labels) && deploy::memberOf(resource.root.get(), "spec") != nullptr)
+            !belongsToExport(resource.labels) && yaml::memberOf(resource.root.get(), "spec") != nullptr)
             addSelectedManifest(plan, input, resource, out);
     return out;
 }

@@ -73,7 +73,7 @@ Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)
     deploy::YamlEditor& file = editor.file;
     const deploy::YamlPath jobs{"scrape_configs"};
     const auto indexOfJob = [&](std::string_view name) {
-        const auto& items = deploy::itemsOf(file.at(jobs));
+        const auto& items = yaml::itemsOf(file.at(jobs));
         const auto found =
             std::ranges::find_if(items, [&](const yaml::Node& job) { return memberText(&job, "job_name") == name; });
         return found == items.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - items.begin()));

@@ -1,7 +1,7 @@
 #include "export/targets/yaml_nodes.h"
 
 #include "base/ranges.h"
-#include "deploy/yaml_serializer.h"
+#include "base/yaml_writer.h"
 
 #include <algorithm>
 #include <array>
@@ -11,18 +11,6 @@
 namespace halab::exports {
 
 namespace {
-
-void removeOverriddenMembers(yaml::Node& node)
-{
-    std::set<std::string> seen;
-    for (auto i = std::ssize(node.members); i-- > 0;)
-        if (const auto member = node.members.begin() + i; seen.insert(member->key.scalar).second)
-            removeOverriddenMembers(member->value);
-        else
-            node.members.erase(member);
-    for (yaml::Node& item : node.items)
-        removeOverriddenMembers(item);
-}
 
 /// Quotes the values that the servers read as strings, but Helm and Kubernetes would not. Returns whether any changed.
 bool quoteStringSettings(yaml::Node& node, bool isString)
@@ -48,7 +36,7 @@ bool quoteStringSettings(yaml::Node& node, bool isString)
 yaml::Node parseResolvedYaml(const std::string& text)
 {
     yaml::Node out = yaml::load(text, {}, yaml::Dialect::GoV2).value_or(yaml::Node{});
-    if (deploy::memberOf(&out, "groups") != nullptr &&
+    if (yaml::memberOf(&out, "groups") != nullptr &&
         text.find("<<") != std::string::npos) // rule files merge differently
         out = yaml::load(text, {}, yaml::Dialect::GoV3).value_or(out);
     removeOverriddenMembers(out);
@@ -67,28 +55,13 @@ yaml::Node makeListNode(std::vector<yaml::Node> items)
 
 yaml::Node takeMember(yaml::Node& map, std::string_view key)
 {
-    const yaml::Node* found = deploy::memberOf(&map, key);
+    const yaml::Node* found = yaml::memberOf(&map, key);
     yaml::Node out = found != nullptr ? *found : yaml::Node{};
     std::erase_if(map.members, [&](const yaml::Member& member) { return member.key.scalar == key; });
     return out;
 }
 
 void convertToStrings(yaml::Node& node) { quoteStringSettings(node, true); }
-
-std::string formatYaml(const yaml::Node& node)
-{
-    const std::string text = deploy::toBlockYaml(node);
-    std::string compact;
-    bool followsDash = false;
-    for (const std::string& line : deploy::splitLines(text)) {
-        const std::string content = line.substr(std::min(deploy::indentOf(line), line.size()));
-        compact += (followsDash ? content : line) + (content == "-" ? " " : "\n");
-        followsDash = content == "-";
-    }
-    return deploy::canonicalYaml(parseResolvedYaml(compact)) == deploy::canonicalYaml(node)
-        ? compact
-        : text; // a text may have such lines
-}
 
 std::string indentedText(std::string_view text, std::size_t spaces)
 {
@@ -100,7 +73,7 @@ deploy::AnnotatedLines embeddableLines(deploy::AnnotatedLines lines, yaml::Node 
     std::erase_if(lines, [](const deploy::AnnotatedLine& line) { return line.text == "---"; });
     yaml::Node embedded = parseResolvedYaml("value:\n" + indentedText(deploy::textOf(lines), 2));
     if (quoteStringSettings(node, false) ||
-        deploy::canonicalYaml(takeMember(embedded, "value")) != deploy::canonicalYaml(node))
+        yaml::canonicalYaml(takeMember(embedded, "value")) != yaml::canonicalYaml(node))
         return deploy::linesOf(formatYaml(node));
     return lines;
 }
@@ -113,7 +86,7 @@ Status addMissingMembers(deploy::YamlEditor& file, const yaml::Node& defaults, c
         const deploy::YamlPath member = path / key.scalar;
         if (file.at(member) != nullptr || (file.has(member) && !value.members.empty())) {
             HALAB_TRY(addMissingMembers(file, value, reason, member));
-        } else if (!file.has(member) && deploy::memberOf(file.at(path), key.scalar) == nullptr) {
+        } else if (!file.has(member) && yaml::memberOf(file.at(path), key.scalar) == nullptr) {
             yaml::Node added;
             ensureMember(added, key.scalar) = value;
             HALAB_TRY(file.addMembers(path, formatYaml(added), reason));

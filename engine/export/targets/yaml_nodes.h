@@ -3,10 +3,12 @@
 // Builds YAML nodes, and embeds users' YAML in manifests and chart values.
 
 #include "base/result.h"
+#include "base/yaml_access.h"
+#include "base/yaml_writer.h"
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_editor.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <string>
 #include <string_view>
@@ -15,8 +17,6 @@
 namespace halab::exports {
 
 using deploy::kubernetes::ensureMember;
-using deploy::kubernetes::memberAt;
-using deploy::kubernetes::memberText;
 
 /// Parses `text` and resolves its merge keys. Returns a null node if it is invalid.
 yaml::Node parseResolvedYaml(const std::string& text);
@@ -28,8 +28,6 @@ yaml::Node takeMember(yaml::Node& map, std::string_view key);
 /// Makes every scalar below `node` a string.
 void convertToStrings(yaml::Node& node);
 
-/// Returns `node` in block style, with each list item starting on the line of its dash.
-std::string formatYaml(const yaml::Node& node);
 std::string indentedText(std::string_view text, std::size_t spaces);
 
 /// Returns the text of `node` for use inside a manifest or chart values, where types are strict and the file's anchors

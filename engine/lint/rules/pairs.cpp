@@ -3,12 +3,12 @@
 
 #include "base/durations.h"
 #include "base/i18n.h"
-#include "deploy/yaml_values.h"
 #include "lint/expressions.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "promql/engine.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <cctype>

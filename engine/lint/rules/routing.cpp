@@ -2,11 +2,11 @@
 
 #include "base/i18n.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "explain/weekly_schedule.h"
 #include "lint/rule_table.h"
 #include "lint/sent_labels.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <functional>
@@ -30,13 +30,6 @@ struct RoutingSubject {
     std::vector<PredictedAlert> alerts = {};
     std::vector<const deploy::DeployedRoute*> routes = {}; ///< Indexed by Route::index().
 };
-
-void flattenRoutes(const deploy::DeployedRoute& route, std::vector<const deploy::DeployedRoute*>& out)
-{
-    out.push_back(&route);
-    for (const deploy::DeployedRoute& child : route.routes)
-        flattenRoutes(child, out);
-}
 
 std::set<std::string> collectMatchedLabels(const RoutingSubject& subject)
 {
@@ -88,7 +81,7 @@ void forEachRoutingSubject(const DeploymentView& view, const std::function<void(
             continue;
         const auto root = Route::build(config->route);
         RoutingSubject subject{.server = server, .document = file->document, .config = *config, .root = *root};
-        flattenRoutes(server.alertmanager->route, subject.routes);
+        subject.routes = server.alertmanager->route.flattened();
         std::size_t routeCount = 0;
         root->walk([&](const Route& /*route*/) { ++routeCount; });
         subject.alerts = predictReceivedAlerts(view, subject);
@@ -167,7 +160,7 @@ bool alwaysInhibits(const alertmanager::InhibitRuleConfig& rule, const Predicted
 void checkAlwaysInhibited(const DeploymentView& view, RuleReporter& report)
 {
     forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
-        const auto& nodes = deploy::itemsOf(deploy::memberOf(subject.document.root.get(), "inhibit_rules"));
+        const auto& nodes = yaml::itemsOf(yaml::memberOf(subject.document.root.get(), "inhibit_rules"));
         for (std::size_t i = 0; i < std::min(nodes.size(), subject.config.inhibitRules.size()); ++i) {
             const auto& rule = subject.config.inhibitRules[i];
             const auto sourceMatchers = rule.allSourceMatchers(), targetMatchers = rule.allTargetMatchers();
@@ -241,7 +234,7 @@ void checkAlertAlwaysDropped(const DeploymentView& view, RuleReporter& report)
         const deploy::ServerFile* file = deploy::configurationFile(*alert.server);
         const auto* list = file == nullptr
             ? nullptr
-            : deploy::memberOf(deploy::memberOf(file->document.root.get(), "alerting"), "alert_relabel_configs");
+            : yaml::memberOf(yaml::memberOf(file->document.root.get(), "alerting"), "alert_relabel_configs");
         report.add(list != nullptr ? deploy::locationOf(*list, file->document.location.file)
                                    : alert.server->prometheus->location,
             formatText(I18n::tr("Alert relabelling always drops %1."), {alert.rule->name.value}));

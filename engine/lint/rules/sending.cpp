@@ -6,10 +6,10 @@
 #include "base/text.h"
 #include "base/url.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <set>
@@ -90,9 +90,9 @@ bool isOutsideAllMounts(const deploy::DeployedServer& server, const std::string&
             return deploy::isTemplate(secret.scalar) || path.starts_with(folder + secret.scalar + "/");
         };
         return path.starts_with(folder) &&
-            std::ranges::none_of(deploy::itemsOf(deploy::memberOf(spec, "secrets")), holdsPath) &&
-            deploy::itemsOf(deploy::memberOf(spec, "volumeMounts")).empty() &&
-            deploy::itemsOf(deploy::memberOf(spec, "containers")).empty();
+            std::ranges::none_of(yaml::itemsOf(yaml::memberOf(spec, "secrets")), holdsPath) &&
+            yaml::itemsOf(yaml::memberOf(spec, "volumeMounts")).empty() &&
+            yaml::itemsOf(yaml::memberOf(spec, "containers")).empty();
     }
     const auto mayHoldPath = [&](const deploy::ServerFile& file) {
         return (path + "/").starts_with(file.path + "/") ||
@@ -137,13 +137,13 @@ std::vector<MailIntegration> findMailsWithDoubleTls(const yaml::Node& config, in
 {
     std::vector<MailIntegration> out;
     yaml::Complaints ignored{std::string()};
-    const auto& receivers = deploy::itemsOf(deploy::memberOf(&config, "receivers"));
+    const auto& receivers = yaml::itemsOf(yaml::memberOf(&config, "receivers"));
     for (std::size_t i = 0; release < alertmanager::v0_31 && i < receivers.size(); ++i) {
-        const auto& mails = deploy::itemsOf(deploy::memberOf(&receivers[i], "email_configs"));
+        const auto& mails = yaml::itemsOf(yaml::memberOf(&receivers[i], "email_configs"));
         for (std::size_t k = 0; k < mails.size(); ++k) {
             const auto setting = [&](const std::string& key) {
-                const yaml::Node* own = deploy::memberOf(&mails[k], key);
-                return own != nullptr ? own : deploy::memberOf(deploy::memberOf(&config, "global"), "smtp_" + key);
+                const yaml::Node* own = yaml::memberOf(&mails[k], key);
+                return own != nullptr ? own : yaml::memberOf(yaml::memberOf(&config, "global"), "smtp_" + key);
             };
             const yaml::Node *smarthost = setting("smarthost"), *requiresTls = setting("require_tls");
             if (smarthost != nullptr && smarthost->scalar.ends_with(":465") &&
@@ -166,7 +166,7 @@ std::vector<deploy::SourceValue> findUndefinedTemplates(const deploy::DeployedSe
 {
     const deploy::ServerFile* file = deploy::configurationFile(alertmanager);
     std::vector<deploy::SourceValue> out;
-    if (const auto* receivers = file == nullptr ? nullptr : deploy::memberOf(file->document.root.get(), "receivers"))
+    if (const auto* receivers = file == nullptr ? nullptr : yaml::memberOf(file->document.root.get(), "receivers"))
         collectTemplateUses(*receivers, file->document.location.file, out);
     if (file == nullptr || out.empty())
         return out;
@@ -190,7 +190,7 @@ bool wereAllTemplatesRead(const deploy::DeployedServer& alertmanager)
     if (file == nullptr)
         return false;
     const auto documents = deploy::referencedDocuments(alertmanager, *file, "templates");
-    return documents.size() >= deploy::itemsOf(deploy::memberOf(file->document.root.get(), "templates")).size() &&
+    return documents.size() >= yaml::itemsOf(yaml::memberOf(file->document.root.get(), "templates")).size() &&
         std::ranges::all_of(documents, &deploy::SourceDocument::known) &&
         (alertmanager.operatorGeneratedFiles.empty() || !documents.empty());
 }

@@ -3,9 +3,9 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "lint/expressions.h"
 #include "lint/rule_table.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -48,10 +48,10 @@ std::optional<std::vector<NameFilteredJob>> listFilteredJobs(const deploy::Deplo
         server.prometheus->jobs.empty() || mayReceiveSamples(server) || mayProduceOtherJobs(*file->document.root))
         return std::nullopt;
     std::vector<NameFilteredJob> out;
-    for (const yaml::Node& node : deploy::itemsOf(deploy::memberOf(file->document.root.get(), "scrape_configs"))) {
+    for (const yaml::Node& node : yaml::itemsOf(yaml::memberOf(file->document.root.get(), "scrape_configs"))) {
         NameFilteredJob& entry = out.emplace_back();
-        entry.job.name = deploy::scalarOf(deploy::memberOf(&node, "job_name"), {});
-        entry.filters = deploy::readRelabelling(deploy::memberOf(&node, "metric_relabel_configs"))
+        entry.job.name = deploy::scalarOf(yaml::memberOf(&node, "job_name"), {});
+        entry.filters = deploy::readRelabelling(yaml::memberOf(&node, "metric_relabel_configs"))
                             .value_or(prometheus::RelabelConfigs());
         if (std::ranges::count(entry.filters, model::metricNameLabel, &prometheus::RelabelConfig::targetLabel) > 0)
             entry.filters.clear();

@@ -2,11 +2,11 @@
 
 #include "base/i18n.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 #include "host/web/bcrypt.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+#include "settings/yaml_values.h"
 
 namespace halab::lint {
 
@@ -19,7 +19,7 @@ const yaml::Node* findAlertingEntryNode(const deploy::DeployedServer& server, co
     if (file == nullptr || server.isOperatorManaged)
         return nullptr;
     for (const yaml::Node& node :
-        deploy::itemsOf(deploy::memberOf(deploy::memberOf(file->document.root.get(), "alerting"), "alertmanagers")))
+        yaml::itemsOf(yaml::memberOf(yaml::memberOf(file->document.root.get(), "alerting"), "alertmanagers")))
         if (deploy::locationOf(node, entry.location.file) == entry.location)
             return &node;
     return nullptr;
@@ -29,17 +29,17 @@ const yaml::Node* findAlertingEntryNode(const deploy::DeployedServer& server, co
 deploy::Tristate hasValidLogin(const yaml::Node& client, const yaml::Node& users)
 {
     constexpr std::string_view bcryptCostMax = "12"; // each further step doubles the time of the comparison
-    const auto* login = deploy::memberOf(&client, "basic_auth");
+    const auto* login = yaml::memberOf(&client, "basic_auth");
     if (login == nullptr)
-        return deploy::memberOf(&client, "http_headers") == nullptr ? deploy::Tristate::No : deploy::Tristate::Unknown;
+        return yaml::memberOf(&client, "http_headers") == nullptr ? deploy::Tristate::No : deploy::Tristate::Unknown;
     const auto isLiteral = [](const std::string& text) {
         return !text.empty() && text.find_first_of("${<") == std::string::npos;
     };
-    const std::string user = deploy::scalarOf(deploy::memberOf(login, "username"), {}).value,
-                      password = deploy::scalarOf(deploy::memberOf(login, "password"), {}).value;
-    if (!isLiteral(user) || deploy::isTemplate(deploy::canonicalYaml(users)))
+    const std::string user = deploy::scalarOf(yaml::memberOf(login, "username"), {}).value,
+                      password = deploy::scalarOf(yaml::memberOf(login, "password"), {}).value;
+    if (!isLiteral(user) || deploy::isTemplate(yaml::canonicalYaml(users)))
         return deploy::Tristate::Unknown;
-    const auto* hash = deploy::memberOf(&users, user);
+    const auto* hash = yaml::memberOf(&users, user);
     if (hash == nullptr)
         return deploy::Tristate::No;
     if (!isLiteral(password) || !web::checkBcryptHash(hash->scalar) || hash->scalar.substr(4, 2) > bcryptCostMax)
@@ -102,12 +102,12 @@ AlertAccess checkAlertAccess(
     const yaml::Node* client = findAlertingEntryNode(from, entry);
     if (file == nullptr || !file->document.root || client == nullptr || entry.relabelsTargets)
         return {.isAccepted = deploy::Tristate::Unknown};
-    const bool hasTls = deploy::memberOf(file->document.root.get(), "tls_server_config") != nullptr;
+    const bool hasTls = yaml::memberOf(file->document.root.get(), "tls_server_config") != nullptr;
     if (entry.scheme == (hasTls ? "http" : "https"))
         return refuse(hasTls ? I18n::tr("%2 requires TLS, but %1 sends its alerts by HTTP.")
                              : I18n::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
             formatText(I18n::tr("Set scheme: %1 in this entry."), {hasTls ? "https" : "http"}), entry.location);
-    const auto* users = deploy::memberOf(file->document.root.get(), "basic_auth_users");
+    const auto* users = yaml::memberOf(file->document.root.get(), "basic_auth_users");
     const deploy::Tristate hasLogin =
         users == nullptr || users->members.empty() ? deploy::Tristate::Yes : hasValidLogin(*client, *users);
     if (hasLogin == deploy::Tristate::No)

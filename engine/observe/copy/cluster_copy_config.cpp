@@ -4,9 +4,9 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "base/yaml.h"
-#include "deploy/yaml_values.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <set>
@@ -55,7 +55,7 @@ std::string withListedFile(const std::string& configuration, const std::string& 
 {
     return editConfiguration(configuration, [&](edit::YamlEditor& file) -> Status {
         const std::string item = "- " + yaml::quoteScalar(path);
-        if (!deploy::itemsOf(file.at({key})).empty())
+        if (!yaml::itemsOf(file.at({key})).empty())
             return file.addItem({key}, item, {}, edit::YamlEditor::InsertAt::First);
         HALAB_TRY(file.removeMember({key}));
         return file.addMembers({}, key + ":\n" + item, {});

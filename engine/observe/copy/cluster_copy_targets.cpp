@@ -7,10 +7,10 @@
 #include "base/yaml.h"
 #include "convert/cluster_nodes.h"
 #include "convert/server_node.h"
-#include "deploy/yaml_values.h"
 #include "observe/address.h"
 #include "observe/connection_health.h"
 #include "observe/copy/cluster_copy_config.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <set>
@@ -61,9 +61,9 @@ std::map<edit::YamlPath, std::string> staticTargets(const yaml::Node& entry)
     std::map<edit::YamlPath, std::string> targets;
     if (std::ranges::any_of(entry.members, isDiscoveryOrRelabelling))
         return targets;
-    const auto& groups = deploy::itemsOf(deploy::memberOf(&entry, "static_configs"));
+    const auto& groups = yaml::itemsOf(yaml::memberOf(&entry, "static_configs"));
     for (std::size_t group = 0; group < groups.size(); ++group) {
-        const auto& items = deploy::itemsOf(deploy::memberOf(&groups[group], "targets"));
+        const auto& items = yaml::itemsOf(yaml::memberOf(&groups[group], "targets"));
         for (std::size_t i = 0; i < items.size(); ++i)
             targets[{"static_configs", std::to_string(group), "targets", std::to_string(i)}] = items[i].scalar;
     }
@@ -97,7 +97,7 @@ Status setAlertmanagers(
                                     "remove “%3” from its configuration and reload it."),
                     {name, url, convert::unreachableHostSuffix}));
         }
-    for (const yaml::Node& entry : deploy::itemsOf(file.at(list))) // The remaining addresses were discovered.
+    for (const yaml::Node& entry : yaml::itemsOf(file.at(list))) // The remaining addresses were discovered.
         for (const auto& [path, target] : staticTargets(entry))
             if (const auto listed = findTargetAddress(target, found); listed != found.end())
                 found.erase(listed);

@@ -5,11 +5,11 @@
 #include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/rfc3339.h"
-#include "deploy/yaml_values.h"
 #include "lint/finding_message.h"
 #include "lint/heartbeats.h"
 #include "lint/server_facts.h"
 #include "observe/rules/live_rule.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <functional>
@@ -155,17 +155,17 @@ void checkBroadSilences(
 /// Returns the matchers of one side of an inhibit rule, "source" or "target". Returns std::nullopt if any is invalid.
 std::optional<Matchers> parseInhibitMatchers(const yaml::Node& rule, const std::string& side)
 {
-    using deploy::memberOf;
+    using yaml::memberOf;
     Matchers out;
     for (const auto& [key, type] :
         {std::pair("_match", Matcher::Type::Equal), std::pair("_match_re", Matcher::Type::Regex)})
-        for (const auto& [name, value] : deploy::stringMapOf(memberOf(&rule, side + key))) {
+        for (const auto& [name, value] : yaml::stringMapOf(memberOf(&rule, side + key))) {
             auto matcher = Matcher::make(type, name, value);
             if (!matcher)
                 return std::nullopt;
             out.push_back(std::move(*matcher));
         }
-    for (const auto& item : deploy::itemsOf(memberOf(&rule, side + "_matchers"))) {
+    for (const auto& item : yaml::itemsOf(memberOf(&rule, side + "_matchers"))) {
         const auto parsed = alertmanager::parseMatchers(item.scalar, alertmanager::MatcherMode::Fallback);
         if (!parsed)
             return std::nullopt;
@@ -195,12 +195,12 @@ std::vector<ParsedInhibitRule> parseInhibitRules(const LiveServer& member)
 {
     std::vector<ParsedInhibitRule> out;
     const auto root = yaml::load(member.facts.alertmanager->configuration, "alertmanager.yml", yaml::Dialect::GoV2);
-    for (const auto& rule : deploy::itemsOf(root ? root->find("inhibit_rules") : nullptr)) {
+    for (const auto& rule : yaml::itemsOf(root ? root->find("inhibit_rules") : nullptr)) {
         const auto source = parseInhibitMatchers(rule, "source"), target = parseInhibitMatchers(rule, "target");
         if (!source || !target)
             continue;
         out.push_back({.source = *source, .target = *target, .equal = {}});
-        for (const auto& name : deploy::itemsOf(rule.find("equal")))
+        for (const auto& name : yaml::itemsOf(rule.find("equal")))
             out.back().equal.push_back(name.scalar);
     }
     return out;

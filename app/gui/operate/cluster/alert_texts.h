@@ -4,8 +4,8 @@
 
 #include "base/result.h"
 #include "common/alert_labels.h"
-#include "deploy/prometheus_setup.h"
 #include "exercise/snapshot.h"
+#include "settings/prometheus_setup.h"
 
 #include <QString>
 

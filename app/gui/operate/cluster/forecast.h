@@ -3,9 +3,9 @@
 // Predicts what would happen to an alert if it fired now, from an Alertmanager's running configuration, silences and
 // alerts. It uses the real routing tree and matchers. Mute and active time intervals are not considered.
 
-#include "deploy/prometheus_setup.h"
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
+#include "settings/prometheus_setup.h"
 
 #include <optional>
 #include <string>

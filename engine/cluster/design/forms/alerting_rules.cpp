@@ -1,5 +1,6 @@
 #include "cluster/design/forms/alerting_rules.h"
 
+#include "base/yaml_access.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/services.h"
@@ -10,11 +11,11 @@
 
 namespace halab::lab {
 
-std::string DesignedRule::alert() const { return scalarAtKey(node, "alert"); }
+std::string DesignedRule::alert() const { return memberText(&node, "alert"); }
 
 bool DesignedRule::isHeartbeat() const
 {
-    return prometheus::isHeartbeat(promql::parseOfAnyRelease(scalarAtKey(node, "expr")).get());
+    return prometheus::isHeartbeat(promql::parseOfAnyRelease(memberText(&node, "expr")).get());
 }
 
 std::vector<DesignedRule> listAlertingRules(const NodeSpec& prometheus)
@@ -25,11 +26,11 @@ std::vector<DesignedRule> listAlertingRules(const NodeSpec& prometheus)
     for (const auto& [file, text] : prometheus.files) {
         const auto root =
             file == main ? yaml::Node() : yaml::load(text, file, yaml::Dialect::GoV3).value_or(yaml::Node());
-        const auto& groups = itemsAtKey(root, "groups");
+        const auto& groups = itemsOf(&root, "groups");
         for (std::size_t i = 0; i < groups.size(); ++i) {
-            const auto& rules = itemsAtKey(groups[i], "rules");
+            const auto& rules = itemsOf(&groups[i], "rules");
             for (std::size_t k = 0; k < rules.size(); ++k) {
-                const std::string alert = scalarAtKey(rules[k], "alert");
+                const std::string alert = memberText(&rules[k], "alert");
                 if (const int count = ++counts[alert]; !alert.empty())
                     out.push_back({.name = count == 1 ? alert : alert + " (" + std::to_string(count) + ")",
                         .file = file,
@@ -67,9 +68,9 @@ Status appendAlertingRule(NodeSpec& prometheus, const std::string& block)
 {
     const auto appendTo = [&](const std::string& path) {
         return editNodeFile(prometheus, path, [&](edit::YamlEditor& file) -> Status {
-            if (itemsAtKey(file.root(), "groups").empty())
+            if (itemsOf(&file.root(), "groups").empty())
                 HALAB_TRY(appendListItem(file, {"groups"}, "- name: alerts\n"));
-            const auto group = edit::YamlPath{"groups"} / (itemsAtKey(file.root(), "groups").size() - 1);
+            const auto group = edit::YamlPath{"groups"} / (itemsOf(&file.root(), "groups").size() - 1);
             return appendListItem(file, group / "rules", block);
         });
     };
@@ -79,7 +80,7 @@ Status appendAlertingRule(NodeSpec& prometheus, const std::string& block)
     const auto pathOf = [&](const std::string& name) { return resolveNodePath(mainConfigPathOf(prometheus), name); };
     std::string name = "alerts.yml";
     HALAB_TRY(editNodeConfig(prometheus, [&](edit::YamlEditor& file) -> Status {
-        for (const yaml::Node& entry : itemsAtKey(file.root(), "rule_files"))
+        for (const yaml::Node& entry : itemsOf(&file.root(), "rule_files"))
             if (prometheus.files.contains(pathOf(entry.scalar)) || pathOf(entry.scalar) == pathOf(name)) {
                 name = entry.scalar; // a rule file that is still empty
                 return {};
@@ -95,9 +96,7 @@ Status appendAlertingRule(NodeSpec& prometheus, const std::string& block)
 
 Status removeAlertingRule(NodeSpec& prometheus, const DesignedRule& rule)
 {
-    return editNodeFile(prometheus, rule.file, [&](edit::YamlEditor& file) {
-        return removeYamlItem(file, {rule.path.begin(), rule.path.end() - 1}, std::stoul(rule.path.back()));
-    });
+    return editNodeFile(prometheus, rule.file, [&](edit::YamlEditor& file) { return removeYamlItem(file, rule.path); });
 }
 
 } // namespace halab::lab

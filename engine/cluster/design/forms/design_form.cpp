@@ -278,10 +278,9 @@ std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, cons
                     add(server, service.endpoint.toString(), {.kind = PartKind::Receiver, .name = receiver});
         if (server.kind != NodeKind::Prometheus || spec->kind != NodeKind::Target)
             continue;
-        const auto config = loadMainConfig(server).value_or(yaml::Node());
-        for (const yaml::Node& job : itemsAtKey(config, "scrape_configs"))
-            for (const std::string& address : listJobAddresses(job))
-                add(server, address, {.kind = PartKind::Targets, .name = scalarAtKey(job, "job_name")});
+        for (const deploy::ScrapeJob& job : readJobsOf(server))
+            for (const std::string& address : job.scrapedAddresses())
+                add(server, address, {.kind = PartKind::Targets, .name = job.name.value});
     }
     return out;
 }

@@ -13,7 +13,6 @@
 #include "cluster/nodes/headless_cluster.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
-#include "cluster/nodes/route_text.h"
 #include "host/vocabulary.h"
 #include "redact/messages.h"
 
@@ -80,13 +79,13 @@ const NodeSpec* findRoutingServer(const ClusterDesign& design, const DesignPart&
 
 /// Appends labels that satisfy the matchers of each route at or below `route`. A regular expression gets its first
 /// alternative, so the caller must check where they lead.
-void collectExampleLabels(const yaml::Node& route, AlertLabelMap labels, std::vector<AlertLabelMap>& out)
+void collectExampleLabels(const deploy::DeployedRoute& route, AlertLabelMap labels, std::vector<AlertLabelMap>& out)
 {
-    for (const model::Matcher& matcher : matchersOfRoute(route))
+    for (const model::Matcher& matcher : route.writtenMatchers())
         if (matcher.isEqual())
             labels[matcher.name()] = matcher.isRegex() ? splitAt(matcher.value(), '|').front() : matcher.value();
     out.push_back(labels);
-    for (const yaml::Node& child : itemsAtKey(route, "routes"))
+    for (const deploy::DeployedRoute& child : route.routes)
         collectExampleLabels(child, labels, out);
 }
 
@@ -94,9 +93,7 @@ std::optional<AlertLabelMap> chooseTestLabels(
     const ClusterDesign& design, const NodeSpec& server, const std::string& receiver)
 {
     std::vector<AlertLabelMap> candidates;
-    const auto config = loadMainConfig(server).value_or(yaml::Node());
-    if (const auto* route = config.find("route"))
-        collectExampleLabels(*route, {{"alertname", "TestAlert"}, {"job", "test"}}, candidates);
+    collectExampleLabels(readRoutesOf(server).route, {{"alertname", "TestAlert"}, {"job", "test"}}, candidates);
     std::ranges::transform(listAlertingRules(design.nodes), std::back_inserter(candidates), labelsOfRule);
     const DesignRouting routing(server);
     for (const AlertLabelMap& labels : candidates)

@@ -4,6 +4,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/design/forms/receiver_routing.h"
@@ -12,7 +13,6 @@
 #include "cluster/design/lab_text.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
-#include "cluster/nodes/route_text.h"
 #include "redact/redactor.h"
 
 #include <algorithm>
@@ -45,10 +45,10 @@ bool hasSecret(const std::string& url)
     return redact::Redactor({.scope = redact::RedactionScope::Recognized}).redactValue({}, "webhook_url", url) != url;
 }
 
-/// Returns the rule whose alert is the only one that `route` takes, if that rule is a heartbeat.
-std::optional<DesignedRule> findHeartbeatOfRoute(const ClusterDesign& design, const yaml::Node& route)
+/// Returns the rule whose alert is the only one that `matchers` select, if that rule is a heartbeat.
+std::optional<DesignedRule> findHeartbeatOfRoute(
+    const ClusterDesign& design, const std::vector<model::Matcher>& matchers)
 {
-    const auto matchers = matchersOfRoute(route);
     if (matchers.size() != 1 || matchers[0].name() != "alertname" || matchers[0].type() != model::Matcher::Type::Equal)
         return std::nullopt;
     for (DesignedRule& rule : listAlertingRules(design.nodes))
@@ -60,11 +60,10 @@ std::optional<DesignedRule> findHeartbeatOfRoute(const ClusterDesign& design, co
 std::optional<DesignedRule> findHeartbeatOfReceiver(
     const ClusterDesign& design, const edit::YamlEditor& file, const std::string& receiver)
 {
-    const auto* routes = file.at({"route", "routes"});
-    const auto index = findItemWith(routes, "receiver", receiver);
-    return index && readReceiverRouting(file, receiver).mode == ReceiverRouting::Mode::Instead
-        ? findHeartbeatOfRoute(design, routes->items[*index])
-        : std::nullopt;
+    const auto routing = readReceiverRouting(file, receiver);
+    const auto matchers = alertmanager::parseMatchers(routing.matchers);
+    return matchers && routing.mode == ReceiverRouting::Mode::Instead ? findHeartbeatOfRoute(design, *matchers)
+                                                                      : std::nullopt;
 }
 
 /// Opens the server's alertmanager.yml, if it has a root route.
@@ -77,21 +76,19 @@ std::optional<edit::YamlEditor> openRoutedConfig(const NodeSpec& server)
 
 std::vector<std::string> listReceivers(const NodeSpec& server)
 {
-    const auto config = loadMainConfig(server).value_or(yaml::Node());
-    const auto* route = config.find("route");
+    const auto setup = readRoutesOf(server);
     std::vector<std::string> out;
-    if (route && !scalarAtKey(*route, "receiver").empty())
-        for (const yaml::Node& receiver : itemsAtKey(config, "receivers"))
-            if (hasIntegrations(receiver))
-                out.push_back(scalarAtKey(receiver, "name"));
+    for (const deploy::DeployedReceiver& receiver : setup.receivers)
+        if (!setup.route.receiver.value.empty() && !receiver.integrations.empty())
+            out.push_back(receiver.name.value);
     return out;
 }
 
 FormValues readReceiver(const FormContext& context)
 {
     const auto file = openRoutedConfig(context.server);
-    const auto index = file ? findItemWith(file->at({"receivers"}), "name", context.name) : std::nullopt;
-    if (!file || !index || context.name.empty())
+    const auto receiver = file ? findReceiverIn(*file, context.name) : std::nullopt;
+    if (!file || !receiver || context.name.empty())
         return {{nameField, ""}, {"service", "slack"},
             {"routing", !file || dropsUnroutedAlerts(*file) ? "rest" : "instead"},
             {"matchers", R"(severity=~"critical|page")"}}; // HA Lab's own rules have the severity "page"
@@ -101,14 +98,14 @@ FormValues readReceiver(const FormContext& context)
     if (routing.mode == ReceiverRouting::Mode::Instead || routing.mode == ReceiverRouting::Mode::AsWell)
         out["matchers"] = routing.matchers;
     for (const ReceiverService& service : receiverServices()) {
-        const auto& integrations = itemsAtKey(file->at({"receivers"})->items[*index], service.section);
+        const auto& integrations = itemsOf(file->at(receiver->path), service.section);
         if (integrations.empty())
             continue;
         const bool isHeartbeat =
             service.keyword == "webhook" && findHeartbeatOfReceiver(context.design, *file, context.name);
         out["service"] = isHeartbeat ? heartbeatService : service.keyword;
         for (const ServiceSetting& setting : service.settings) {
-            const std::string value = scalarAtKey(integrations.front(), setting.key);
+            const std::string value = memberText(&integrations.front(), setting.key);
             out[setting.key] = setting.type == ServiceSetting::Type::PublicUrl && hasSecret(value) ? "" : value;
         }
         break;
@@ -183,9 +180,8 @@ std::vector<FormField> listReceiverFields(const FormContext& context, const Form
     const ReceiverService* service = findService(formValue(values, "service"));
     const bool isHeartbeat = service && service->keyword == heartbeatService;
     std::vector<std::string> names;
-    const auto config = loadMainConfig(context.server).value_or(yaml::Node());
-    std::ranges::transform(itemsAtKey(config, "receivers"), std::back_inserter(names),
-        [](const yaml::Node& receiver) { return scalarAtKey(receiver, "name"); });
+    std::ranges::transform(readRoutesOf(context.server).receivers, std::back_inserter(names),
+        [](const deploy::DeployedReceiver& receiver) { return receiver.name.value; });
     std::vector<FormField> out{{.key = nameField,
                                    .label = I18n::tr("Name"),
                                    .placeholder = "on-call",
@@ -274,10 +270,10 @@ Status writeIntegration(edit::YamlEditor& file, const FormChange& change)
         return appendListItem(file, {"receivers"},
             "- name: " + yaml::quoteScalar(change.after.at(nameField)) + "\n  " + service->section + ":\n" +
                 formatIntegration(*service, change.after, "  "));
-    const auto receiver =
-        edit::YamlPath{"receivers"} / findItemWith(file.at({"receivers"}), "name", change.name).value_or(0);
-    if (!service)
+    const auto stored = findReceiverIn(file, change.name);
+    if (!service || !stored)
         return {};
+    const edit::YamlPath& receiver = stored->path;
     if (service == former && file.at(receiver / service->section / std::size_t{0}))
         return updateIntegration(file, receiver / service->section / std::size_t{0}, *service, change);
     // The form shows only the first integration, so the others stay.
@@ -288,7 +284,7 @@ Status writeIntegration(edit::YamlEditor& file, const FormChange& change)
     if (shown != members.end()) {
         const std::string section = shown->key.scalar;
         HALAB_TRY(shown->value.items.size() == 1 ? removeYamlKey(file, receiver, section)
-                                                 : removeYamlItem(file, receiver / section, 0));
+                                                 : removeYamlItem(file, receiver / section / "0"));
     }
     return appendListItem(file, receiver / service->section, formatIntegration(*service, change.after, {}));
 }
@@ -346,10 +342,10 @@ Status writeReceiver(ClusterDesign& design, NodeSpec* server, const FormChange& 
         HALAB_TRY(writeIntegration(file, change));
         if (!change.isNew() && change.changes(nameField))
             renameReceiver(file, change.name, name);
-        if (!findItemWith(file.at({"receivers"}), "name", name))
+        if (!findReceiverIn(file, name))
             return fail(ErrorKind::Unsupported, I18n::tr("HA Lab cannot rename this receiver. Rename it in the file."));
         return writeReceiverRouting(file, name, *routing,
-            [&](const yaml::Node& route) { return findHeartbeatOfRoute(design, route).has_value(); });
+            [&](const auto& matchers) { return findHeartbeatOfRoute(design, matchers).has_value(); });
     });
 }
 
@@ -364,7 +360,7 @@ Status removeReceiver(ClusterDesign& design, NodeSpec& server, const std::string
     const auto hasReceiver = [&](const NodeSpec& node) {
         return node.kind == NodeKind::Alertmanager && containsValue(listReceivers(node), name);
     };
-    if (!heartbeat || scalarAtKey(heartbeat->node, "expr") != heartbeatExpression ||
+    if (!heartbeat || memberText(&heartbeat->node, "expr") != heartbeatExpression ||
         std::ranges::any_of(design.nodes, hasReceiver))
         return {};
     for (NodeSpec& node : design.nodes)

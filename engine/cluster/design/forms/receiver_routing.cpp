@@ -3,10 +3,11 @@
 #include "alertmanager/config/matcher_parser.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
+#include "base/yaml_writer.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
-#include "cluster/nodes/route_text.h"
 
 #include <algorithm>
 #include <array>
@@ -23,10 +24,10 @@ edit::YamlPath topRoutesPath() { return {"route", "routes"}; }
 
 const std::vector<yaml::Node>& topRoutesOf(const edit::YamlEditor& file)
 {
-    return itemsAtKey(*file.at({"route"}), "routes");
+    return itemsOf(file.at({"route"}), "routes");
 }
 
-std::string rootReceiverOf(const edit::YamlEditor& file) { return scalarAtKey(*file.at({"route"}), "receiver"); }
+std::string rootReceiverOf(const edit::YamlEditor& file) { return memberText(file.at({"route"}), "receiver"); }
 
 /// Returns the number of top-level routes before the fallback route.
 std::size_t countOwnRoutes(const edit::YamlEditor& file)
@@ -36,13 +37,13 @@ std::size_t countOwnRoutes(const edit::YamlEditor& file)
 
 Status removeReceiverIfUnused(edit::YamlEditor& file, const std::string& name)
 {
-    const auto index = findItemWith(file.at({"receivers"}), "name", name);
-    return index && !usesReceiver(*file.at({"route"}), name) ? removeYamlItem(file, {"receivers"}, *index) : Status();
+    const auto receiver = findReceiverIn(file, name);
+    return receiver && !readRootRoute(file).namesReceiver(name) ? removeYamlItem(file, receiver->path) : Status();
 }
 
 Status addDroppingReceiver(edit::YamlEditor& file)
 {
-    return findItemWith(file.at({"receivers"}), "name", droppingReceiver)
+    return findReceiverIn(file, droppingReceiver)
         ? Status()
         : appendListItem(file, {"receivers"}, "- name: " + std::string(droppingReceiver) + "\n");
 }
@@ -56,15 +57,15 @@ Status setRootReceiver(edit::YamlEditor& file, const std::string& receiver)
     HALAB_TRY(setYamlText(file, {"route"}, "receiver", receiver));
     if (!wasDropping)
         return {};
-    if (std::ranges::any_of(topRoutesOf(file), continuesAfterMatch))
+    if (std::ranges::any_of(readRootRoute(file).routes, &deploy::DeployedRoute::continues))
         HALAB_TRY(addFallbackRoute(file));
     return removeReceiverIfUnused(file, former);
 }
 
 /// Removes a top-level route, and the fallback route if nothing else is left.
-Status removeTopRoute(edit::YamlEditor& file, std::size_t index)
+Status removeTopRoute(edit::YamlEditor& file, const edit::YamlPath& route)
 {
-    HALAB_TRY(removeYamlItem(file, topRoutesPath(), index));
+    HALAB_TRY(removeYamlItem(file, route));
     const bool isPointless =
         countOwnRoutes(file) == 0 && (topRoutesOf(file).empty() || !topRoutesOf(file)[0].find("routes"));
     return isPointless ? removeYamlKey(file, {"route"}, "routes") : Status();
@@ -91,23 +92,23 @@ std::string formatOtherRouteSettings(const yaml::Node& route)
 Status replaceMatchers(edit::YamlEditor& file, const edit::YamlPath& route, const std::vector<std::string>& matchers)
 {
     HALAB_TRY(matchers.empty() ? removeYamlKey(file, route, "matchers")
-                               : setYamlSource(file, route, "matchers", formatFlowList(matchers)));
+                               : setYamlSource(file, route, "matchers", yaml::formatFlowList(matchers)));
     HALAB_TRY(removeYamlKey(file, route, "match"));
     return removeYamlKey(file, route, "match_re");
 }
 
 /// Heartbeats come first, then the routes that copy alerts, and then those that take them.
-Status insertTopRoute(edit::YamlEditor& file, const std::string& block, const HeartbeatRouteTest& isHeartbeatRoute)
+Status insertTopRoute(edit::YamlEditor& file, const std::string& block, const ReceiverRouting& routing,
+    const HeartbeatRouteTest& isHeartbeatRoute)
 {
-    const auto parsed = yaml::load(block, {}, yaml::Dialect::GoV2);
-    HALAB_TRY(parsed);
-    const yaml::Node& route = parsed->items.front();
-    const auto& routes = topRoutesOf(file);
+    const auto routes = readRootRoute(file).routes;
+    const bool isHeartbeat =
+        isHeartbeatRoute(alertmanager::parseMatchers(routing.matchers).value_or(std::vector<model::Matcher>()));
     std::size_t index = 0;
-    while (!isHeartbeatRoute(route) && index < countOwnRoutes(file) &&
-        (isHeartbeatRoute(routes[index]) || continuesAfterMatch(routes[index])))
+    while (!isHeartbeat && index < std::min(countOwnRoutes(file), routes.size()) &&
+        (routes[index].continues || isHeartbeatRoute(routes[index].matchers)))
         ++index;
-    if (continuesAfterMatch(route) && !dropsUnroutedAlerts(file))
+    if (routing.mode == RoutingMode::AsWell && !dropsUnroutedAlerts(file))
         return insertCopyRoute(file, index, block);
     return routes.empty() ? appendListItem(file, topRoutesPath(), block)
                           : file.insertItem(topRoutesPath(), index, block, {});
@@ -117,42 +118,41 @@ Status insertTopRoute(edit::YamlEditor& file, const std::string& block, const He
 
 bool dropsUnroutedAlerts(const edit::YamlEditor& file)
 {
-    const auto* receivers = file.at({"receivers"});
-    const auto root = findItemWith(receivers, "name", rootReceiverOf(file));
-    return !root || !hasIntegrations(receivers->items[*root]);
+    const auto root = findReceiverIn(file, rootReceiverOf(file));
+    return !root || root->integrations.empty();
 }
 
 ReceiverRouting readReceiverRouting(const edit::YamlEditor& file, const std::string& receiver)
 {
-    std::vector<const yaml::Node*> leading;
-    const auto& routes = topRoutesOf(file);
+    auto routes = readRootRoute(file).routes;
     const bool isRoot = rootReceiverOf(file) == receiver;
-    for (std::size_t i = 0; i < (isRoot ? countOwnRoutes(file) : routes.size()); ++i)
-        if (usesReceiver(routes[i], receiver))
-            leading.push_back(&routes[i]);
+    if (isRoot && hasFallbackRoute(file) && !routes.empty())
+        routes.pop_back();
+    std::erase_if(routes, [&](const deploy::DeployedRoute& route) { return !route.namesReceiver(receiver); });
     if (isRoot)
-        return {.mode = leading.empty() ? RoutingMode::Rest : RoutingMode::Other};
-    if (leading.size() != 1 || leading.front()->find("routes"))
+        return {.mode = routes.empty() ? RoutingMode::Rest : RoutingMode::Other};
+    if (routes.size() != 1 || !routes.front().routes.empty() || !file.at(routes.front().path))
         return {};
-    return {.mode = continuesAfterMatch(*leading.front()) ? RoutingMode::AsWell : RoutingMode::Instead,
-        .matchers = joined(matchersOfRoute(*leading.front()), ", ", &model::Matcher::toString)};
+    return {.mode = routes.front().continues ? RoutingMode::AsWell : RoutingMode::Instead,
+        .matchers = joined(routes.front().writtenMatchers(), ", ", &model::Matcher::toString),
+        .route = routes.front().path};
 }
 
 Status writeReceiverRouting(edit::YamlEditor& file, const std::string& receiver, const ReceiverRouting& routing,
     const HeartbeatRouteTest& isHeartbeatRoute)
 {
-    const RoutingMode former = readReceiverRouting(file, receiver).mode;
+    const ReceiverRouting stored = readReceiverRouting(file, receiver);
+    const RoutingMode former = stored.mode;
     if (routing.mode == RoutingMode::Other || (routing.mode == RoutingMode::Rest && former == RoutingMode::Rest))
         return {};
     const auto matchers = splitMatchers(routing.matchers);
     std::string settings = routing.routeSettings;
     if (former == RoutingMode::Instead || former == RoutingMode::AsWell) {
-        const std::size_t index = findItemWith(file.at(topRoutesPath()), "receiver", receiver).value_or(0);
         if (routing.mode == former && settings.empty())
-            return replaceMatchers(file, topRoutesPath() / index, matchers);
+            return replaceMatchers(file, stored.route, matchers);
         if (settings.empty())
-            settings = formatOtherRouteSettings(topRoutesOf(file)[index]);
-        HALAB_TRY(removeTopRoute(file, index));
+            settings = formatOtherRouteSettings(*file.at(stored.route));
+        HALAB_TRY(removeTopRoute(file, stored.route));
     }
     if (routing.mode == RoutingMode::Rest)
         return setRootReceiver(file, receiver);
@@ -162,26 +162,24 @@ Status writeReceiverRouting(edit::YamlEditor& file, const std::string& receiver,
     }
     return insertTopRoute(file,
         "- receiver: " + yaml::quoteScalar(receiver) + "\n" +
-            (matchers.empty() ? "" : "  matchers: " + formatFlowList(matchers) + "\n") + settings +
+            (matchers.empty() ? "" : "  matchers: " + yaml::formatFlowList(matchers) + "\n") + settings +
             (routing.mode == RoutingMode::AsWell ? "  continue: true\n" : ""),
-        isHeartbeatRoute);
+        routing, isHeartbeatRoute);
 }
 
 Status removeReceiverWithRoutes(edit::YamlEditor& file, const std::string& receiver)
 {
-    const RoutingMode mode = readReceiverRouting(file, receiver).mode;
-    if (mode == RoutingMode::Instead || mode == RoutingMode::AsWell)
-        HALAB_TRY(removeTopRoute(file, findItemWith(file.at(topRoutesPath()), "receiver", receiver).value_or(0)));
-    if (mode == RoutingMode::Rest) {
+    const ReceiverRouting stored = readReceiverRouting(file, receiver);
+    if (!stored.route.empty())
+        HALAB_TRY(removeTopRoute(file, stored.route));
+    if (stored.mode == RoutingMode::Rest) {
         HALAB_TRY(addDroppingReceiver(file));
         HALAB_TRY(setRootReceiver(file, droppingReceiver));
     }
     HALAB_TRY(removeReceiverIfUnused(file, receiver));
-    const auto index = findItemWith(file.at({"receivers"}), "name", receiver);
-    const auto path = edit::YamlPath{"receivers"} / index.value_or(0);
-    for (const yaml::Member& member : index ? file.at(path)->members : std::vector<yaml::Member>())
-        if (member.key.scalar != "name")
-            HALAB_TRY(removeYamlKey(file, path, member.key.scalar));
+    if (const auto left = findReceiverIn(file, receiver))
+        for (const deploy::DeployedIntegration& integration : left->integrations)
+            HALAB_TRY(removeYamlKey(file, left->path, integration.type + "_configs"));
     return {};
 }
 

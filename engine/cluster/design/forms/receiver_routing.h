@@ -3,6 +3,7 @@
 // Reads and changes which alerts one receiver of an alertmanager.yml gets.
 
 #include "base/edit/yaml_editor.h"
+#include "model/matcher.h"
 
 #include <functional>
 #include <string>
@@ -20,10 +21,11 @@ struct ReceiverRouting {
     Mode mode = Mode::Other;
     std::string matchers = {}; ///< Such as `severity="critical", team="db"`.
     std::string routeSettings = {}; ///< Further members for a new route, each line indented by two spaces.
+    edit::YamlPath route = {}; ///< Where the route stands, for the modes Instead and AsWell.
 };
 
-/// Returns true for a route that only takes a heartbeat. No new route is put above it.
-using HeartbeatRouteTest = std::function<bool(const yaml::Node& route)>;
+/// Returns true for the matchers of a route that only takes a heartbeat. No new route is put above it.
+using HeartbeatRouteTest = std::function<bool(const std::vector<model::Matcher>& matchers)>;
 
 ReceiverRouting readReceiverRouting(const edit::YamlEditor& file, const std::string& receiver);
 

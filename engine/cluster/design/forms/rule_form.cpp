@@ -1,6 +1,7 @@
 // The form of an alerting rule: its name, expression, waiting time, severity and summary.
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/design/forms/yaml_settings.h"
@@ -28,10 +29,10 @@ FormValues readRule(const FormContext& context)
         return {{nameField, ""}, {"expression", ""}, {"for", "5m"}, {"severity", "warning"}, {"summary", ""}};
     const auto entryOf = [&](const char* map, const char* key) {
         const auto* found = rule->node.find(map);
-        return found ? scalarAtKey(*found, key) : std::string();
+        return found ? memberText(found, key) : std::string();
     };
-    return {{nameField, rule->alert()}, {"expression", trimSpace(scalarAtKey(rule->node, "expr"))},
-        {"for", scalarAtKey(rule->node, "for")}, {"severity", entryOf("labels", "severity")},
+    return {{nameField, rule->alert()}, {"expression", trimSpace(memberText(&rule->node, "expr"))},
+        {"for", memberText(&rule->node, "for")}, {"severity", entryOf("labels", "severity")},
         {"summary", trimSpace(entryOf("annotations", "summary"))}};
 }
 

@@ -2,6 +2,7 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "cluster/design/design.h"
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/design/forms/yaml_settings.h"
@@ -56,7 +57,7 @@ FormValues readServer(const FormContext& context)
     for (const IntervalSetting& setting : intervalSettings) {
         const auto* section = config.find(setting.section);
         if (setting.kind == server.kind)
-            out[setting.key] = section ? scalarAtKey(*section, setting.key) : std::string();
+            out[setting.key] = section ? memberText(section, setting.key) : std::string();
     }
     return out;
 }

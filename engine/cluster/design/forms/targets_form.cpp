@@ -2,6 +2,8 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
+#include "base/yaml_writer.h"
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
@@ -18,11 +20,18 @@ constexpr std::size_t jobAddressesMax = 2000;
 
 std::vector<std::string> listJobs(const NodeSpec& server)
 {
-    const auto config = loadMainConfig(server).value_or(yaml::Node());
     std::vector<std::string> out;
-    std::ranges::transform(itemsAtKey(config, "scrape_configs"), std::back_inserter(out),
-        [](const yaml::Node& job) { return scalarAtKey(job, "job_name"); });
+    std::ranges::transform(
+        readJobsOf(server), std::back_inserter(out), [](const deploy::ScrapeJob& job) { return job.name.value; });
     return out;
+}
+
+Result<deploy::ScrapeJob> findJobNamed(const yaml::Node& config, const std::string& name)
+{
+    for (deploy::ScrapeJob& job : deploy::readJobs(config))
+        if (job.name.value == name)
+            return std::move(job);
+    return fail(ErrorKind::NotFound, formatText(I18n::tr("No server has “%1”."), {name}));
 }
 
 /// Splits a pasted list, which may also be YAML or JSON. Drops repeated addresses.
@@ -40,14 +49,12 @@ std::vector<std::string> splitAddressList(std::string text)
 
 FormValues readJob(const FormContext& context)
 {
-    if (context.name.empty())
-        return {{nameField, ""}, {"addresses", ""}, {"scheme", "http"}, {"path", ""}};
     const auto config = loadMainConfig(context.server).value_or(yaml::Node());
-    const auto* jobs = config.find("scrape_configs");
-    const yaml::Node& job = jobs->items[findItemWith(jobs, "job_name", context.name).value_or(0)];
-    const std::string scheme = scalarAtKey(job, "scheme");
-    return {{nameField, context.name}, {"addresses", joined(listStaticTargetsOfJob(job), "\n")},
-        {"scheme", scheme.empty() ? "http" : scheme}, {"path", scalarAtKey(job, "metrics_path")}};
+    const auto job = findJobNamed(config, context.name);
+    if (context.name.empty() || !job)
+        return {{nameField, ""}, {"addresses", ""}, {"scheme", "http"}, {"path", ""}};
+    return {{nameField, context.name}, {"addresses", joined(job->staticAddresses(), "\n")}, {"scheme", job->scheme},
+        {"path", memberText(nodeAt(config, job->path), "metrics_path")}};
 }
 
 std::string findAddressesProblem(const FormContext& context, const std::vector<std::string>& addresses)
@@ -113,7 +120,7 @@ Status updateTargetList(edit::YamlEditor& file, const edit::YamlPath& group, con
     const auto list = group / "targets";
     std::vector<std::string> wanted;
     std::vector<std::size_t> indices;
-    const auto& items = itemsAtKey(*file.at(group), "targets");
+    const auto& items = itemsOf(file.at(group), "targets");
     for (std::size_t i = 0; i < items.size(); ++i) {
         if (removed.contains(items[i].scalar))
             indices.insert(indices.begin(), i);
@@ -132,29 +139,28 @@ Status updateTargetList(edit::YamlEditor& file, const edit::YamlPath& group, con
     }
     wanted.insert(wanted.end(), added.begin(), added.end());
     if (wanted.empty() || file.at(group)->members.size() > 1)
-        return setYamlSource(file, group, "targets", formatFlowList(wanted));
+        return setYamlSource(file, group, "targets", yaml::formatFlowList(wanted));
     // A group without other keys is written again, with one address on each line.
     const edit::YamlPath groups(group.begin(), group.end() - 1);
     const std::size_t index = std::stoul(group.back());
     HALAB_TRY(file.insertItem(groups, index + 1, "- targets:\n" + formatTargetItems(wanted, "  "), {}));
-    return removeYamlItem(file, groups, index);
+    return removeYamlItem(file, group);
 }
 
-Status writeAddresses(edit::YamlEditor& file, const edit::YamlPath& job, const FormChange& change)
+Status writeAddresses(edit::YamlEditor& file, const deploy::ScrapeJob& job, const FormChange& change)
 {
-    const auto before = splitAddressList(formValue(change.before, "addresses")),
-               present = listStaticTargetsOfJob(*file.at(job));
+    const auto before = splitAddressList(formValue(change.before, "addresses")), present = job.staticAddresses();
     auto added = splitAddressList(change.after.at("addresses"));
     std::set<std::string> removed(before.begin(), before.end()), known = removed;
     known.insert(present.begin(), present.end());
     for (const std::string& address : added)
         removed.erase(address);
     std::erase_if(added, [&](const std::string& address) { return known.contains(address); });
-    const std::size_t groups = itemsAtKey(*file.at(job), "static_configs").size();
+    const std::size_t groups = job.staticGroups.size();
     if (groups == 0)
-        return appendListItem(file, job / "static_configs", "- targets:\n" + formatTargetItems(added, "  "));
+        return appendListItem(file, job.path / "static_configs", "- targets:\n" + formatTargetItems(added, "  "));
     for (std::size_t i = 0; i < groups; ++i)
-        HALAB_TRY(updateTargetList(file, job / "static_configs" / i, removed, std::exchange(added, {})));
+        HALAB_TRY(updateTargetList(file, job.path / "static_configs" / i, removed, std::exchange(added, {})));
     return {};
 }
 
@@ -192,22 +198,24 @@ Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed
                     (path.empty() ? "" : "  metrics_path: " + yaml::quoteScalar(path) + "\n") +
                     "  static_configs:\n  - targets:\n" +
                     formatTargetItems(splitAddressList(change.after.at("addresses")), "    "));
-        const auto job = jobs / findItemWith(file.at(jobs), "job_name", change.name).value_or(0);
+        const auto job = findJobNamed(file.root(), change.name);
+        HALAB_TRY(job);
         if (change.changes(nameField))
-            HALAB_TRY(setYamlText(file, job, "job_name", name));
+            HALAB_TRY(setYamlText(file, job->path, "job_name", name));
         if (change.changes("scheme"))
-            HALAB_TRY(setYamlText(file, job, "scheme", scheme == "http" ? "" : scheme));
+            HALAB_TRY(setYamlText(file, job->path, "scheme", scheme == "http" ? "" : scheme));
         if (change.changes("path"))
-            HALAB_TRY(setYamlText(file, job, "metrics_path", path));
-        return change.changes("addresses") ? writeAddresses(file, job, change) : Status();
+            HALAB_TRY(setYamlText(file, job->path, "metrics_path", path));
+        return change.changes("addresses") ? writeAddresses(file, *job, change) : Status();
     });
 }
 
 Status removeJob(ClusterDesign& /*design*/, NodeSpec& server, const std::string& name)
 {
-    return editNodeConfig(server, [&](edit::YamlEditor& file) {
-        const edit::YamlPath jobs{"scrape_configs"};
-        return removeYamlItem(file, jobs, findItemWith(file.at(jobs), "job_name", name).value_or(0));
+    return editNodeConfig(server, [&](edit::YamlEditor& file) -> Status {
+        const auto job = findJobNamed(file.root(), name);
+        HALAB_TRY(job);
+        return removeYamlItem(file, job->path);
     });
 }
 

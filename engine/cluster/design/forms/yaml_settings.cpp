@@ -2,20 +2,12 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/yaml_writer.h"
 #include "cluster/design/link_settings.h"
 
 namespace halab::lab {
 
 namespace {
-
-std::string quoteInFlow(const std::string& text)
-{
-    std::string out = yaml::quoteScalar(text);
-    if (out != text || text.find_first_of(",[]{}:?") == std::string::npos)
-        return out;
-    replaceAll(out, "'", "''");
-    return "'" + out + "'";
-}
 
 /// Replaces the collection at `path` by `node`, written on one line. Only its own comments are lost.
 Status rewriteCollection(edit::YamlEditor& file, const edit::YamlPath& path, const yaml::Node& node)
@@ -50,7 +42,7 @@ Status setYamlText(edit::YamlEditor& file, const edit::YamlPath& map, const std:
         return removeYamlKey(file, map, key);
     if (file.at(map / key) != nullptr && file.replace(map / key, value, {}))
         return {};
-    return setYamlSource(file, map, key, quoteInFlow(value));
+    return setYamlSource(file, map, key, yaml::quoteInFlow(value));
 }
 
 Status setYamlSource(
@@ -72,45 +64,15 @@ Status removeYamlKey(edit::YamlEditor& file, const edit::YamlPath& map, const st
     return rewriteCollection(file, map, rest);
 }
 
-Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& list, std::size_t index)
+Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& item)
 {
-    if (file.removeItem(list / index, {}))
-        return {};
+    auto removed = file.removeItem(item, {});
+    if (removed || !file.at(item))
+        return removed;
+    const edit::YamlPath list(item.begin(), item.end() - 1);
     yaml::Node rest = *file.at(list);
-    rest.items.erase(rest.items.begin() + std::ptrdiff_t(index));
+    rest.items.erase(rest.items.begin() + std::stol(item.back()));
     return rewriteCollection(file, list, rest);
-}
-
-std::string formatFlowYaml(const yaml::Node& node)
-{
-    switch (node.kind) {
-    case yaml::Node::Kind::Null:
-        return "null";
-    case yaml::Node::Kind::Scalar:
-        return !node.quoted && node.scalar.find_first_of(",[]{}:?#\n") == std::string::npos ? node.scalar
-                                                                                            : quoteInFlow(node.scalar);
-    case yaml::Node::Kind::Sequence:
-        return "[" + joined(node.items, ", ", formatFlowYaml) + "]";
-    case yaml::Node::Kind::Map:
-        break;
-    }
-    const auto formatMember = [](const yaml::Member& member) {
-        return formatFlowYaml(member.key) + ": " + formatFlowYaml(member.value);
-    };
-    return "{" + joined(node.members, ", ", formatMember) + "}";
-}
-
-std::string formatFlowList(const std::vector<std::string>& texts)
-{
-    return "[" + joined(texts, ", ", quoteInFlow) + "]";
-}
-
-std::optional<std::size_t> findItemWith(const yaml::Node* list, std::string_view key, const std::string& value)
-{
-    for (std::size_t i = 0; list && i < list->items.size(); ++i)
-        if (scalarAtKey(list->items[i], key) == value)
-            return i;
-    return std::nullopt;
 }
 
 } // namespace halab::lab

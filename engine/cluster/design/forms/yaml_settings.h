@@ -26,13 +26,6 @@ Status setYamlSource(
     edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key, const std::string& source);
 Status removeYamlKey(edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key);
 /// Removes a list item, also a mapping from a flow list.
-Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& list, std::size_t index);
-
-/// Returns `node` as YAML on one line.
-std::string formatFlowYaml(const yaml::Node& node);
-std::string formatFlowList(const std::vector<std::string>& texts);
-
-/// Returns the index of the first item of `list` whose `key` has this value, or std::nullopt. `list` may be nullptr.
-std::optional<std::size_t> findItemWith(const yaml::Node* list, std::string_view key, const std::string& value);
+Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& item);
 
 } // namespace halab::lab

@@ -5,8 +5,8 @@
 #include "deploy/sources/commands.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_values.h"
 #include "host/standard_input.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

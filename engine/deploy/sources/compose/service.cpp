@@ -5,7 +5,7 @@
 #include "deploy/sources/compose/syntax.h"
 #include "deploy/sources/compose/volumes.h"
 #include "deploy/sources/shell/words.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <charconv>

@@ -4,7 +4,7 @@
 #include "deploy/fields/tables.h"
 #include "deploy/sources/docker_network.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "deploy/paths.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "base/gotext.h"
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

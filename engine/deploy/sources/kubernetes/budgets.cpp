@@ -2,8 +2,8 @@
 
 #include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
-#include "deploy/yaml_values.h"
 #include "kubernetes/budget.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <set>

@@ -5,12 +5,12 @@
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "base/yaml_writer.h"
 #include "deploy/fields/tables.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

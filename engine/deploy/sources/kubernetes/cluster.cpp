@@ -6,7 +6,7 @@
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

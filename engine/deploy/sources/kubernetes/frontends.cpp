@@ -1,7 +1,7 @@
 // Converts Services and Ingresses to frontends of the deployment.
 
 #include "deploy/sources/kubernetes/cluster_context.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <optional>

@@ -2,7 +2,7 @@
 
 #include "deploy/paths.h"
 #include "deploy/sources/variables.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <utility>

@@ -10,7 +10,7 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/rendering.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

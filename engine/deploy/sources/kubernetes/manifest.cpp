@@ -2,7 +2,7 @@
 
 #include "base/base64.h"
 #include "base/regex.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <charconv>
@@ -178,22 +178,6 @@ bool isTrue(const yaml::Node* node)
     yaml::Complaints ignored({});
     return node != nullptr &&
         (node->scalar == "true" || yaml::toBool(*node, ignored) == true); // Helm also accepts a quoted "true"
-}
-
-std::string memberText(const yaml::Node* node, std::string_view key)
-{
-    const auto* value = memberOf(node, key);
-    return value != nullptr && value->kind == yaml::Node::Kind::Scalar ? value->scalar : std::string();
-}
-
-const yaml::Node* memberAt(const yaml::Node* node, std::string_view path)
-{
-    while (node != nullptr && !path.empty()) {
-        const auto key = path.substr(0, path.find('.'));
-        node = memberOf(node, key);
-        path.remove_prefix(std::min(path.size(), key.size() + 1));
-    }
-    return node;
 }
 
 } // namespace halab::deploy::kubernetes

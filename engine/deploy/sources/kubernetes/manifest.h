@@ -2,6 +2,7 @@
 
 // Kubernetes objects as read from the user's files, and helpers to inspect them.
 
+#include "base/yaml_access.h"
 #include "deploy/sources/source.h"
 #include "kubernetes/selector.h"
 
@@ -64,9 +65,5 @@ Tristate matchesLabels(
 /// Returns the integer value of a scalar, or std::nullopt for anything else, such as a template.
 std::optional<int> numberOf(const yaml::Node* node);
 bool isTrue(const yaml::Node* node);
-/// Returns the scalar value of `key`, or an empty string if there is none.
-std::string memberText(const yaml::Node* node, std::string_view key);
-/// Returns the value at a dotted `path` such as "spec.template", or nullptr.
-const yaml::Node* memberAt(const yaml::Node* node, std::string_view path);
 
 } // namespace halab::deploy::kubernetes

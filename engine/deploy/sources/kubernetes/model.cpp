@@ -1,7 +1,7 @@
 #include "deploy/sources/kubernetes/model.h"
 
 #include "base/i18n.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

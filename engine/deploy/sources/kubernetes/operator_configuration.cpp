@@ -5,16 +5,16 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "base/yaml_writer.h"
 #include "deploy/fields/tables.h"
 #include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
 #include "promql/ast.h"
 #include "promql/functions.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,11 +1,11 @@
 // Generates the files that prometheus-operator would write for a Prometheus (prometheus.yml, rules and target lists),
 // for running it elsewhere. Rules retain their original formatting.
 
+#include "base/yaml_writer.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/yaml_block.h"
 #include "deploy/yaml_editor.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

@@ -8,7 +8,7 @@
 #include "deploy/sources/kubernetes/monitor_targets.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

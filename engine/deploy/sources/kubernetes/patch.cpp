@@ -1,7 +1,7 @@
 #include "deploy/sources/kubernetes/patch.h"
 
 #include "deploy/sources/kubernetes/manifest.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

@@ -2,9 +2,9 @@
 
 #include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
-#include "deploy/yaml_values.h"
 #include "kubernetes/scheduler.h"
 #include "kubernetes/worst_case.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <map>

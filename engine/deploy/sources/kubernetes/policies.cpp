@@ -3,8 +3,8 @@
 
 #include "base/i18n.h"
 #include "deploy/sources/kubernetes/model.h"
-#include "deploy/yaml_values.h"
 #include "kubernetes/network_policy.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

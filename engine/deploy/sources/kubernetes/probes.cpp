@@ -3,8 +3,8 @@
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "deploy/sources/kubernetes/manifest.h"
-#include "deploy/yaml_values.h"
 #include "kubernetes/probe.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/generator.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "deploy/sources/programs.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <cstddef>

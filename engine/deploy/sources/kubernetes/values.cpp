@@ -1,10 +1,10 @@
 // Helpers shared by the chart emulations; declared in charts.h.
 
+#include "base/yaml_writer.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_block.h"
-#include "deploy/yaml_serializer.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "deploy/sources/kubernetes/volumes.h"
 
 #include "deploy/paths.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

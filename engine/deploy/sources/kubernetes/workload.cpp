@@ -7,7 +7,7 @@
 #include "deploy/sources/kubernetes/probes.h"
 #include "deploy/sources/kubernetes/volumes.h"
 #include "deploy/sources/programs.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 
 // Handles containers that start their program through a shell: `sh -c "exec alertmanager …"`.
 
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <vector>
 

@@ -3,7 +3,7 @@
 // Shell word expansion: quote removal and substitution. Values that only running the script would reveal are marked as
 // unknown.
 
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <cstddef>
 #include <map>

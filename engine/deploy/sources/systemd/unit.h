@@ -3,7 +3,7 @@
 // Parses systemd units, drop-ins and environment files.
 
 #include "deploy/platform_settings.h"
-#include "deploy/source_value.h"
+#include "settings/source_value.h"
 
 #include <map>
 #include <string>

@@ -4,9 +4,10 @@
 
 #include "alertmanager/defaults.h"
 #include "alertmanager/traits.h"
+#include "base/edit/yaml_path.h"
 #include "base/time.h"
-#include "deploy/source_value.h"
 #include "model/matcher.h"
+#include "settings/source_value.h"
 
 #include <map>
 #include <optional>
@@ -30,6 +31,7 @@ struct DeployedIntegration {
 struct DeployedReceiver {
     SourceValue name;
     std::vector<DeployedIntegration> integrations;
+    edit::YamlPath path = {}; ///< Its place in the document.
 };
 
 /// A node of the routing tree, with inherited settings filled in.
@@ -47,6 +49,15 @@ struct DeployedRoute {
     bool continues = false;
     std::vector<DeployedRoute> routes;
     SourceLocation location;
+    edit::YamlPath path = {}; ///< Its place in the document.
+    bool inheritsReceiver = false;
+
+    /// Returns this route and all below it, in the order in which Alertmanager tries them.
+    std::vector<const DeployedRoute*> flattened() const;
+    /// Returns true if this route or one below it has `receiver: name`.
+    bool namesReceiver(std::string_view name) const;
+    /// Returns `matchers` as a user would write them, without the anchors that `match_re` adds.
+    std::vector<model::Matcher> writtenMatchers() const;
 };
 
 struct AlertmanagerSetup {
@@ -64,6 +75,9 @@ struct AlertmanagerSetup {
 /// unexpanded placeholders and configuration errors.
 AlertmanagerSetup readAlertmanagerSetup(
     const SourceDocument& document, const alertmanager::Traits& release = alertmanager::newestRelease());
+
+/// Like readAlertmanagerSetup(), for a parsed file that has no name.
+AlertmanagerSetup readRoutes(const yaml::Node& root);
 
 /// Returns true if any receiver has an integration.
 bool hasIntegrations(const AlertmanagerSetup& setup);

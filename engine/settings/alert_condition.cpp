@@ -1,4 +1,4 @@
-#include "drill/alert_condition.h"
+#include "settings/alert_condition.h"
 
 #include "base/ranges.h"
 #include "drill/texts.h"
@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace halab::drill {
+namespace halab::deploy {
 
 namespace {
 
@@ -103,4 +103,4 @@ model::Labels AlertCondition::retainedLabels(const model::Labels& series) const
     return out;
 }
 
-} // namespace halab::drill
+} // namespace halab::deploy

@@ -3,9 +3,10 @@
 // The parts of a Prometheus configuration that matter for high availability. Unlike the parser of our own server, this
 // one accepts the settings of any release, because it reads users' files.
 
+#include "base/edit/yaml_path.h"
 #include "base/time.h"
-#include "deploy/source_value.h"
 #include "prometheus/relabel/relabel.h"
+#include "settings/source_value.h"
 
 #include <map>
 #include <optional>
@@ -41,6 +42,12 @@ struct MonitorEndpoint {
     prometheus::RelabelConfigs metricRelabelling = {};
 };
 
+/// One entry of a job's `static_configs`.
+struct StaticGroup {
+    std::vector<std::string> addresses;
+    std::map<std::string, std::string> labels;
+};
+
 struct ScrapeJob {
     SourceValue name;
     TargetSources targets;
@@ -54,6 +61,19 @@ struct ScrapeJob {
     bool isSharded = false; ///< True if the job uses hashmod, so other servers scrape the remaining targets.
     /// The endpoints at which a monitor finds servers of the deployment. std::nullopt if the files do not show them.
     std::optional<std::vector<MonitorEndpoint>> monitorEndpoints = std::vector<MonitorEndpoint>();
+    edit::YamlPath path = {}; ///< Its place in the document. Empty for the job of an operator's resource.
+    std::string scheme = "http";
+    std::vector<StaticGroup> staticGroups = {};
+    /// The fixed address that relabelling writes to __address__. Such a job queries an exporter about its targets.
+    std::optional<std::string> exporterAddress = {};
+    /// `relabel_configs` and `metric_relabel_configs`. std::nullopt if invalid, or if the job has no static groups.
+    std::optional<prometheus::RelabelConfigs> relabelling = {}, metricRelabelling = {};
+    bool honorsLabels = false;
+
+    /// Returns the addresses of all static groups.
+    std::vector<std::string> staticAddresses() const;
+    /// Returns the static addresses, or the exporter that the job queries about them.
+    std::vector<std::string> scrapedAddresses() const;
 };
 
 /// One entry of `alerting.alertmanagers`.
@@ -116,6 +136,8 @@ struct PrometheusSetup {
 PrometheusSetup readPrometheusSetup(const SourceDocument& document);
 /// Adds the rules under `groups` of a rule file or rule resource to `setup`.
 void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& setup);
+/// Returns the `scrape_configs` of a parsed file that has no name.
+std::vector<ScrapeJob> readJobs(const yaml::Node& root);
 /// Adds the `scrape_configs` of a prometheus.yml or a separate scrape config file to `setup`.
 void addJobs(const yaml::Node& root, const std::string& file, PrometheusSetup& setup);
 /// Parses a list of relabelling rules for targets, samples or alerts. Returns std::nullopt if any rule is invalid.

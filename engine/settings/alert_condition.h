@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::drill {
+namespace halab::deploy {
 
 /// Predicts the targets and the alert labels of an alerting expression. Only the first vector selector and the
 /// aggregations around it are analyzed.
@@ -46,4 +46,4 @@ private:
     std::vector<Grouping> m_groupings;
 };
 
-} // namespace halab::drill
+} // namespace halab::deploy

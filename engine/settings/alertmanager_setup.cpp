@@ -1,8 +1,8 @@
-#include "deploy/alertmanager_setup.h"
+#include "settings/alertmanager_setup.h"
 
 #include "alertmanager/config/readers.h"
 #include "alertmanager/dispatch/route.h"
-#include "deploy/yaml_values.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -41,7 +41,7 @@ bool hasKnownMatchers(const yaml::Node& node, const alertmanager::Traits& traits
 /// Converts a route and its children to a DeployedRoute with source locations. `parsed` is the result of running
 /// Alertmanager's parser on `node`.
 DeployedRoute locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, const std::string& file,
-    const SourceValue& inheritedReceiver, const alertmanager::Traits& traits)
+    const edit::YamlPath& path, const SourceValue& inheritedReceiver, const alertmanager::Traits& traits)
 {
     const auto locationOfKey = [&](std::string_view key) {
         const auto* value = memberOf(&node, key);
@@ -63,11 +63,15 @@ DeployedRoute locateRoute(const alertmanager::Route& parsed, const yaml::Node& n
         .repeatIntervalLocation = locationOfKey("repeat_interval"),
         .continues = parsed.continues(),
         .routes = {},
-        .location = locationOf(node, file)};
-    for (const auto& child : itemsOf(memberOf(&node, "routes")))
-        if (!child.isNull() && route.routes.size() < parsed.children().size()) // the parser skips null entries
-            route.routes.push_back(
-                locateRoute(*parsed.children()[route.routes.size()], child, file, route.receiver, traits));
+        .location = locationOf(node, file),
+        .path = path,
+        .inheritsReceiver = inheritsReceiver};
+    using edit::operator/;
+    const auto& children = itemsOf(&node, "routes");
+    for (std::size_t i = 0; i < children.size(); ++i)
+        if (!children[i].isNull() && route.routes.size() < parsed.children().size()) // the parser skips null entries
+            route.routes.push_back(locateRoute(*parsed.children()[route.routes.size()], children[i], file,
+                path / "routes" / i, route.receiver, traits));
     return route;
 }
 
@@ -142,7 +146,50 @@ alertmanager::RouteConfig toRouterConfig(
     return config;
 }
 
+AlertmanagerSetup readRoutesAt(
+    const yaml::Node* root, const SourceLocation& location, const alertmanager::Traits& release)
+{
+    AlertmanagerSetup setup;
+    setup.location = setup.route.location = location;
+    if (const auto* node = memberOf(root, "route")) {
+        const auto parsed = alertmanager::Route::build(parseRoute(*node, release));
+        setup.route = locateRoute(*parsed, *node, location.file, {"route"}, {}, release);
+    }
+    for (const auto& entry : itemsOf(root, "receivers")) {
+        setup.receivers.push_back(readReceiver(entry, location.file, memberOf(root, "global")));
+        setup.receivers.back().path = {"receivers", std::to_string(setup.receivers.size() - 1)};
+    }
+    return setup;
+}
+
 } // namespace
+
+std::vector<const DeployedRoute*> DeployedRoute::flattened() const
+{
+    std::vector<const DeployedRoute*> out{this};
+    for (const DeployedRoute& child : routes)
+        std::ranges::copy(child.flattened(), std::back_inserter(out));
+    return out;
+}
+
+bool DeployedRoute::namesReceiver(std::string_view name) const
+{
+    return (!inheritsReceiver && receiver.value == name) ||
+        std::ranges::any_of(routes, [&](const DeployedRoute& child) { return child.namesReceiver(name); });
+}
+
+std::vector<model::Matcher> DeployedRoute::writtenMatchers() const
+{
+    constexpr std::string_view start = "^(?:", end = ")$";
+    auto out = matchers;
+    for (model::Matcher& matcher : out)
+        if (const std::string& text = matcher.value();
+            matcher.isRegex() && text.starts_with(start) && text.ends_with(end))
+            matcher = model::Matcher::make(
+                matcher.type(), matcher.name(), text.substr(start.size(), text.size() - start.size() - end.size()))
+                          .value_or(matcher);
+    return out;
+}
 
 const DeployedReceiver* AlertmanagerSetup::receiver(std::string_view name) const
 {
@@ -165,19 +212,10 @@ std::vector<const DeployedRoute*> AlertmanagerSetup::matchingRoutes(
 
 AlertmanagerSetup readAlertmanagerSetup(const SourceDocument& document, const alertmanager::Traits& release)
 {
-    AlertmanagerSetup setup;
-    setup.location = document.location;
-    const yaml::Node* root = document.root.get();
-    const std::string& file = document.location.file;
-    setup.route.location = document.location;
-    if (const auto* node = memberOf(root, "route")) {
-        const auto parsed = alertmanager::Route::build(parseRoute(*node, release));
-        setup.route = locateRoute(*parsed, *node, file, {}, release);
-    }
-    for (const auto& entry : itemsOf(memberOf(root, "receivers")))
-        setup.receivers.push_back(readReceiver(entry, file, memberOf(root, "global")));
-    return setup;
+    return readRoutesAt(document.root.get(), document.location, release);
 }
+
+AlertmanagerSetup readRoutes(const yaml::Node& root) { return readRoutesAt(&root, {}, alertmanager::newestRelease()); }
 
 bool hasIntegrations(const AlertmanagerSetup& setup)
 {

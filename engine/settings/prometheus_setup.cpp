@@ -1,7 +1,7 @@
-#include "deploy/prometheus_setup.h"
+#include "settings/prometheus_setup.h"
 
-#include "deploy/yaml_values.h"
 #include "prometheus/config/reading.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -70,6 +70,39 @@ std::string canonicalJobSettings(const yaml::Node& job)
     for (const auto& labelText : labels)
         out += labelText;
     return out;
+}
+
+std::optional<std::string> relabelledExporterAddress(const yaml::Node& job)
+{
+    for (const yaml::Node& rule : itemsOf(&job, "relabel_configs")) {
+        const auto* address = rule.find("replacement");
+        const bool isForSomeTargets = rule.find("source_labels") != nullptr && rule.find("regex") != nullptr &&
+            memberText(&rule, "regex").find_first_of("*+") == std::string::npos;
+        if (address && !isForSomeTargets && memberText(&rule, "target_label") == "__address__" &&
+            address->scalar.find('$') == std::string::npos)
+            return address->scalar;
+    }
+    return std::nullopt;
+}
+
+/// Reads the settings that decide the addresses and labels of a job's static targets.
+void readTargetSettings(const yaml::Node& node, ScrapeJob& job)
+{
+    if (const std::string scheme = memberText(&node, "scheme"); !scheme.empty())
+        job.scheme = scheme;
+    job.exporterAddress = relabelledExporterAddress(node);
+    yaml::Complaints ignored{std::string()};
+    const yaml::Node* honors = memberOf(&node, "honor_labels");
+    job.honorsLabels = honors != nullptr && yaml::toBool(*honors, ignored).value_or(true);
+    for (const yaml::Node& entry : itemsOf(&node, "static_configs")) {
+        StaticGroup& group = job.staticGroups.emplace_back();
+        group.labels = stringMapOf(memberOf(&entry, "labels"));
+        std::ranges::transform(itemsOf(&entry, "targets"), std::back_inserter(group.addresses), &yaml::Node::scalar);
+    }
+    if (job.staticGroups.empty()) // compiling the expressions of discovered jobs would only cost time
+        return;
+    job.relabelling = readRelabelling(memberOf(&node, "relabel_configs"));
+    job.metricRelabelling = readRelabelling(memberOf(&node, "metric_relabel_configs"));
 }
 
 AlertmanagerTargets readAlertmanagerTargets(const yaml::Node& node, const std::string& file)
@@ -163,8 +196,11 @@ void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& 
 
 void addJobs(const yaml::Node& root, const std::string& file, PrometheusSetup& setup)
 {
+    std::size_t index = 0;
     for (const auto& node : itemsOf(memberOf(&root, "scrape_configs"))) {
         ScrapeJob job;
+        job.path = {"scrape_configs", std::to_string(index++)};
+        readTargetSettings(node, job);
         job.name = scalarOf(memberOf(&node, "job_name"), file);
         job.targets = readTargetSources(node, file);
         job.interval = durationOf(memberOf(&node, "scrape_interval"));
@@ -178,6 +214,27 @@ void addJobs(const yaml::Node& root, const std::string& file, PrometheusSetup& s
         job.location = locationOf(node, file);
         setup.jobs.push_back(std::move(job));
     }
+}
+
+std::vector<ScrapeJob> readJobs(const yaml::Node& root)
+{
+    PrometheusSetup setup;
+    addJobs(root, {}, setup);
+    return std::move(setup.jobs);
+}
+
+std::vector<std::string> ScrapeJob::staticAddresses() const
+{
+    std::vector<std::string> out;
+    for (const StaticGroup& group : staticGroups)
+        out.insert(out.end(), group.addresses.begin(), group.addresses.end());
+    return out;
+}
+
+std::vector<std::string> ScrapeJob::scrapedAddresses() const
+{
+    auto out = staticAddresses();
+    return exporterAddress && !out.empty() ? std::vector{*exporterAddress} : out;
 }
 
 PrometheusSetup readPrometheusSetup(const SourceDocument& document)

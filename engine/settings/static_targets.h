@@ -5,6 +5,7 @@
 #include "base/yaml.h"
 #include "model/labels.h"
 #include "prometheus/relabel/relabel.h"
+#include "settings/prometheus_setup.h"
 
 #include <cstddef>
 #include <memory>
@@ -12,7 +13,7 @@
 #include <tuple>
 #include <vector>
 
-namespace halab::exports {
+namespace halab::deploy {
 
 struct StaticTarget {
     /// The job's name, and the indexes in its static_configs and their targets. An export keeps all three.
@@ -26,6 +27,6 @@ struct StaticTarget {
 
 /// Returns the targets that relabelling keeps. If `addsDefaultPort` is true, an address without a port gets that of its
 /// scheme, as in Prometheus 2.
-std::vector<StaticTarget> listStaticTargets(const yaml::Node& configuration, bool addsDefaultPort = false);
+std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, bool addsDefaultPort = false);
 
-} // namespace halab::exports
+} // namespace halab::deploy
