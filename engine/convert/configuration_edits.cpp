@@ -53,7 +53,7 @@ public:
         std::size_t next = 0, surplus = before.items.size() - std::min(before.items.size(), after.items.size());
         for (const yaml::Node& item : before.items) {
             const bool isRemoved = surplus > 0 && (next == after.items.size() || !isSame(item, after.items[next]));
-            if (!(isRemoved ? lab::removeYamlItem(m_file, path / (next)).has_value()
+            if (!(isRemoved ? lab::removeYamlItem(m_file, path / next).has_value()
                             : write(path / next, item, after.items[next])))
                 return false;
             surplus -= isRemoved ? 1 : 0;

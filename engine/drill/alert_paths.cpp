@@ -4,9 +4,9 @@
 #include "drill/scenario.h"
 #include "drill/texts.h"
 #include "prometheus/rules/heartbeat.h"
-#include "prometheus/template/expander.h"
 #include "promql/engine.h"
 #include "settings/alert_condition.h"
+#include "settings/alert_labels.h"
 
 #include <algorithm>
 #include <array>
@@ -134,14 +134,11 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
     };
     if (std::ranges::any_of(servers.prometheus, isRecording))
         std::erase_if(rule, [&](const AlertSource& source) { return !isRecording(*source.server); });
-    const std::string exporter = metric.substr(0, metric.find('_'));
-    if (rule.empty() || exporter == "prometheus" || exporter == "alertmanager")
+    if (rule.empty() || condition.readsServerMetric())
         return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule),
             .isSelfMonitoring = true};
     auto matching = groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) {
-        return target.server.empty() &&
-            (condition.selectsTargets() || target.scrapePool.find(exporter) != std::string::npos ||
-                (exporter == "probe" && target.isProbe));
+        return target.server.empty() && condition.likelyReadsJob(target.scrapePool, target.isProbe);
     });
     if (!matching.empty())
         return {.instances = std::move(matching)};
@@ -161,22 +158,13 @@ void computeSentLabels(AlertSource& source, const deploy::AlertCondition& condit
     const prometheus::Config& config = source.server->config;
     source.series = condition.retainedLabels(
         condition.seriesOf(source.target ? source.target->labels : model::Labels(), extraLabels));
-    prometheus::TemplateData data;
-    data.labels = source.series;
-    data.externalLabels = config.global.externalLabels;
-    data.value = 1;
-    data.release = source.server->release;
-    data.query = [](std::string_view /*query*/, std::int64_t /*t*/) -> Result<promql::Vector> { return {}; };
-    model::Labels labels = source.series;
-    Error failure;
-    for (const auto& [name, text] : source.rule->labelTexts)
-        labels.set(name, text.find("{{") == std::string::npos ? text : expandOrError(name, text, data, &failure));
-    labels.set(model::alertNameLabel, source.rule->alert);
+    model::Labels labels = deploy::makeAlertLabels({.alertName = source.rule->alert,
+        .ruleLabels = source.rule->labelTexts,
+        .series = source.series,
+        .externalLabels = config.global.externalLabels,
+        .release = source.server->release});
     labels.set(testLabel, "test");
     labels.set(alertIndexLabel, "0");
-    for (const auto& [name, value] : config.global.externalLabels)
-        if (!labels.has(name))
-            labels.set(name, value);
     if (!prometheus::relabel(labels, config.alertRelabelConfigs))
         return;
     for (const prometheus::AlertmanagerConfig& entry : config.alertmanagers)

@@ -1,7 +1,6 @@
 #include "settings/alert_condition.h"
 
 #include "base/ranges.h"
-#include "drill/texts.h"
 #include "promql/ast.h"
 #include "promql/engine.h"
 #include "promql/functions.h"
@@ -38,17 +37,55 @@ bool preservesLabels(promql::Token op)
     return op == Token::Topk || op == Token::Bottomk || op == Token::Limitk || op == Token::LimitRatio;
 }
 
+/// Returns true if `parent` may change the labels that it gets from `child`, other than by grouping them.
+bool rewritesLabels(const promql::Expr* parent, const promql::Expr* child)
+{
+    using promql::Token;
+    if (const auto* call = parent->as<promql::Call>()) {
+        const std::string_view name = call->function->name;
+        return name.starts_with("label_") || name == "scalar" || name == "info";
+    }
+    if (const auto* aggregate = parent->as<promql::Aggregate>())
+        return aggregate->op == Token::CountValues;
+    const auto* binary = parent->as<promql::Binary>();
+    if (binary == nullptr || !binary->matching)
+        return false;
+    const bool joinsOnSomeLabels = binary->matching->on || !binary->matching->labels.empty();
+    return binary->op == Token::Or || child != binary->left.get() ||
+        (joinsOnSomeLabels && !promql::isSetOperator(binary->op));
+}
+
 bool isTargetMatcher(const model::Matcher& matcher) { return matcher.name() == "job" || matcher.name() == "instance"; }
 
 } // namespace
 
 AlertCondition::AlertCondition(const std::string& expression)
+    : AlertCondition(promql::parseOfAnyRelease(expression).get())
 {
-    const auto parsed = promql::parseOfAnyRelease(expression);
+}
+
+std::vector<AlertCondition> AlertCondition::alternativesOf(const promql::Expr* expression)
+{
+    std::vector<AlertCondition> out;
+    for (std::vector pending{expression}; !pending.empty();) {
+        const promql::Expr* next = pending.back();
+        pending.pop_back();
+        const auto* binary = next != nullptr ? promql::unwrapParens(*next).as<promql::Binary>() : nullptr;
+        if (binary != nullptr && binary->op == promql::Token::Or)
+            pending.insert(pending.end(), {binary->right.get(), binary->left.get()});
+        else
+            out.push_back(AlertCondition(next));
+    }
+    return out;
+}
+
+AlertCondition::AlertCondition(const promql::Expr* parsed)
+{
     const auto path = parsed ? pathToSelector(*parsed) : std::vector<const promql::Expr*>();
     if (path.empty())
         return;
     m_selectsSeries = true;
+    m_isExact = std::ranges::adjacent_find(path, rewritesLabels) == path.end();
     std::vector<std::string> equalityLabels;
     for (const model::Matcher& matcher : path.back()->as<promql::VectorSelector>()->matchers) {
         const bool isEqual = matcher.type() == model::Matcher::Type::Equal;
@@ -62,9 +99,11 @@ AlertCondition::AlertCondition(const std::string& expression)
     for (const promql::Expr* expr : path) {
         const auto* aggregate = expr->as<promql::Aggregate>();
         const auto* call = expr->as<promql::Call>();
+        const bool isAbsent = call != nullptr && call->function->name.starts_with("absent");
+        m_testsAbsence = m_testsAbsence || isAbsent;
         if (aggregate != nullptr && !preservesLabels(aggregate->op))
             m_groupings.push_back({.labels = aggregate->grouping, .without = aggregate->without});
-        else if (call != nullptr && call->function->name.starts_with("absent"))
+        else if (isAbsent)
             m_groupings.push_back({.labels = equalityLabels});
     }
 }
@@ -72,6 +111,17 @@ AlertCondition::AlertCondition(const std::string& expression)
 bool AlertCondition::selectsTargets() const
 {
     return m_metric == "up" || std::ranges::any_of(m_matchers, isTargetMatcher);
+}
+
+bool AlertCondition::readsServerMetric() const
+{
+    return m_metric.starts_with("prometheus_") || m_metric.starts_with("alertmanager_");
+}
+
+bool AlertCondition::likelyReadsJob(const std::string& job, bool isProbe) const
+{
+    const std::string exporter = m_metric.substr(0, m_metric.find('_'));
+    return selectsTargets() || job.find(exporter) != std::string::npos || (exporter == "probe" && isProbe);
 }
 
 bool AlertCondition::mayMatchTarget(const model::Labels& target) const

@@ -4,6 +4,7 @@
 
 #include "model/labels.h"
 #include "model/matcher.h"
+#include "promql/ast.h"
 
 #include <string>
 #include <vector>
@@ -15,6 +16,20 @@ namespace halab::deploy {
 class AlertCondition {
 public:
     explicit AlertCondition(const std::string& expression);
+    /// Returns one condition for each operand of the outermost `or` operators. `expression` may be nullptr.
+    static std::vector<AlertCondition> alternativesOf(const promql::Expr* expression);
+
+    /// Returns false if the expression may add or drop labels in a way that this class does not follow.
+    bool isExact() const { return m_isExact; }
+    /// Returns true if the expression may fire although its selector finds no series, as with absent().
+    bool firesWithoutSeries() const { return m_testsAbsence || !m_selectsSeries; }
+    /// Returns true if the metric is one of Prometheus or Alertmanager.
+    bool readsServerMetric() const;
+    /// Returns true if the selector names its targets, or if `job` is named like the metric's exporter, as "node" is
+    /// for node_load1. Only the data could tell for sure. `isProbe` is true for a job that asks an exporter about its
+    /// targets.
+    bool likelyReadsJob(const std::string& job, bool isProbe) const;
+    const std::vector<model::Matcher>& matchers() const { return m_matchers; }
 
     /// Returns true if the expression is valid and contains a vector selector.
     bool selectsSeries() const { return m_selectsSeries; }
@@ -32,13 +47,15 @@ public:
     model::Labels retainedLabels(const model::Labels& series) const;
 
 private:
+    explicit AlertCondition(const promql::Expr* parsed);
+
     /// The `by` or `without` clause of an aggregation around the selector.
     struct Grouping {
         std::vector<std::string> labels;
         bool without = false;
     };
 
-    bool m_selectsSeries = false;
+    bool m_selectsSeries = false, m_testsAbsence = false, m_isExact = false;
     std::string m_metric;
     /// The label matchers of the first series selector in the alert's PromQL expression. The matcher for the metric
     /// name is excluded.

@@ -2,6 +2,8 @@
 
 #include "base/url.h"
 
+#include <algorithm>
+#include <map>
 #include <optional>
 
 namespace halab::deploy {
@@ -48,6 +50,43 @@ std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, 
         }
     }
     return out;
+}
+
+std::vector<TargetClass> classifyTargets(const std::vector<StaticTarget>& targets, std::vector<model::Matcher> matchers)
+{
+    std::erase_if(matchers, [](const model::Matcher& matcher) { return matcher.name() != "instance"; });
+    std::vector<TargetClass> out;
+    std::map<std::pair<std::string, model::Labels>, std::size_t> indexByKey;
+    for (const StaticTarget& target : targets) {
+        std::string results;
+        for (const model::Matcher& matcher : matchers)
+            results += matcher.matches(target.labels) ? '1' : '0';
+        std::pair key(std::get<std::string>(target.position), target.labels);
+        key.second.set("instance", results);
+        const auto [entry, isNew] = indexByKey.try_emplace(key, out.size());
+        if (isNew)
+            out.push_back({.job = key.first, .labels = target.labels});
+        out[entry->second].addresses.push_back(target.address);
+    }
+    return out;
+}
+
+bool areTargetLabelsKnown(const PrometheusSetup& setup)
+{
+    const auto onlyFilters = [](const prometheus::RelabelConfig& rule) {
+        return rule.action == prometheus::RelabelAction::Keep || rule.action == prometheus::RelabelAction::Drop;
+    };
+    return setup.areJobsKnown && !setup.jobs.empty() && std::ranges::all_of(setup.jobs, [&](const ScrapeJob& job) {
+        return job.name.known && job.targets.discoveryKeys.empty() && !job.honorsLabels && job.relabelling &&
+            job.metricRelabelling && std::ranges::all_of(*job.metricRelabelling, onlyFilters);
+    });
+}
+
+bool readsRuleResults(const PrometheusSetup& setup, const std::string& metric)
+{
+    const auto next = setup.recordingRules.lower_bound(metric + " = ");
+    return metric.empty() || metric.starts_with("ALERTS") || metric.find(':') != std::string::npos ||
+        (next != setup.recordingRules.end() && next->starts_with(metric + " = "));
 }
 
 } // namespace halab::deploy

@@ -4,6 +4,7 @@
 
 #include "base/yaml.h"
 #include "model/labels.h"
+#include "model/matcher.h"
 #include "prometheus/relabel/relabel.h"
 #include "settings/prometheus_setup.h"
 
@@ -28,5 +29,22 @@ struct StaticTarget {
 /// Returns the targets that relabelling keeps. If `addsDefaultPort` is true, an address without a port gets that of its
 /// scheme, as in Prometheus 2.
 std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, bool addsDefaultPort = false);
+
+/// Targets of one job that rules and routes treat alike, so that one of them can be evaluated for all.
+struct TargetClass {
+    std::string job;
+    model::Labels labels; ///< Those of the first target.
+    std::vector<std::string> addresses = {};
+};
+
+/// Groups the targets that differ only in their label `instance`, unless one of `matchers` tells them apart.
+std::vector<TargetClass> classifyTargets(
+    const std::vector<StaticTarget>& targets, std::vector<model::Matcher> matchers);
+
+/// Returns true if all scraped series come from static targets, and keep the labels that the files give these.
+bool areTargetLabelsKnown(const PrometheusSetup& setup);
+
+/// Returns true if a selector for `metric` may find series that a rule has written, whose labels are not a target's.
+bool readsRuleResults(const PrometheusSetup& setup, const std::string& metric);
 
 } // namespace halab::deploy

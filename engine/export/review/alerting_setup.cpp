@@ -6,8 +6,8 @@
 #include "export/review/matcher_examples.h"
 #include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
-#include "prometheus/template/expander.h"
 #include "settings/alert_condition.h"
+#include "settings/alert_labels.h"
 
 #include <algorithm>
 #include <memory>
@@ -47,26 +47,13 @@ AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRe
 void addSentAlerts(
     const AlertSender& sender, const RuleText& rule, const model::Labels& series, std::set<model::Labels>& out)
 {
-    prometheus::TemplateData data;
-    data.labels = series;
-    data.externalLabels = sender.externalLabels;
-    data.value = 1;
-    data.release = sender.release;
-    model::Labels labels = series;
-    for (const auto& [name, text] : rule.labels)
-        labels.set(name, text.find("{{") == std::string::npos ? text : prometheus::expandOrError(name, text, data));
-    labels.set(model::alertNameLabel, rule.name);
-    for (const auto& [name, value] : sender.externalLabels)
-        if (!labels.has(name))
-            labels.set(name, value);
-    const deploy::PrometheusSetup& setup = *sender.server->prometheus;
-    if (!prometheus::relabel(labels, setup.alertRelabelling))
-        return;
-    if (setup.alertmanagers.empty()) // the export adds them
-        out.insert(labels);
-    for (const deploy::AlertmanagerTargets& entry : setup.alertmanagers)
-        if (model::Labels relabelled = labels; prometheus::relabel(relabelled, entry.alertRelabelling))
-            out.insert(std::move(relabelled));
+    const auto sent = deploy::relabelAlert(deploy::makeAlertLabels({.alertName = rule.name,
+                                               .ruleLabels = {rule.labels.begin(), rule.labels.end()},
+                                               .series = series,
+                                               .externalLabels = sender.externalLabels,
+                                               .release = sender.release}),
+        *sender.server->prometheus);
+    out.insert(sent.begin(), sent.end());
 }
 
 void collectRouteMatchers(const deploy::DeployedRoute& route, std::vector<model::Matcher>& out)
