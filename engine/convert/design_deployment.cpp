@@ -32,7 +32,9 @@ Result<deploy::Deployment> readLabFiles(const std::map<std::string, std::string>
 {
     const auto exercise = loadLabFromFiles(files);
     HALAB_TRY(exercise);
-    return deploy::makeLabDeployment(exercise->nodes, "/lab", exercise->site);
+    auto out = deploy::makeLabDeployment(exercise->nodes, "/lab", exercise->site);
+    out.hasRealIntervals = exercise->hasRealIntervals;
+    return out;
 }
 
 } // namespace halab::convert

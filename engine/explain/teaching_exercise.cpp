@@ -60,7 +60,7 @@ std::string_view untaughtFindingIds()
         "peer-names-equal peer-not-resolvable pod-unschedulable port-taken-twice range-too-short "
         "receiver-address-wrong receiver-on-localhost scrape-address-wrong "
         "receiver-unreached repeat-beyond-retention replica-variable-not-expanded replica-variable-unset "
-        "rule-file-missing rule-not-loaded scrape-path-wrong secret-not-mounted series-not-scraped "
+        "route-unreached rule-file-missing rule-not-loaded scrape-path-wrong secret-not-mounted series-not-scraped "
         "teams-webhooks-ended template-undefined value-in-label "
         // Rules for running servers
         "alertmanager-not-reached alerts-dropped cannot-be-asked cannot-save clocks-differ everything-muted "

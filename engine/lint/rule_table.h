@@ -27,7 +27,7 @@ extern const LintRule alertmanagerConfigsDiffer, repeatBeyondRetention, longGrou
 // receivers.cpp: receivers that reach nobody, or the same people twice
 extern const LintRule leftoverLabReceiver, nobodyIsNotified, repeatedIntegration;
 // routing.cpp: alerts that the configuration keeps from their receivers
-extern const LintRule receiverUnreached, alwaysInhibited, alertMuted, alertAlwaysDropped;
+extern const LintRule receiverUnreached, routeUnreached, alwaysInhibited, alertMuted, alertAlwaysDropped;
 // sending.cpp: notifications that cannot be sent
 extern const LintRule templateUndefined, receiverOnLocalhost, secretNotMounted, mailNeedsTlsTwice;
 // unscraped_series.cpp: alerts on series that no server stores
@@ -127,6 +127,7 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &nobodyIsNotified,
     &alertsNotAccepted,
     &receiverUnreached,
+    &routeUnreached,
     &alwaysInhibited,
     &alertMuted,
     &alertAlwaysDropped,

@@ -1,7 +1,10 @@
 #include "lint/sent_labels.h"
 
+#include "base/spelling.h"
 #include "lint/typos.h"
 #include "prometheus/rules/heartbeat.h"
+#include "settings/alert_condition.h"
+#include "settings/static_targets.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -24,6 +27,89 @@ void applyAlertRelabelling(PredictedAlert& alert, const prometheus::RelabelConfi
         else if (!rule.targetLabel.empty())
             alert.labels.set(rule.targetLabel, unknownLabelValue);
     }
+}
+
+/// Predicts the labels that the results of one server's rules have.
+class SeriesPredictor {
+public:
+    /// Only the labels in `names` are predicted.
+    SeriesPredictor(
+        const DeploymentView& view, const deploy::DeployedServer& server, const std::set<std::string>& names)
+        : m_setup(*server.prometheus)
+    {
+        constexpr std::size_t combinationsMax = 100'000;
+        for (const std::string& name : names)
+            if (!differsByOneTypo(name, "severity") && !differsByOneTypo(name, "alertname"))
+                m_unknownSeries.set(name, unknownLabelValue);
+        const auto acceptsPushes = [](const deploy::ServerFlag& flag) {
+            return (flag.name + flag.value.value).find("-receiver") != std::string::npos;
+        };
+        if (m_unknownSeries.empty() || !deploy::areTargetLabelsKnown(m_setup) ||
+            std::ranges::any_of(server.flags, acceptsPushes))
+            return;
+        std::vector<model::Matcher> matchers;
+        for (const deploy::AlertRule& rule : m_setup.alerts)
+            for (const auto& condition : deploy::AlertCondition::alternativesOf(view.expressionOf(rule)))
+                std::ranges::copy(condition.matchers(), std::back_inserter(matchers));
+        m_targets = deploy::classifyTargets(deploy::listStaticTargets(m_setup.jobs), std::move(matchers));
+        if (m_targets.size() * m_setup.alerts.size() > combinationsMax)
+            m_targets.clear();
+    }
+
+    /// Returns at least one label set. A label that only the data could tell has the value `unknownLabelValue`.
+    std::set<model::Labels> predict(const promql::Expr* expression) const
+    {
+        if (m_targets.empty())
+            return {m_unknownSeries};
+        std::set<model::Labels> out;
+        for (const auto& condition : deploy::AlertCondition::alternativesOf(expression)) {
+            if (!condition.isExact() || deploy::readsRuleResults(m_setup, condition.metric()))
+                return {m_unknownSeries};
+            bool hasTarget = false;
+            for (const deploy::TargetClass& target : m_targets)
+                if (condition.mayMatchTarget(target.labels)) {
+                    out.insert(predictFor(condition, target.labels));
+                    hasTarget = true;
+                }
+            if (!hasTarget) // other rules report a selector without targets
+                out.insert(condition.retainedLabels(condition.seriesOf({}, m_unknownSeries)));
+        }
+        return out;
+    }
+
+private:
+    model::Labels predictFor(const deploy::AlertCondition& condition, const model::Labels& target) const
+    { // Prometheus writes `up` itself. Any other metric may bring labels of its own.
+        model::Labels series =
+                          condition.seriesOf(target, condition.metric() == "up" ? model::Labels() : m_unknownSeries),
+                      out;
+        series.set("instance", unknownLabelValue); // it differs within the class
+        for (const auto& label : m_unknownSeries)
+            out.set(label.first, series.get(label.first));
+        return condition.retainedLabels(out);
+    }
+
+    const deploy::PrometheusSetup& m_setup;
+    model::Labels m_unknownSeries;
+    std::vector<deploy::TargetClass> m_targets; ///< Empty if the files do not show all targets and their labels.
+};
+
+/// Returns the labels of an alert before relabelling. Those with a template or a variable are unknown.
+model::Labels combineAlertLabels(
+    const deploy::PrometheusSetup& setup, const deploy::AlertRule& rule, const model::Labels& series)
+{
+    model::Labels out;
+    const auto set = [&](std::string_view name, std::string_view value) {
+        out.set(name, deploy::isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);
+    };
+    for (const auto& [name, label] : setup.externalLabels)
+        set(name, label.value);
+    for (const auto& [name, value] : series)
+        set(name, value);
+    for (const auto& [name, value] : rule.labels)
+        set(name, value);
+    set("alertname", rule.name.value);
+    return out;
 }
 
 } // namespace
@@ -52,29 +138,24 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const depl
     relabelling.insert(relabelling.end(), entry.alertRelabelling.begin(), entry.alertRelabelling.end());
     for (const auto& rule : relabelling)
         names.insert(rule.sourceLabels.begin(), rule.sourceLabels.end());
+    const SeriesPredictor predictor(view, prometheus, names);
     std::vector<PredictedAlert> out;
     for (const deploy::AlertRule& rule : setup.alerts) {
         const promql::Expr* expression = view.expressionOf(rule);
-        PredictedAlert alert{.server = &prometheus, .rule = &rule};
-        alert.isHeartbeat = halab::prometheus::isHeartbeat(expression); // without targets, so it has no series labels
-        const auto set = [&](const std::string& name, const std::string& value) {
-            alert.labels.set(
-                name, deploy::isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);
-        };
-        for (const auto& [name, label] : setup.externalLabels)
-            set(name, label.value);
-        for (const std::string& name : names) // a label of the series overrides an external label
-            if (!alert.isHeartbeat && !differsByOneTypo(name, "severity") && !differsByOneTypo(name, "alertname"))
-                set(name, unknownLabelValue);
-        for (const auto& [name, value] : rule.labels)
-            set(name, value);
-        set("alertname", rule.name.value);
-        if (setup.isAlertRelabellingKnown && entry.isAlertRelabellingKnown)
-            applyAlertRelabelling(alert, relabelling);
-        else
-            for (const std::string& name : names)
-                set(name, unknownLabelValue);
-        out.push_back(std::move(alert));
+        const bool isHeartbeat =
+            halab::prometheus::isHeartbeat(expression); // without targets, so without series labels
+        for (const model::Labels& series : isHeartbeat ? std::set{model::Labels()} : predictor.predict(expression)) {
+            PredictedAlert alert{.server = &prometheus,
+                .rule = &rule,
+                .labels = combineAlertLabels(setup, rule, series),
+                .isHeartbeat = isHeartbeat};
+            if (setup.isAlertRelabellingKnown && entry.isAlertRelabellingKnown)
+                applyAlertRelabelling(alert, relabelling);
+            else
+                for (const std::string& name : names)
+                    alert.labels.set(name, unknownLabelValue);
+            out.push_back(std::move(alert));
+        }
     }
     return out;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-// Predicts the labels with which an alert reaches Alertmanager, for the routing rules of `halab check`. The labels of
-// the alert's series are not in the files, so a label can be unknown.
+// Predicts the labels with which an alert reaches Alertmanager, for the routing rules of `halab check`. The files show
+// the labels of static targets, but not those that a metric brings, so a label can be unknown.
 
 #include "lint/deployment_view.h"
 #include "model/labels.h"

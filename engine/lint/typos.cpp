@@ -1,6 +1,7 @@
 #include "lint/typos.h"
 
 #include "base/ascii.h"
+#include "base/spelling.h"
 
 #include <algorithm>
 #include <array>
@@ -29,15 +30,6 @@ std::string withoutWordBreaks(std::string_view key)
 }
 
 } // namespace
-
-bool differsByOneTypo(std::string_view a, std::string_view b)
-{
-    for (; !a.empty() && b.starts_with(a.front()); b.remove_prefix(1))
-        a.remove_prefix(1);
-    for (; !a.empty() && b.ends_with(a.back()); b.remove_suffix(1))
-        a.remove_suffix(1);
-    return (a.size() < 2 && b.size() < 2) || (a.size() == 2 && std::ranges::is_permutation(a, b));
-}
 
 bool isMistypedKey(std::string_view key)
 {

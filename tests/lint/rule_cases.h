@@ -328,10 +328,14 @@ inline const std::vector<RuleCase>& ruleCases()
                 "  - {matchers: [severity = paeg], receiver: desk}\nreceivers:\n- {name: desk, webhook_configs: [{url: "
                 "'http://desk.example/'}]}"}},
             {}, "receiver-unreached"},
+        {"a second route of the pager for an unknown job",
+            {{"alertmanager.yml", "receivers:", "  - {matchers: [job = gone], receiver: pager}\nreceivers:"}}, {},
+            "route-unreached"},
         {"a route for a label of the series",
-            {{"alertmanager.yml", "receivers:",
-                "  - {matchers: [disk = sda], receiver: desk}\nreceivers:\n- {name: desk, webhook_configs: [{url: "
-                "'http://desk.example/'}]}"}},
+            {{"rules.yml", "    expr: vector(1)\n", "    expr: vector(1)\n  - {alert: Busy, expr: disk_busy > 1}\n"},
+                {"alertmanager.yml", "receivers:",
+                    "  - {matchers: [disk = sda], receiver: desk}\nreceivers:\n- {name: desk, webhook_configs: [{url: "
+                    "'http://desk.example/'}]}"}},
             {}, ""},
         {"the heartbeat inhibits",
             {{"alertmanager.yml", "receivers:",

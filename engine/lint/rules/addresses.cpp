@@ -1,6 +1,7 @@
 // Lint rules for scrape targets and receivers whose address reaches nothing, and for ports that are taken twice.
 
 #include "base/i18n.h"
+#include "base/spelling.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"

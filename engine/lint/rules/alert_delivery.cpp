@@ -119,21 +119,22 @@ std::string hostNameInStyleOf(const std::string& target, const deploy::DeployedS
     return any == server.names.end() ? std::string() : *any;
 }
 
-/// Reports a Prometheus with alerting rules but no Alertmanager. This is only a warning, because it may be intended,
-/// for example if a ruler sends the alerts.
+/// Reports a Prometheus with alerting rules but no Alertmanager. In real files it is only a warning, because a
+/// ruler may send the alerts. A design has no such part.
 void checkNoAlertmanagerTargets(const DeploymentView& view, const deploy::DeployedServer& server, RuleReporter& report)
 {
     const auto members = view.deployment().serversOfKind(deploy::ServerKind::Alertmanager);
     const bool hasAlertmanagerInSite =
         std::ranges::find(members, server.site, &deploy::DeployedServer::site) != members.end();
-    if (hasAlertmanagerInSite && !view.deployment().isLab && !view.deployment().isRunning &&
+    const bool isDesign = view.deployment().hasRealIntervals;
+    if (hasAlertmanagerInSite && (isDesign || !view.deployment().isLab) && !view.deployment().isRunning &&
         !server.prometheus->alerts.empty() &&
         std::ranges::none_of(server.prometheus->alertmanagers, hasAlertmanagerTargets))
         report
             .add({&server}, server.prometheus->location,
                 formatMessage(I18n::tr("%1 has alerting rules, but sends its alerts to no Alertmanager."),
                     asSubject(server.name)))
-            .severity = Severity::Warning;
+            .severity = isDesign ? Severity::Error : Severity::Warning;
 }
 
 void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& report)

@@ -180,6 +180,8 @@ void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
                 continue;
             const auto& labels = a.prometheus->externalLabels;
             const bool areStoredTogether = areSamplesStoredTogether(view, group);
+            if (!areStoredTogether && view.deployment().hasRealIntervals) // the export of a design adds the label
+                break;
             const std::string consequence = areStoredTogether
                 ? I18n::tr("Their samples are stored together and collide.")
                 : I18n::tr("Their samples will collide if you ever store them together.");

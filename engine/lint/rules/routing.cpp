@@ -107,6 +107,18 @@ void collectPossibleRoutes(const Route& route, const PredictedAlert& alert, std:
         out.push_back(&route);
 }
 
+/// Returns the routes that may take one of the subject's alerts. The root route is a fallback, so it always counts.
+std::set<const deploy::DeployedRoute*> findReachedRoutes(const RoutingSubject& subject)
+{
+    std::vector<const Route*> routes{&subject.root};
+    for (const PredictedAlert& alert : subject.alerts)
+        collectPossibleRoutes(subject.root, alert, routes);
+    std::set<const deploy::DeployedRoute*> out;
+    for (const Route* route : routes)
+        out.insert(subject.routes[static_cast<std::size_t>(route->index())]);
+    return out;
+}
+
 void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
 {
     if (!wereAllRulesRead(view.deployment()))
@@ -116,16 +128,8 @@ void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
     forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
         if (std::ranges::all_of(subject.alerts, &PredictedAlert::isHeartbeat))
             return;
-        std::vector<const Route*> routes{&subject.root}; // the default receiver is a fallback
-        for (const PredictedAlert& alert : subject.alerts)
-            collectPossibleRoutes(subject.root, alert, routes);
-        std::vector<bool> isReached(subject.routes.size());
-        for (const Route* route : routes)
-            isReached[static_cast<std::size_t>(route->index())] = true;
-        subject.root.walk([&](const Route& route) {
-            if (isReached[static_cast<std::size_t>(route.index())])
-                reached.insert(route.options().receiver);
-        });
+        for (const deploy::DeployedRoute* route : findReachedRoutes(subject))
+            reached.insert(route->receiver.value);
         for (const deploy::DeployedReceiver& receiver : subject.server.alertmanager->receivers) {
             if (receiver.integrations.empty())
                 continue;
@@ -142,6 +146,28 @@ void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
     for (const auto& [name, location, message] : candidates)
         if (!reached.contains(name))
             report.add(location, formatText(message, {name}));
+}
+
+void checkRouteUnreached(const DeploymentView& view, RuleReporter& report)
+{
+    if (!wereAllRulesRead(view.deployment()))
+        return;
+    forEachRoutingSubject(view, [&](const RoutingSubject& subject) {
+        if (std::ranges::all_of(subject.alerts, &PredictedAlert::isHeartbeat))
+            return;
+        const auto reached = findReachedRoutes(subject);
+        std::set<std::string> notified; // receiver-unreached reports the others
+        for (const deploy::DeployedRoute* route : reached)
+            if (const auto* receiver = subject.config.receiver(route->receiver.value);
+                receiver && !receiver->integrations.empty())
+                notified.insert(route->receiver.value);
+        for (const deploy::DeployedRoute* route : subject.routes)
+            if (!reached.contains(route) && route->routes.empty() && !route->matchers.empty() &&
+                notified.contains(route->receiver.value))
+                report.add(route->location,
+                    formatText(I18n::tr("No alerting rule in these files reaches the route for %1."),
+                        {joined(route->writtenMatchers(), ", ", &model::Matcher::toString)}));
+    });
 }
 
 bool alwaysInhibits(const alertmanager::InhibitRuleConfig& rule, const PredictedAlert& source,
@@ -256,6 +282,20 @@ const LintRule receiverUnreached{
         RuleRequirements({needs::ruleFiles, needs::alertmanager(deploy::ServerAspect::Configuration, "matchers")}),
     .check = checkReceiverUnreached,
     .lossHeadline = I18n::trNoop("A receiver never gets an alert."),
+};
+
+const LintRule routeUnreached{
+    .id = "route-unreached",
+    .severity = Severity::Warning,
+    .description = "No alerting rule can reach a route, whose receiver gets other alerts. A label that a metric or a "
+                   "discovered target could bring counts as present.",
+    .consequence = "The alerts that the route was meant for go to another receiver, or with other intervals.",
+    .fix = I18n::trNoop(
+        "Compare the route's matchers and position with the labels of your rules and jobs, or remove the route."),
+    .evidence = "",
+    .requirements =
+        RuleRequirements({needs::ruleFiles, needs::alertmanager(deploy::ServerAspect::Configuration, "matchers")}),
+    .check = checkRouteUnreached,
 };
 
 const LintRule alwaysInhibited{
