@@ -5,11 +5,13 @@
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/rule_tests.h"
 #include "export/plan.h"
+#include "settings/severities.h"
 
 #include <algorithm>
 #include <array>
 #include <functional>
 #include <set>
+#include <span>
 
 namespace halab::exports {
 
@@ -185,10 +187,6 @@ constexpr std::string_view unlessPrometheusDown = "      unless on () count(up{@
 constexpr std::string_view unlessMemberMissing =
     "      unless on () min(alertmanager_cluster_members{@ALERTMANAGER@}) < @N@\n";
 
-/// Common values of the severity label, most urgent first.
-constexpr std::array<std::string_view, 14> severitiesByUrgency{"page", "critical", "crit", "emergency", "disaster",
-    "fatal", "p1", "sev1", "high", "error", "major", "alert", "warning", "warn"};
-
 /// Returns the severity values used in rule labels and in the routes' equality matchers. Skips "none", "info" and
 /// templated values.
 std::set<std::string> collectSeverities(const deploy::Deployment& deployment)
@@ -273,11 +271,18 @@ bool isAddedAlert(std::string_view name)
 
 std::string findPagingSeverity(const deploy::Deployment& deployment)
 {
+    // A design's first rule is HA Lab's own, so only the routes show the user's choice.
+    for (const deploy::DeployedServer& server : deployment.servers)
+        if (deployment.hasRealIntervals && server.alertmanager)
+            if (auto routed = deploy::findRoutedUrgentSeverity(*server.alertmanager); !routed.empty())
+                return routed;
     const auto known = collectSeverities(deployment);
-    for (const std::string_view value : severitiesByUrgency)
-        if (known.contains(std::string(value)))
-            return std::string(value);
-    return known.empty() ? std::string(severitiesByUrgency.front()) : *known.begin(); // "s1" before "s2"
+    using Values = std::span<const std::string_view>;
+    for (const Values values : {Values(deploy::urgentSeverities), Values(deploy::lesserSeverities)})
+        for (const std::string_view value : values)
+            if (known.contains(std::string(value)))
+                return std::string(value);
+    return known.empty() ? std::string(deploy::urgentSeverities.front()) : *known.begin(); // "s1" before "s2"
 }
 
 std::string formatHeartbeatRule(const std::string& alert)
