@@ -200,14 +200,20 @@ Status ClusterEditor::travel(bool isBack, Actor by)
 {
     const auto next = [&] { return isBack ? m_history.stepBack() : m_history.stepForward(); };
     for (auto step = next(); step; step = next()) {
-        const auto* faults = std::get_if<DesignHistory::FaultChange>(&step->change);
-        if (faults ? restoreFaults(*faults, by) : commit(std::get<DesignChange>(step->change).applyTo(design()), by))
-            return {};
+        if (const auto* faults = std::get_if<DesignHistory::FaultChange>(&step->change)) {
+            if (restoreFaults(*faults, by))
+                return {};
+            continue;
+        }
+        auto committed = commit(std::get<DesignChange>(step->change).applyTo(design()), by);
+        if (!committed) // the step stays the next one
+            (void)(isBack ? m_history.stepForward() : m_history.stepBack());
+        return committed;
     }
     return fail(ErrorKind::InvalidInput, isBack ? "there is nothing to undo" : "there is nothing to redo");
 }
 
-Status ClusterEditor::restoreFaults(const DesignHistory::FaultChange& change, Actor by)
+bool ClusterEditor::restoreFaults(const DesignHistory::FaultChange& change, Actor by)
 {
     bool hasEffect = false;
     const auto runAll = [&](const std::vector<LabCommand>& commands) {
@@ -215,8 +221,9 @@ Status ClusterEditor::restoreFaults(const DesignHistory::FaultChange& change, Ac
             hasEffect = m_runCommand(command, by).has_value() || hasEffect;
     };
     runAll(listSiteRestorations(change.before, change.after));
-    runAll(listNodeRestorations(captureFaultState(m_fleet, m_world), change.before, change.after));
-    return hasEffect ? Status() : fail(ErrorKind::InvalidInput, "the cluster is already in that state");
+    const auto nodeCommands = listNodeRestorations(captureFaultState(m_fleet, m_world), change.before, change.after);
+    runAll(nodeCommands);
+    return hasEffect || !nodeCommands.empty(); // a start that fails is still this step; the card shows its error
 }
 
 void ClusterEditor::updateBaseline(const std::vector<NodeSpec>& nodes)

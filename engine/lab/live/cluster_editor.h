@@ -55,9 +55,10 @@ private:
     Status performTypedChange(const LabCommand& command, Actor by);
     /// Makes `design` the current one, and the running cluster match it.
     Status commit(ClusterDesign design, Actor by);
-    /// Takes one step through the history. Goes on to the next one if a step can no longer be applied.
+    /// Takes one step through the history. Skips a fault only if the cluster is already in the wanted state.
     Status travel(bool isBack, Actor by);
-    Status restoreFaults(const DesignHistory::FaultChange& change, Actor by);
+    /// Returns false if there was nothing to restore.
+    bool restoreFaults(const DesignHistory::FaultChange& change, Actor by);
     /// Updates the files and flags of the baseline that the user has not typed in, so that they do not show as edited.
     void updateBaseline(const std::vector<NodeSpec>& nodes);
     /// Copies the file or flags that `command` changed into the baseline, so that the change does not show as an edit.
