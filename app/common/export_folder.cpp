@@ -31,7 +31,7 @@ Result<PreservedEdits> writeExportFiles(const exports::ExportResult& exported, c
         // World-readable, because servers in containers run as another user.
         changes.files[file.path] = {text, file.isSecret() ? 0600 : file.isScript ? 0755 : 0644};
     }
-    auto edits = writeOutputFolder(folder, changes, exports::exportSecretsFolder);
+    auto edits = writeOutputFolder(folder, changes, exports::exportSecretsFolder, OutputLayout::ByMachine);
     HALAB_TRY(edits);
     // A container mounts a folder below secrets/. So that one keeps other users out, and the files can be readable.
     const QDir dir(QString::fromStdString(folder));

@@ -1,10 +1,13 @@
 #include "common/output_folder.h"
 
+#include "base/edit/line_diff.h"
 #include "base/hash.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "common/renamed_outputs.h"
 #include "host/world.h"
 
+#include <QDir>
 #include <QFile>
 
 #include <map>
@@ -42,6 +45,30 @@ Result<std::optional<std::string>> readEditedContent(
     return std::move(*content);
 }
 
+/// Returns the user's version of a file, if the generated one has changed at most in the names of machines.
+std::optional<std::string> carryEdits(const std::optional<std::string>& edited, const FileChange& change,
+    const std::string& previousChecksum, const RenamedOutputs& renamed)
+{
+    if (!edited || !change.content)
+        return std::nullopt;
+    const std::string generated(*change.content), former = renamed.withFormerNames(generated);
+    if (sha256Hex(generated) == previousChecksum)
+        return edited;
+    return sha256Hex(former) == previousChecksum ? edit::mergeLineChanges(*edited, former, generated) : std::nullopt;
+}
+
+/// Moves what the user has added to the folder of a renamed machine. A file that cannot move stays, with its folder.
+void moveRemainingFiles(const QString& from, const QString& to)
+{
+    if (const QFileInfo info(from); info.isSymLink() || !info.isDir())
+        return;
+    for (const QString& name : QDir(from).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot))
+        if (const QString source = from + u'/' + name, target = to + u'/' + name;
+            QFileInfo::exists(target) || !QDir().rename(source, target))
+            moveRemainingFiles(source, target);
+    QDir().rmdir(from);
+}
+
 std::string findUnusedBackupFolder(const Disk& disk, const std::string& root)
 {
     for (int number = 1;; ++number)
@@ -77,7 +104,7 @@ Result<std::string> writeBackup(const std::string& folder, const std::map<std::s
 }
 
 Result<PreservedEdits> writeOutputFolder(
-    const std::string& folder, const FileChanges& files, std::string_view secretsFolder)
+    const std::string& folder, const FileChanges& files, std::string_view secretsFolder, OutputLayout layout)
 {
     const auto machine = makeMachineHost();
     Disk& disk = machine->host().disk();
@@ -86,8 +113,12 @@ Result<PreservedEdits> writeOutputFolder(
     auto previous = readChecksums(disk, publicList);
     previous.merge(readChecksums(disk, secretList));
 
-    PreservedEdits out{.kept = {}, .backedUp = {}, .backupFolder = findUnusedBackupFolder(disk, root)};
-    TextsByPath lists, backups;
+    const RenamedOutputs renamed(layout == OutputLayout::ByMachine ? previous : TextsByPath(), files);
+    PreservedEdits out{.kept = {},
+        .backedUp = {},
+        .backupFolder = findUnusedBackupFolder(disk, root),
+        .formerNames = renamed.formerNames()};
+    TextsByPath lists, backups, merged;
     FileChanges changes;
     for (const auto& [path, change] : files.files) {
         const auto checksum = change.content ? sha256Hex(*change.content) : std::string();
@@ -95,15 +126,20 @@ Result<PreservedEdits> writeOutputFolder(
             const auto& list = path.starts_with(secretsFolder) ? secretList : publicList;
             lists.try_emplace(list, checksumsHeader).first->second += checksum + "  " + path + '\n';
         }
-        auto edited = readEditedContent(disk, root + path, change, previous[path]);
+        const std::string source = disk.exists(root + path) ? path : renamed.formerPathOf(path);
+        auto edited = readEditedContent(disk, root + source, change, previous[source]);
         HALAB_TRY(edited);
-        if (*edited && change.content && checksum == previous[path]) {
+        if (source != path && disk.exists(root + source))
+            changes.files[root + source] = {};
+        if (auto text = carryEdits(*edited, change, previous[source], renamed)) {
             out.kept.push_back(path);
+            if (source != path || text != *edited)
+                (changes.files[root + path] = change).content = merged[path] = std::move(*text);
             continue;
         }
         if (*edited) {
-            out.backedUp.push_back(path);
-            backups[root + out.backupFolder + '/' + path] = std::move(**edited);
+            out.backedUp.push_back(source);
+            backups[root + out.backupFolder + '/' + source] = std::move(**edited);
         }
         changes.files[root + path] = change;
     }
@@ -111,6 +147,8 @@ Result<PreservedEdits> writeOutputFolder(
     for (const auto& [path, content] : lists)
         changes.files[path] = {content, path == publicList ? 0644 : 0600};
     HALAB_TRY(applyWithBackups(disk, root, std::move(changes), backups));
+    for (const auto& [name, formerName] : out.formerNames)
+        moveRemainingFiles(QString::fromStdString(root + formerName), QString::fromStdString(root + name));
     return out;
 }
 
@@ -122,6 +160,9 @@ bool isOutputMetadata(std::string_view path)
 std::vector<std::string> describePreservedEdits(const PreservedEdits& edits, const std::string& folder)
 {
     std::vector<std::string> lines;
+    lines.reserve(edits.formerNames.size());
+    for (const auto& [name, formerName] : edits.formerNames)
+        lines.push_back(formatText(I18n::tr("The files of %1 are now those of %2."), {formerName, name}));
     if (!edits.kept.empty())
         lines.push_back(I18n::tr("Kept the files that only you have changed. Your changes were not checked:"));
     for (const auto& path : edits.kept)

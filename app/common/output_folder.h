@@ -16,15 +16,20 @@ inline constexpr std::string_view outputChecksumsName = ".halab-checksums", outp
 
 /// The user's edits that writeOutputFolder() has found. Paths are relative to the folder.
 struct PreservedEdits {
-    std::vector<std::string> kept; ///< Changed only by the user, and left in place.
+    std::vector<std::string> kept; ///< Changed only by the user, apart from the name of a machine.
     std::vector<std::string> backedUp; ///< Replaced or removed. The previous versions are in `backupFolder`.
     std::string backupFolder;
+    std::map<std::string, std::string> formerNames =
+        {}; ///< Of the machines whose files have moved, by their new names.
 };
+
+/// Whether top-level folders and .env files are named after machines. See renamed_outputs.h.
+enum class OutputLayout { Plain, ByMachine };
 
 /// Applies all of `files` or none. Their paths are relative to `folder`. The checksums of files below `secretsFolder`,
 /// which must end with a slash, are stored in that folder, because a checksum allows guessing a secret.
-Result<PreservedEdits> writeOutputFolder(
-    const std::string& folder, const FileChanges& files, std::string_view secretsFolder = {});
+Result<PreservedEdits> writeOutputFolder(const std::string& folder, const FileChanges& files,
+    std::string_view secretsFolder = {}, OutputLayout layout = OutputLayout::Plain);
 
 /// Writes `files` into a new backup below `folder`, and returns its path. All paths are relative to `folder`.
 Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files);

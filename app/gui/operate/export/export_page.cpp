@@ -4,6 +4,7 @@
 #include "common/export_folder.h"
 #include "common/output_file.h"
 #include "convert/export_with_diagram.h"
+#include "convert/server_node.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
@@ -153,9 +154,10 @@ void ExportPage::focusFirst()
 void ExportPage::chooseFolder()
 {
     const auto choose = [this] {
+        const QString previous = m_openFolderButton->property("folder").toString();
         chooseNewFolder(this,
             {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
-                .initialPath = QStringLiteral("halab-export")},
+                .initialPath = previous.isEmpty() ? QStringLiteral("halab-export") : previous},
             [this](const QString& folder) { save(folder); });
     };
     if (!m_export.alertVerdicts.hasLosses())
@@ -194,7 +196,11 @@ void ExportPage::save(const QString& folder)
         m_openFolderButton->setText(tr("Saved. Open the folder"));
         m_openFolderButton->show();
         m_openFolderButton->setFocus();
-        if (const auto lines = describePreservedEdits(saved->edits, path); !lines.empty())
+        auto lines = describePreservedEdits(saved->edits, path);
+        if (!saved->leftovers.empty())
+            lines.push_back(formatText(I18n::tr("Other files in this folder, which are not part of this export: %1"),
+                {convert::joinAbbreviated({saved->leftovers.begin(), saved->leftovers.end()})}));
+        if (!lines.empty())
             showMessageBox(this, sanitizeText(joined(lines, "\n")));
     };
     switch (exportFolderState(path)) {
