@@ -1,8 +1,12 @@
 #include "cluster/design/stand_ins.h"
 
 #include "alertmanager/config/config.h"
+#include "base/i18n.h"
 #include "base/ranges.h"
+#include "base/text.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
+#include "cluster/design/forms/receiver_services.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/secret_stand_ins.h"
 #include "cluster/design/stand_in_nodes.h"
@@ -14,6 +18,25 @@
 namespace halab::lab {
 
 namespace {
+
+/// Returns where the notifications of `service` end up: mail addresses, channels, or else the service or its host.
+std::string describeDestination(const yaml::Node& config, const NotificationEndpoint& service)
+{
+    const std::string section = service.integration + "_configs";
+    std::set<std::string> names;
+    for (const yaml::Node& receiver : itemsOf(&config, "receivers"))
+        for (const yaml::Node& integration : itemsOf(&receiver, section))
+            if (const auto name = memberText(&integration, service.isMail() ? "to" : "channel"); !name.empty() &&
+                name.find("{{") == std::string::npos && containsValue(service.receivers, memberText(&receiver, "name")))
+                names.insert(name);
+    const auto known = std::ranges::find(
+        receiverServices(), section, [](const ReceiverService& entry) { return std::string_view(entry.section); });
+    if (!names.empty())
+        return joined(names);
+    if (known != receiverServices().end() && (service.isFromFile || service.integration != "webhook"))
+        return I18n::tr(known->label);
+    return service.isFromFile ? service.integration : service.endpoint.host;
+}
 
 /// Collects the addresses at which no node answers, and creates their stand-ins.
 class StandInPlanner {
@@ -54,23 +77,22 @@ public:
         }
     }
 
-    void addService(const NodeSpec& server, const NotificationEndpoint& service)
+    void addService(const NodeSpec& server, const yaml::Node& config, const NotificationEndpoint& service)
     {
         const Endpoint& endpoint = service.endpoint;
         if ((service.isFromFile || isRealHost(endpoint.host, m_hasLabReceiver)) && parseHostAlias(endpoint.host) &&
             m_names.resolve(server, endpoint).empty() && m_seenAddresses.insert(endpoint.toString()).second)
-            m_services.push_back(service);
+            m_services.emplace_back(service, describeDestination(config, service));
     }
 
     void appendStandIns(std::vector<NodeSpec>& nodes)
     {
         for (std::size_t i = 0; i < m_services.size(); ++i) {
-            const NotificationEndpoint& service = m_services[i];
+            const auto& [service, destination] = m_services[i];
             if (i < standInsMax) {
                 appendNode(nodes, NodeKind::Receiver,
                     service.receivers.empty() ? service.integration : service.receivers.front());
-                const bool isMadeUp = service.isFromFile && service.endpoint.host.ends_with(".invalid");
-                nodes.back().plays = isMadeUp ? service.integration : service.endpoint.host;
+                nodes.back().plays = destination;
                 nodes.back().machine = machineAt(service.endpoint.host);
             }
             addServiceAlias(nodes.back(), service);
@@ -117,7 +139,7 @@ private:
     std::set<std::string> m_taken, m_labNodes, m_serverHosts, m_seenAddresses;
     bool m_hasLabReceiver = false;
     std::map<std::pair<std::string, std::string>, std::vector<Endpoint>> m_jobs; ///< By job and machine.
-    std::vector<NotificationEndpoint> m_services;
+    std::vector<std::pair<NotificationEndpoint, std::string>> m_services; ///< Each with its destination.
 };
 
 bool isConfiguredServer(const NodeSpec& node)
@@ -143,10 +165,10 @@ std::vector<NodeSpec> withStandIns(std::vector<NodeSpec> nodes, const Site& site
         if (node.kind != NodeKind::Alertmanager)
             continue;
         for (const NotificationEndpoint& service : notificationEndpointsOf(node, path))
-            planner.addService(node, service);
+            planner.addService(node, *config, service);
         for (const NotificationEndpoint& service : secrets.services)
             if (service.integration == "login")
-                planner.addService(node, service);
+                planner.addService(node, *config, service);
     }
     planner.appendStandIns(nodes);
     return nodes;

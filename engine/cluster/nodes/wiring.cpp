@@ -9,6 +9,7 @@
 #include "cluster/nodes/route_text.h"
 #include "cluster/nodes/services.h"
 #include "host/vocabulary.h"
+#include "settings/prometheus_setup.h"
 
 #include <algorithm>
 #include <fnmatch.h>
@@ -74,14 +75,16 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
             if (const auto [entry, isFirst] = wrongPorts.try_emplace({layer, name}, port); !isFirst && port == 0)
                 entry->second = 0;
     };
-    for (const auto& job : itemsOf(&config, "scrape_configs")) {
-        const auto* jobName = job.find("job_name");
-        for (const auto& address : addressesOf(job, node, folder)) {
+    for (const deploy::ScrapeJob& job : deploy::readJobs(config)) {
+        auto addresses = addressesOf(*nodeAt(config, job.path), node, folder);
+        if (job.exporterAddress && !addresses.empty())
+            addresses = {*job.exporterAddress};
+        for (const auto& address : addresses) {
             const auto found = names.resolve(node, address);
             add(found, scraped);
             notePort(LinkLayer::Scrape, address, found);
             for (const auto& name : found) {
-                all[name].jobs.insert(jobName ? jobName->scalar : std::string());
+                all[name].jobs.insert(job.name.value);
                 if (!kernel::HostAliasTable::isLocalhost(
                         address.substr(0, address.rfind(':')))) // others have its real one
                     all[name].addresses.insert(address);

@@ -87,6 +87,7 @@ constexpr std::size_t targetMachinesMax = 6;
 /// Limits above which links are drawn as a bundle: the number of links between two columns, the number of cards on
 /// either side, and the number of gossip peers. Exceeding one limit is enough.
 constexpr std::size_t unbundledLinksMax = 8, unbundledCardsMax = 4, unbundledPeersMax = 3;
+constexpr std::size_t unbundledReceiversMax = 3; ///< For several Alertmanagers, whose links to receivers cross.
 
 /// Adds the frames that are drawn around zones and machines to `plan`. Returns the names of the machines that got a
 /// frame.
@@ -227,6 +228,8 @@ std::vector<LinkBundle> connectedComponents(LinkLayer layer, const SourcesByCard
 bool needsBundling(const LinkBundle& bundle)
 {
     const auto from = bundle.from.size(), to = bundle.to.size();
+    if (bundle.layer == LinkLayer::Notification && from > 1 && to > unbundledReceiversMax)
+        return true;
     return bundle.layer == LinkLayer::Gossip ? to > unbundledPeersMax
                                              : from * to > unbundledLinksMax || std::max(from, to) > unbundledCardsMax;
 }

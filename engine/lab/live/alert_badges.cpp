@@ -129,4 +129,27 @@ void fillAlertmanagerBadge(NodeView& node, Time now, const Event* lastSent)
     }
 }
 
+void markHealthyHeartbeats(std::vector<NodeView>& nodes)
+{
+    const auto findFiring = [](const NodeView& node) -> const model::HeldAlert* {
+        if (!node.alerts || node.alertsFiring != 1)
+            return nullptr;
+        const auto found = std::ranges::find_if(*node.alerts, [](const model::HeldAlert& alert) {
+            return !alert.isResolved && alert.phase != model::AlertPhase::Pending;
+        });
+        return found == node.alerts->end() ? nullptr : &*found;
+    };
+    const auto sender = std::ranges::find_if(nodes, [&](const NodeView& node) {
+        return node.kind == NodeKind::Prometheus && node.badgeKind == "ok" && findFiring(node);
+    });
+    if (sender == nodes.end())
+        return;
+    const auto heartbeat = findFiring(*sender)->labels.get(model::alertNameLabel);
+    for (NodeView& node : nodes)
+        if (const auto* alert = findFiring(node); alert && node.kind == NodeKind::Alertmanager &&
+            node.badgeKind == "alert" && alert->labels.get(model::alertNameLabel) == heartbeat &&
+            alert->phase != model::AlertPhase::Failing)
+            setNodeBadge(node, sender->badge, "ok");
+}
+
 } // namespace halab::lab

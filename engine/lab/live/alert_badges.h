@@ -20,4 +20,8 @@ Time fillPrometheusBadge(NodeView& node, Time now);
 /// its last notification since it started, or nullptr.
 void fillAlertmanagerBadge(NodeView& node, Time now, const Event* lastSent);
 
+/// Gives the badge of a Prometheus that fires only its heartbeat to each Alertmanager that has only that alert, unless
+/// it mutes the alert or fails to send it.
+void markHealthyHeartbeats(std::vector<NodeView>& nodes);
+
 } // namespace halab::lab

@@ -268,6 +268,8 @@ Snapshot SessionView::snapshot()
     m_nextTimedChange = Time::max();
     for (const auto& slot : m_fleet.slots())
         out.nodes.push_back(nodeView(slot));
+    if (m_exercise.isCluster())
+        markHealthyHeartbeats(out.nodes);
     if (const auto* controller = m_fleet.controller())
         for (auto& node : out.nodes)
             controller->annotateNodeView(node);

@@ -47,7 +47,7 @@ void WeakSpotList::setItems(const QList<Item>& items)
     m_items = items;
     while (m_cards.size() < items.size()) {
         m_cards << makeCard(items[m_cards.size()], std::size_t(m_cards.size()));
-        m_column->addWidget(m_cards.back());
+        m_column->insertWidget(m_column->indexOf(m_progress), m_cards.back());
     }
 }
 
@@ -65,11 +65,11 @@ QWidget* WeakSpotList::makeCard(const Item& item, std::size_t spot)
         column->addWidget(label);
     };
     addText(item.title, "title");
-    addText(item.text, "");
+    auto* row = new QHBoxLayout; // above the texts, which grow while the search runs
+    column->addLayout(row);
     if (!item.fix.isEmpty())
         addText(tr("Fix: %1").arg(item.fix), "");
-    auto* row = new QHBoxLayout;
-    column->addLayout(row);
+    addText(item.text, "");
     const auto addButton = [&](const char* name, const QString& text, void (WeakSpotList::*signal)(std::size_t)) {
         auto* button = new QPushButton(sanitizeLabel(text), card);
         button->setObjectName(QString::fromLatin1(name));

@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/node_texts.h"
 
 #include <QFontMetricsF>
 
@@ -115,7 +116,7 @@ lab::picture::DiagramMetrics::Card measureCard(
         return {.size = {style.cardSize.width(), style.cardSize.height()}, .anchorSize = style.iconSize()};
     auto size = job ? jobCardSize(*job, style.em(), paintedTextWidth)
                     : lab::picture::Size{style.cardSize.width(), style.cardSize.height() + style.footerHeight()};
-    if (const auto marks = sanitizeLine(lab::picture::nodeTagsText(node)); !marks.isEmpty()) {
+    if (const auto marks = cardTagsText(node); !marks.isEmpty()) {
         size.width = std::max(size.width, QFontMetricsF(style.chipFont()).horizontalAdvance(marks) + chipMargin);
         size.height += !job && style.kind == NodeCardStyle::Kind::Compact ? style.em() * 0.7 : 0;
     }

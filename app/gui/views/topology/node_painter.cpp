@@ -30,15 +30,18 @@ QString addressTextOf(const lab::NodeView& view)
     return sanitizeLine(view.address) + (view.webUrl.empty() ? QString() : QStringLiteral(" ↗"));
 }
 
-QString positionLabelOf(const lab::NodeView& view)
+/// Returns the text inside a node's icon: an Alertmanager's position, or the sign of a receiver's destination.
+QString iconLabelOf(const lab::NodeView& view)
 {
+    if (const QString destination = sanitizeLine(view.standsInFor); view.kind == lab::NodeKind::Receiver)
+        return destination.contains(u'@') ? QStringLiteral("@") : destination.left(1).toUpper();
     return view.kind == lab::NodeKind::Alertmanager && view.position >= 0 ? QString::number(view.position) : QString();
 }
 
 /// Returns what was done to the node in this step, and its special properties.
 QString tagsOf(const lab::NodeView& view, const TopologyState& state)
 {
-    QStringList tags{sanitizeLine(lab::picture::nodeTagsText(view))};
+    QStringList tags{cardTagsText(view)};
     if (const auto action = state.actions.find(view.name); action != state.actions.end())
         tags.prepend(action->second);
     tags.removeAll(QString());
@@ -148,7 +151,8 @@ bool NodePainter::covers(const lab::NodeView& view, const QRectF& area) const
 QRectF NodePainter::addressBox(const lab::NodeView& view) const
 {
     const QRectF footer = m_topology.footerOf(view).adjusted(m_cardStyle.em() / 2, 0, 0, 0);
-    if (footer.isEmpty())
+    if (footer.isEmpty() || !view.standsInFor.empty()) // the address of a stand-in means nothing to the design
+
         return {};
     const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), footer.width());
     if (fitted.text != addressTextOf(view)) // half an address is of no use; the tooltip has it
@@ -256,7 +260,7 @@ void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const
     const qreal nameWidth = cachedTextWidth(m_cardStyle.nameFont(), sanitizeLine(view.shownName()));
     if (m_cardStyle.showsIcon && nameWidth + gap + line.height() <= line.width()) {
         const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
-        drawNodeShape(painter, iconBox, view.kind, view.state, positionLabelOf(view), settlingProgress(view));
+        drawNodeShape(painter, iconBox, view.kind, view.state, iconLabelOf(view), settlingProgress(view));
         line.setRight(iconBox.left() - gap);
     }
     painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
@@ -411,7 +415,7 @@ void NodePainter::paintIconCard(QPainter& painter, const lab::NodeView& view) co
     const auto texts = cardTextsWithMark(view, m_marks.value(name));
     paintCardBackground(painter, box, view, cardRadius);
     const qreal inset = m_cardStyle.em() * 0.55;
-    drawNodeShape(painter, box.adjusted(inset, inset, -inset, -inset), view.kind, view.state, positionLabelOf(view),
+    drawNodeShape(painter, box.adjusted(inset, inset, -inset, -inset), view.kind, view.state, iconLabelOf(view),
         settlingProgress(view));
     const QRectF line(
         card.left() - 6, box.bottom() + 2, card.width() + 12, QFontMetricsF(m_cardStyle.nameFont()).height());

@@ -1,5 +1,6 @@
 #include "gui/views/topology/node_texts.h"
 
+#include "cluster/picture/figures.h"
 #include "common/lab_time.h"
 #include "gui/kit/theme/text_width.h"
 #include "gui/kit/theme/theme.h"
@@ -42,7 +43,7 @@ QString nodeRoleText(const lab::NodeView& node)
 {
     const bool isRunning = node.state == lab::NodeState::Running;
     if (isRunning && !node.standsInFor.empty())
-        return CardText::tr("acts as %1").arg(sanitizeLine(node.standsInFor));
+        return sanitizeLine(node.standsInFor);
     if (isRunning && node.kind == lab::NodeKind::Alertmanager && node.position >= 0 && node.membersExpected != 1)
         return clusterPositionText(node);
     const auto state = sanitizeText(node.stateText);
@@ -76,6 +77,16 @@ QFont fittingFont(QFont font, const QString& text, qreal width)
 
 } // namespace
 
+QString cardTagsText(const lab::NodeView& node)
+{
+    if (node.standsInFor.empty())
+        return sanitizeLine(lab::picture::nodeTagsText(node));
+    lab::NodeView plain = node;
+    plain.standsInFor.clear();
+    plain.routeText.clear();
+    return cardTagsText(plain);
+}
+
 CardTexts cardTexts(const lab::NodeView& node)
 {
     CardTexts out{.role = nodeRoleText(node),
@@ -86,7 +97,8 @@ CardTexts cardTexts(const lab::NodeView& node)
         return out;
     if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
         out.pill = CardText::tr("no alerts");
-    else if (node.kind == lab::NodeKind::Receiver)
+    else if (node.kind == lab::NodeKind::Receiver && node.standsInFor.empty()) // else the line shows its destination
+
         out.pill = node.notificationsSent > 0 ? CardText::tr("nothing new") : CardText::tr("nothing received");
     return out;
 }
