@@ -7,6 +7,7 @@
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/cluster.h"
+#include "settings/severities.h"
 
 #include <algorithm>
 #include <array>
@@ -100,7 +101,10 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
     addWorkshopNodes(nodes, NodeKind::Alertmanager, counts.alertmanagers);
     addWorkshopNodes(nodes, NodeKind::Prometheus, counts.prometheus);
     setFullPeerLists(nodes);
-    std::ranges::for_each(nodes, lab::useRealIntervals);
+    for (NodeSpec& node : nodes) {
+        lab::useRealIntervals(node);
+        lab::useRealAlertLabels(node, deploy::defaultUrgentSeverity);
+    }
     const std::string receiver = nodes.front().name;
     lab::renameNode(nodes, receiver, receiver); // alertmanager.yml now calls it by its node's name
     std::ranges::stable_sort(

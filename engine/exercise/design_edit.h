@@ -22,7 +22,7 @@ struct DesignEdit {
     /// Gives the node, machine or zone `name` the name `to`. An empty `name` renames the cluster.
     static constexpr char rename[] = "rename";
     /// Adds a node of the kind with the keyword `name`, on the machine `to` if that is not empty. It is linked like the
-    /// last node of its kind. A receiver, and the first node of a kind, have no links.
+    /// last node of its kind. The first Prometheus and the first Alertmanager are linked with each other.
     static constexpr char addNode[] = "add-node";
     /// Like `addNode`, but also links a receiver and the first node of a kind.
     static constexpr char addLinkedNode[] = "add-linked-node";
@@ -37,6 +37,8 @@ struct DesignEdit {
     /// Writes `values` to the form of the part `name`, or adds a part if `name` is empty. See forms/design_form.h.
     static constexpr char configure[] = "configure";
     static constexpr char removePart[] = "remove-part"; ///< Removes the job, receiver or rule `name`.
+    /// Moves the route `name` to the place of its sibling `to`. Both are numbers such as "2" or "3.1".
+    static constexpr char moveRoute[] = "move-route";
     static constexpr char undo[] = "undo"; ///< Reverts the latest edit, typed change or fault.
     static constexpr char redo[] = "redo";
 
@@ -49,6 +51,8 @@ struct DesignEdit {
     std::map<std::string, std::string> values = {}; ///< For `configure`: the fields to change, by their keys.
     std::string onlyNode = {}; ///< If not empty, only this replica's files change.
     std::vector<std::string> others = {}; ///< More names, to each of which the edit applies as it does to `name`.
+    /// 0 in journals from before release 1.5. Such an edit gets the default servers and form values that it had then.
+    int defaultsVersion = 1;
 
     bool operator==(const DesignEdit&) const = default;
 };

@@ -702,10 +702,6 @@
         <translation>nichts empfangen</translation>
     </message>
     <message>
-        <source>acts as %1</source>
-        <translation>ersetzt %1</translation>
-    </message>
-    <message>
         <source>nothing new</source>
         <translation>nichts Neues</translation>
     </message>
@@ -1351,6 +1347,10 @@
     <message>
         <source>Rule: %1</source>
         <translation>Regel: %1</translation>
+    </message>
+    <message>
+        <source>Move route %1 to place %2</source>
+        <translation>Route %1 an Stelle %2 verschieben</translation>
     </message>
 </context>
 <context>
@@ -11600,18 +11600,6 @@
         <translation>Nimm einen freien Namen aus Kleinbuchstaben, Ziffern und Bindestrichen, wie eu-west-1.</translation>
     </message>
     <message>
-        <source>With the rule&apos;s own labels, its alerts reach no receiver.</source>
-        <translation>Mit den eigenen Labels der Regel erreichen ihre Alarme keinen Empfänger.</translation>
-    </message>
-    <message>
-        <source>No rule reaches it with its own labels.</source>
-        <translation>Keine Regel erreicht ihn mit ihren eigenen Labels.</translation>
-    </message>
-    <message>
-        <source>Its alerts reach: %1</source>
-        <translation>Ihre Alarme erreichen: %1</translation>
-    </message>
-    <message>
         <source>These rules reach it: %1</source>
         <translation>Diese Regeln erreichen ihn: %1</translation>
     </message>
@@ -11640,10 +11628,6 @@
         <translation>Diese URL enthält ein Geheimnis. Lass das Feld leer, damit sie aus einer Datei gelesen wird.</translation>
     </message>
     <message>
-        <source>Enter a value, such as %1.</source>
-        <translation>Gib einen Wert ein, etwa %1.</translation>
-    </message>
-    <message>
         <source>Enter a number, such as %1.</source>
         <translation>Gib eine Zahl ein, etwa %1.</translation>
     </message>
@@ -11654,14 +11638,6 @@
     <message>
         <source>All that no other receiver takes</source>
         <translation>Alle, die kein anderer Empfänger nimmt</translation>
-    </message>
-    <message>
-        <source>Some, instead of the other receivers</source>
-        <translation>Manche, statt der anderen Empfänger</translation>
-    </message>
-    <message>
-        <source>Some or all, as well as the others</source>
-        <translation>Manche oder alle, zusätzlich zu den anderen</translation>
     </message>
     <message>
         <source>As the routes in the file say</source>
@@ -11676,20 +11652,12 @@
         <translation>alle Alarme</translation>
     </message>
     <message>
-        <source>Write labels like this: severity=&quot;critical&quot;, team=&quot;db&quot;</source>
-        <translation>Schreib Labels so: severity=&quot;critical&quot;, team=&quot;db&quot;</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
     </message>
     <message>
         <source>Service</source>
         <translation>Dienst</translation>
-    </message>
-    <message>
-        <source>In the lab, a stand-in answers. Nothing leaves this machine.</source>
-        <translation>Im Lab antwortet ein Stellvertreter. Nichts verlässt diesen Rechner.</translation>
     </message>
     <message>
         <source>Another service</source>
@@ -11848,10 +11816,6 @@
         <translation>Externe URL</translation>
     </message>
     <message>
-        <source>For the links in notifications. Like the machine, it applies only to this server.</source>
-        <translation>Für die Links in Benachrichtigungen. Wie die Maschine gilt sie nur für diesen Server.</translation>
-    </message>
-    <message>
         <source>Enter at least one address.</source>
         <translation>Gib mindestens eine Adresse ein.</translation>
     </message>
@@ -11870,10 +11834,6 @@
     <message>
         <source>Addresses</source>
         <translation>Adressen</translation>
-    </message>
-    <message>
-        <source>Paste a list of host:port. In the lab, a stand-in answers for them.</source>
-        <translation>Füge eine Liste von host:port ein. Im Lab antwortet ein Stellvertreter für sie.</translation>
     </message>
     <message>
         <source>Scheme</source>
@@ -12690,6 +12650,243 @@ hochverfügbar</translation>
         <source>%1 runs only once. It is a single point of failure.</source>
         <translation>%1 läuft nur einmal. Fällt es aus, gibt es keinen Ersatz.</translation>
     </message>
+    <message>
+        <source>The files of %1 are now those of %2.</source>
+        <translation>Die Dateien von %1 sind jetzt die von %2.</translation>
+    </message>
+    <message>
+        <source>Other files in this folder, which are not part of this export: %1</source>
+        <translation>Weitere Dateien in diesem Ordner, die nicht zu diesem Export gehören: %1</translation>
+    </message>
+    <message>
+        <source>Disk: less than 10 % free</source>
+        <translation>Platte: weniger als 10 % frei</translation>
+    </message>
+    <message>
+        <source>Disk: full within 4 hours</source>
+        <translation>Platte: in 4 Stunden voll</translation>
+    </message>
+    <message>
+        <source>Memory: less than 10 % available</source>
+        <translation>Speicher: weniger als 10 % verfügbar</translation>
+    </message>
+    <message>
+        <source>Clock: not synchronized</source>
+        <translation>Uhr: nicht synchronisiert</translation>
+    </message>
+    <message>
+        <source>the route to %1</source>
+        <translation>die Route zu %1</translation>
+    </message>
+    <message>
+        <source>An alert has only one value of %1. To match several, write %1=~&quot;a|b&quot;.</source>
+        <translation>Ein Alarm hat nur einen Wert für %1. Für mehrere schreib %1=~&quot;a|b&quot;.</translation>
+    </message>
+    <message>
+        <source>Write labels like this: team=&quot;db&quot;, env=&quot;prod&quot;</source>
+        <translation>Schreib Labels so: team=&quot;db&quot;, env=&quot;prod&quot;</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Optional. A receiver can choose its alerts by them.</source>
+        <translation>Optional. Ein Empfänger kann seine Alarme danach auswählen.</translation>
+    </message>
+    <message>
+        <source>The label %1 comes from another field of this form.</source>
+        <translation>Das Label %1 kommt aus einem anderen Feld dieses Formulars.</translation>
+    </message>
+    <message>
+        <source>Port 465 needs the encryption “TLS at once”.</source>
+        <translation>Port 465 braucht die Verschlüsselung „Sofort TLS“.</translation>
+    </message>
+    <message>
+        <source>Write an address such as ops@example.org. Put commas between several.</source>
+        <translation>Schreib eine Adresse wie ops@example.org. Trenne mehrere durch Kommas.</translation>
+    </message>
+    <message>
+        <source>Write host:port, as in mail.example.org:587.</source>
+        <translation>Schreib Host:Port, etwa mail.example.org:587.</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>STARTTLS, usually on port 587</source>
+        <translation>STARTTLS, meist auf Port 587</translation>
+    </message>
+    <message>
+        <source>TLS at once, usually on port 465</source>
+        <translation>Sofort TLS, meist auf Port 465</translation>
+    </message>
+    <message>
+        <source>None, for a relay that you trust</source>
+        <translation>Keine, für ein Relay, dem du vertraust</translation>
+    </message>
+    <message>
+        <source>Most mail servers accept no password without encryption.</source>
+        <translation>Die meisten Mailserver nehmen ohne Verschlüsselung kein Passwort an.</translation>
+    </message>
+    <message>
+        <source>Some, instead of the receivers below it</source>
+        <translation>Einige, statt der Empfänger darunter</translation>
+    </message>
+    <message>
+        <source>Some or all, as well as those below it</source>
+        <translation>Einige oder alle, zusätzlich zu denen darunter</translation>
+    </message>
+    <message>
+        <source>Say which alerts it gets, such as team=&quot;db&quot; or job=&quot;shop&quot;.</source>
+        <translation>Gib an, welche Alarme er bekommt, etwa team=&quot;db&quot; oder job=&quot;shop&quot;.</translation>
+    </message>
+    <message>
+        <source>Create this file for each Alertmanager. In a container, mount it, too.</source>
+        <translation>Lege diese Datei für jeden Alertmanager an. In einem Container musst du sie auch einbinden.</translation>
+    </message>
+    <message>
+        <source>The lab simulates the service. Nothing leaves this machine.</source>
+        <translation>Das Lab simuliert den Dienst. Nichts verlässt diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>Only legacy webhooks read this. With a Slack app, each channel needs its own URL.</source>
+        <translation>Nur alte Webhooks lesen das. Mit einer Slack-App braucht jeder Kanal seine eigene URL.</translation>
+    </message>
+    <message>
+        <source>A route can move only among the routes of its own list.</source>
+        <translation>Eine Route lässt sich nur innerhalb ihrer eigenen Liste verschieben.</translation>
+    </message>
+    <message>
+        <source>Or start from a ready-made rule</source>
+        <translation>Oder mit einer fertigen Regel beginnen</translation>
+    </message>
+    <message>
+        <source>It needs targets that run node_exporter.</source>
+        <translation>Sie braucht Targets, auf denen node_exporter läuft.</translation>
+    </message>
+    <message>
+        <source>For the links in notifications. Like the machine, it applies only to this server. A path in it does not move the API, so your proxy must remove it.</source>
+        <translation>Für die Links in Benachrichtigungen. Wie die Maschine gilt sie nur für diesen Server. Ein Pfad darin verschiebt die API nicht, dein Proxy muss ihn also entfernen.</translation>
+    </message>
+    <message>
+        <source>Routes and rules that name %1</source>
+        <translation>Routen und Regeln, die %1 nennen</translation>
+    </message>
+    <message>
+        <source>Update them, too</source>
+        <translation>Ebenfalls anpassen</translation>
+    </message>
+    <message>
+        <source>Leave them as they are</source>
+        <translation>Unverändert lassen</translation>
+    </message>
+    <message>
+        <source>Paste a list of host:port. The lab simulates them, and contacts none.</source>
+        <translation>Füge eine Liste von Host:Port ein. Das Lab simuliert sie und kontaktiert keinen.</translation>
+    </message>
+    <message>
+        <source>%1 matches %2</source>
+        <translation>%1 passt zu %2</translation>
+    </message>
+    <message>
+        <source>%1 does not match %2</source>
+        <translation>%1 passt nicht zu %2</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 ist %2</translation>
+    </message>
+    <message>
+        <source>%1 is not %2</source>
+        <translation>%1 ist nicht %2</translation>
+    </message>
+    <message>
+        <source>%1 (some targets)</source>
+        <translation>%1 (einige Targets)</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>an alert of a job</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>all that come this far</source>
+        <translation>alle, die bis hier kommen</translation>
+    </message>
+    <message>
+        <source>None. A route above takes them first, or keeps them out.</source>
+        <translation>Keine. Eine Route darüber nimmt sie zuerst oder hält sie fern.</translation>
+    </message>
+    <message>
+        <source>None. No job has this name.</source>
+        <translation>Keine. Kein Job hat diesen Namen.</translation>
+    </message>
+    <message>
+        <source>None. No rule or target gives an alert these labels.</source>
+        <translation>Keine. Weder Regel noch Target gibt einem Alarm diese Labels.</translation>
+    </message>
+    <message>
+        <source>Not known. The files do not show all labels of the targets.</source>
+        <translation>Unbekannt. Die Dateien zeigen nicht alle Labels der Targets.</translation>
+    </message>
+    <message>
+        <source>%1 rules about the pair</source>
+        <translation>%1 Regeln über das Paar</translation>
+    </message>
+    <message>
+        <source>perhaps %1 (if the job has that metric)</source>
+        <translation>vielleicht %1 (falls der Job diese Metrik hat)</translation>
+    </message>
+    <message>
+        <source>Never sent, because no target matches or relabelling drops it: %1.</source>
+        <translation>Wird nie gesendet, weil kein Target passt oder das Relabeling ihn verwirft: %1.</translation>
+    </message>
+    <message>
+        <source>May take another route, because its expression can change labels: %1.</source>
+        <translation>Nimmt vielleicht eine andere Route, weil der Ausdruck Labels ändern kann: %1.</translation>
+    </message>
+    <message>
+        <source>Nobody would get them.</source>
+        <translation>Niemand bekäme sie.</translation>
+    </message>
+    <message>
+        <source>They would go to %1.</source>
+        <translation>Sie gingen an %1.</translation>
+    </message>
+    <message>
+        <source>This takes alerts from %1: %2.</source>
+        <translation>Das nimmt %1 Alarme weg: %2.</translation>
+    </message>
+    <message>
+        <source>No alert of this design reaches it.</source>
+        <translation>Kein Alarm dieses Entwurfs erreicht ihn.</translation>
+    </message>
+    <message>
+        <source>No receiver gets an alert from it.</source>
+        <translation>Kein Empfänger bekommt davon einen Alarm.</translation>
+    </message>
+    <message>
+        <source>Its alerts can reach: %1</source>
+        <translation>Die Alarme können erreichen: %1</translation>
+    </message>
+    <message>
+        <source>No alerting rule in these files reaches the route for %1.</source>
+        <translation>Keine Alarmregel in diesen Dateien erreicht die Route für %1.</translation>
+    </message>
+    <message>
+        <source>Compare the route&apos;s matchers and position with the labels of your rules and jobs, or remove the route.</source>
+        <translation>Vergleiche Matcher und Position der Route mit den Labels deiner Regeln und Jobs, oder entferne die Route.</translation>
+    </message>
+    <message>
+        <source>Do you mean %1? If not, type this severity into the file.</source>
+        <translation>Meinst du %1? Sonst schreib diesen Wert direkt in die Datei.</translation>
+    </message>
+    <message>
+        <source>The alerts of %1 lack the label %2 of their targets, which a route asks for. Keep it with by (%2).</source>
+        <translation>Den Alarmen von %1 fehlt das Label %2 ihrer Targets, nach dem eine Route fragt. Behalte es mit by (%2).</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -13481,6 +13678,14 @@ hochverfügbar</translation>
     <message>
         <source>The cluster is saved in the folder “%1”. Open it again from the list of recent clusters, or with: halab %2</source>
         <translation>Der Cluster ist im Ordner „%1“ gespeichert. Du öffnest ihn wieder aus der Liste der letzten Cluster oder mit: halab %2</translation>
+    </message>
+    <message>
+        <source>Replace what was changed elsewhere?</source>
+        <translation>Ersetzen, was anderswo geändert wurde?</translation>
+    </message>
+    <message>
+        <source>Changed outside this window: %1. Saving replaces these changes, and keeps a copy in %2.</source>
+        <translation>Außerhalb dieses Fensters geändert: %1. Das Speichern ersetzt diese Änderungen und legt eine Kopie in %2 ab.</translation>
     </message>
 </context>
 <context>
@@ -15995,6 +16200,14 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Undone: %1</source>
         <translation>Zurückgenommen: %1</translation>
+    </message>
+    <message>
+        <source>Who gets what</source>
+        <translation>Wer bekommt was</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
     </message>
 </context>
 <context>
@@ -21088,6 +21301,65 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::RoutingTable</name>
+    <message>
+        <source>Who gets what</source>
+        <translation>Wer bekommt was</translation>
+    </message>
+    <message>
+        <source>Ctrl+Up and Ctrl+Down move a route. Enter opens its receiver.</source>
+        <translation>Strg+Auf und Strg+Ab verschieben eine Route. Enter öffnet ihren Empfänger.</translation>
+    </message>
+    <message>
+        <source>In this order</source>
+        <translation>Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Go to</source>
+        <translation>Gehen an</translation>
+    </message>
+    <message>
+        <source>Rules that arrive</source>
+        <translation>Regeln, die ankommen</translation>
+    </message>
+    <message>
+        <source>Preview: not applied yet</source>
+        <translation>Vorschau: nicht angewendet</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>Nach oben</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>Nach unten</translation>
+    </message>
+    <message>
+        <source>In the file of %1:</source>
+        <translation>In der Datei von %1:</translation>
+    </message>
+    <message>
+        <source>no longer: %1</source>
+        <translation>nicht mehr: %1</translation>
+    </message>
+    <message>
+        <source>The routes appear here when an Alertmanager has a valid file. Add a receiver to begin.</source>
+        <translation>Die Routen erscheinen hier, sobald ein Alertmanager eine gültige Datei hat. Füge zuerst einen Empfänger hinzu.</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemanden</translation>
+    </message>
+    <message>
+        <source>%1, and further down</source>
+        <translation>%1, und weiter nach unten</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::RunFiles</name>
     <message>
         <source>Open a recording</source>
@@ -21581,6 +21853,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Sending it in a simulation…</source>
         <translation>Wird in einer Simulation gesendet…</translation>
     </message>
+    <message>
+        <source>Send them to both</source>
+        <translation>An beide senden</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::SidePanel</name>
@@ -21615,6 +21891,30 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>The whole cluster</source>
         <translation>Der ganze Cluster</translation>
+    </message>
+    <message>
+        <source>Discard this input</source>
+        <translation>Diese Eingabe verwerfen</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>“%1” has input that is not applied</source>
+        <translation>„%1“ hat eine Eingabe, die nicht angewendet ist</translation>
+    </message>
+    <message>
+        <source>It cannot be applied as it is. The form shows why.</source>
+        <translation>So lässt sie sich nicht anwenden. Das Formular zeigt den Grund.</translation>
+    </message>
+    <message>
+        <source>It is not a part of the design until you apply it.</source>
+        <translation>Sie gehört erst zum Entwurf, wenn du sie anwendest.</translation>
+    </message>
+    <message>
+        <source>Back to the form</source>
+        <translation>Zurück zum Formular</translation>
     </message>
 </context>
 <context>

@@ -702,10 +702,6 @@
         <translation>rien reçu</translation>
     </message>
     <message>
-        <source>acts as %1</source>
-        <translation>remplace %1</translation>
-    </message>
-    <message>
         <source>nothing new</source>
         <translation>rien de nouveau</translation>
     </message>
@@ -1351,6 +1347,10 @@
     <message>
         <source>Rule: %1</source>
         <translation>Règle&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Move route %1 to place %2</source>
+        <translation>Déplacer la route %1 en position %2</translation>
     </message>
 </context>
 <context>
@@ -11600,18 +11600,6 @@
         <translation>Prenez un nom libre fait de minuscules, de chiffres et de tirets, comme eu-west-1.</translation>
     </message>
     <message>
-        <source>With the rule&apos;s own labels, its alerts reach no receiver.</source>
-        <translation>Avec les seuls labels de la règle, ses alertes n’atteignent aucun destinataire.</translation>
-    </message>
-    <message>
-        <source>No rule reaches it with its own labels.</source>
-        <translation>Aucune règle ne l’atteint avec ses seuls labels.</translation>
-    </message>
-    <message>
-        <source>Its alerts reach: %1</source>
-        <translation>Ses alertes atteignent&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>These rules reach it: %1</source>
         <translation>Ces règles l’atteignent&#xa0;: %1</translation>
     </message>
@@ -11640,10 +11628,6 @@
         <translation>Cette URL contient un secret. Laissez ce champ vide, pour qu’elle soit lue dans un fichier.</translation>
     </message>
     <message>
-        <source>Enter a value, such as %1.</source>
-        <translation>Saisissez une valeur, comme %1.</translation>
-    </message>
-    <message>
         <source>Enter a number, such as %1.</source>
         <translation>Saisissez un nombre, comme %1.</translation>
     </message>
@@ -11654,14 +11638,6 @@
     <message>
         <source>All that no other receiver takes</source>
         <translation>Toutes celles qu’aucun autre ne prend</translation>
-    </message>
-    <message>
-        <source>Some, instead of the other receivers</source>
-        <translation>Certaines, à la place des autres destinataires</translation>
-    </message>
-    <message>
-        <source>Some or all, as well as the others</source>
-        <translation>Certaines ou toutes, en plus des autres</translation>
     </message>
     <message>
         <source>As the routes in the file say</source>
@@ -11676,20 +11652,12 @@
         <translation>toutes les alertes</translation>
     </message>
     <message>
-        <source>Write labels like this: severity=&quot;critical&quot;, team=&quot;db&quot;</source>
-        <translation>Écrivez les labels ainsi&#xa0;: severity=&quot;critical&quot;, team=&quot;db&quot;</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Nom</translation>
     </message>
     <message>
         <source>Service</source>
         <translation>Service</translation>
-    </message>
-    <message>
-        <source>In the lab, a stand-in answers. Nothing leaves this machine.</source>
-        <translation>Dans le lab, une doublure répond. Rien ne quitte cette machine.</translation>
     </message>
     <message>
         <source>Another service</source>
@@ -11848,10 +11816,6 @@
         <translation>URL externe</translation>
     </message>
     <message>
-        <source>For the links in notifications. Like the machine, it applies only to this server.</source>
-        <translation>Pour les liens des notifications. Comme la machine, elle ne vaut que pour ce serveur.</translation>
-    </message>
-    <message>
         <source>Enter at least one address.</source>
         <translation>Saisissez au moins une adresse.</translation>
     </message>
@@ -11870,10 +11834,6 @@
     <message>
         <source>Addresses</source>
         <translation>Adresses</translation>
-    </message>
-    <message>
-        <source>Paste a list of host:port. In the lab, a stand-in answers for them.</source>
-        <translation>Collez une liste de host:port. Dans le lab, une doublure répond pour elles.</translation>
     </message>
     <message>
         <source>Scheme</source>
@@ -12284,7 +12244,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>No file is changed: %1</source>
-        <translation>Aucun fichier n&apos;est modifié : %1</translation>
+        <translation>Aucun fichier n&apos;est modifié&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 must change, but is outside the folder. Name a folder that holds all files.</source>
@@ -12364,7 +12324,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The second machine also needs these, which the commands do not copy: %1.</source>
-        <translation>La seconde machine a aussi besoin de ceci, que les commandes ne copient pas : %1.</translation>
+        <translation>La seconde machine a aussi besoin de ceci, que les commandes ne copient pas&#xa0;: %1.</translation>
     </message>
     <message>
         <source>Start the new servers.</source>
@@ -12384,11 +12344,11 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>These ports are opened, and must be free: %1.</source>
-        <translation>Ces ports seront ouverts, et doivent être libres : %1.</translation>
+        <translation>Ces ports seront ouverts, et doivent être libres&#xa0;: %1.</translation>
     </message>
     <message>
         <source>Restart Prometheus at once. Alerts with a short “for” are pending again.</source>
-        <translation>Redémarrez aussitôt Prometheus. Les alertes au « for » court repassent en attente.</translation>
+        <translation>Redémarrez aussitôt Prometheus. Les alertes au «&#xa0;for&#xa0;» court repassent en attente.</translation>
     </message>
     <message>
         <source>%1 is new. A patch adds only the second server of a kind, but an export has all.</source>
@@ -12396,7 +12356,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>A second machine needs both servers and two addresses. “Make it a pair” asks for them.</source>
-        <translation>Une seconde machine exige les deux serveurs et deux adresses. « En faire une paire » les demande.</translation>
+        <translation>Une seconde machine exige les deux serveurs et deux adresses. «&#xa0;En faire une paire&#xa0;» les demande.</translation>
     </message>
     <message>
         <source>The files do not show which configuration %1 reads. A script, a template or a secret may supply it.</source>
@@ -12420,7 +12380,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Apply the files as you always do, for example:</source>
-        <translation>Appliquez les fichiers comme d&apos;habitude, par exemple :</translation>
+        <translation>Appliquez les fichiers comme d&apos;habitude, par exemple&#xa0;:</translation>
     </message>
     <message>
         <source>Kubernetes chooses the machines. Leave out their addresses.</source>
@@ -12484,7 +12444,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>
-        <translation>Deux machines exigent deux adresses IP différentes : d&apos;abord celle de votre machine, puis celle de la nouvelle.</translation>
+        <translation>Deux machines exigent deux adresses IP différentes&#xa0;: d&apos;abord celle de votre machine, puis celle de la nouvelle.</translation>
     </message>
     <message>
         <source>The heartbeat needs a URL that starts with http:// or https://.</source>
@@ -12492,7 +12452,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>This is about %1. For another deployment: %2</source>
-        <translation>Il s&apos;agit de %1. Pour un autre déploiement : %2</translation>
+        <translation>Il s&apos;agit de %1. Pour un autre déploiement&#xa0;: %2</translation>
     </message>
     <message>
         <source>Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it.</source>
@@ -12512,7 +12472,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>HA Lab cannot tell that a copy of %1 is safe, because of “%2”.</source>
-        <translation>À cause de « %2 », HA Lab ne sait pas si une copie de %1 est sûre.</translation>
+        <translation>À cause de «&#xa0;%2&#xa0;», HA Lab ne sait pas si une copie de %1 est sûre.</translation>
     </message>
     <message>
         <source>A second server like the first, with data of its own.</source>
@@ -12540,11 +12500,11 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Between the machines, allow TCP %1 and UDP %2. Keep everybody else out: the patch adds no password.</source>
-        <translation>Entre les machines, autorisez TCP %1 et UDP %2. Bloquez tous les autres : le patch n&apos;ajoute aucun mot de passe.</translation>
+        <translation>Entre les machines, autorisez TCP %1 et UDP %2. Bloquez tous les autres&#xa0;: le patch n&apos;ajoute aucun mot de passe.</translation>
     </message>
     <message>
         <source>The pair would not work: %1</source>
-        <translation>La paire ne fonctionnerait pas : %1</translation>
+        <translation>La paire ne fonctionnerait pas&#xa0;: %1</translation>
     </message>
     <message>
         <source>All servers run on one machine. If it fails, nobody is paged.</source>
@@ -12560,7 +12520,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Both Prometheus pods may share a node. Give them a volume, and then require podAntiAffinity: now that restart would lose your samples.</source>
-        <translation>Les deux pods Prometheus peuvent partager un nœud. Donnez-leur un volume, puis exigez podAntiAffinity : pour l&apos;instant, ce redémarrage perdrait vos échantillons.</translation>
+        <translation>Les deux pods Prometheus peuvent partager un nœud. Donnez-leur un volume, puis exigez podAntiAffinity&#xa0;: pour l&apos;instant, ce redémarrage perdrait vos échantillons.</translation>
     </message>
     <message>
         <source>Grafana and other clients of the Service may get the new Prometheus, which starts empty.</source>
@@ -12580,11 +12540,11 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>To the flags of both Alertmanagers, add:</source>
-        <translation>Aux options des deux Alertmanagers, ajoutez :</translation>
+        <translation>Aux options des deux Alertmanagers, ajoutez&#xa0;:</translation>
     </message>
     <message>
         <source>In prometheus.yml, list both below alerting:</source>
-        <translation>Dans prometheus.yml, listez les deux sous alerting :</translation>
+        <translation>Dans prometheus.yml, listez les deux sous alerting&#xa0;:</translation>
     </message>
     <message>
         <source>Prometheus has no rule file to which HA Lab can add rules.</source>
@@ -12592,7 +12552,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The servers do not watch each other: %1 needs credentials, or cannot be reached.</source>
-        <translation>Les serveurs ne se surveillent pas : %1 exige des identifiants, ou est injoignable.</translation>
+        <translation>Les serveurs ne se surveillent pas&#xa0;: %1 exige des identifiants, ou est injoignable.</translation>
     </message>
     <message>
         <source>No rules were added to watch the pair. %1</source>
@@ -12656,7 +12616,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>In a simulation, the pair loses an alert: %1 The drill can tell why.</source>
-        <translation>En simulation, la paire perd une alerte : %1 Le test de pannes montre pourquoi.</translation>
+        <translation>En simulation, la paire perd une alerte&#xa0;: %1 Le test de pannes montre pourquoi.</translation>
     </message>
     <message>
         <source>In a simulation, the pair pages twice although nothing fails.</source>
@@ -12689,6 +12649,243 @@ en haute disponibilité</translation>
     <message>
         <source>%1 runs only once. It is a single point of failure.</source>
         <translation>%1 ne tourne qu&apos;une fois. C&apos;est un point unique de défaillance.</translation>
+    </message>
+    <message>
+        <source>The files of %1 are now those of %2.</source>
+        <translation>Les fichiers de %1 sont maintenant ceux de %2.</translation>
+    </message>
+    <message>
+        <source>Other files in this folder, which are not part of this export: %1</source>
+        <translation>Autres fichiers de ce dossier, qui ne font pas partie de cet export&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Disk: less than 10 % free</source>
+        <translation>Disque&#xa0;: moins de 10 % libres</translation>
+    </message>
+    <message>
+        <source>Disk: full within 4 hours</source>
+        <translation>Disque&#xa0;: plein dans 4 heures</translation>
+    </message>
+    <message>
+        <source>Memory: less than 10 % available</source>
+        <translation>Mémoire&#xa0;: moins de 10 % disponibles</translation>
+    </message>
+    <message>
+        <source>Clock: not synchronized</source>
+        <translation>Horloge&#xa0;: non synchronisée</translation>
+    </message>
+    <message>
+        <source>the route to %1</source>
+        <translation>la route vers %1</translation>
+    </message>
+    <message>
+        <source>An alert has only one value of %1. To match several, write %1=~&quot;a|b&quot;.</source>
+        <translation>Une alerte n’a qu’une valeur de %1. Pour en viser plusieurs, écrivez %1=~&quot;a|b&quot;.</translation>
+    </message>
+    <message>
+        <source>Write labels like this: team=&quot;db&quot;, env=&quot;prod&quot;</source>
+        <translation>Écrivez les labels ainsi&#xa0;: team=&quot;db&quot;, env=&quot;prod&quot;</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Optional. A receiver can choose its alerts by them.</source>
+        <translation>Facultatif. Un destinataire peut s’en servir pour choisir ses alertes.</translation>
+    </message>
+    <message>
+        <source>The label %1 comes from another field of this form.</source>
+        <translation>Le label %1 vient d’un autre champ de ce formulaire.</translation>
+    </message>
+    <message>
+        <source>Port 465 needs the encryption “TLS at once”.</source>
+        <translation>Le port 465 exige le chiffrement «&#xa0;TLS immédiat&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Write an address such as ops@example.org. Put commas between several.</source>
+        <translation>Écrivez une adresse comme ops@example.org. Séparez-en plusieurs par des virgules.</translation>
+    </message>
+    <message>
+        <source>Write host:port, as in mail.example.org:587.</source>
+        <translation>Écrivez hôte:port, par exemple mail.example.org:587.</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Chiffrement</translation>
+    </message>
+    <message>
+        <source>STARTTLS, usually on port 587</source>
+        <translation>STARTTLS, souvent sur le port 587</translation>
+    </message>
+    <message>
+        <source>TLS at once, usually on port 465</source>
+        <translation>TLS immédiat, souvent sur le port 465</translation>
+    </message>
+    <message>
+        <source>None, for a relay that you trust</source>
+        <translation>Aucun, pour un relais de confiance</translation>
+    </message>
+    <message>
+        <source>Most mail servers accept no password without encryption.</source>
+        <translation>La plupart des serveurs de messagerie refusent un mot de passe sans chiffrement.</translation>
+    </message>
+    <message>
+        <source>Some, instead of the receivers below it</source>
+        <translation>Certaines, à la place des destinataires suivants</translation>
+    </message>
+    <message>
+        <source>Some or all, as well as those below it</source>
+        <translation>Certaines ou toutes, en plus des suivants</translation>
+    </message>
+    <message>
+        <source>Say which alerts it gets, such as team=&quot;db&quot; or job=&quot;shop&quot;.</source>
+        <translation>Indiquez les alertes qu’il reçoit, par exemple team=&quot;db&quot; ou job=&quot;shop&quot;.</translation>
+    </message>
+    <message>
+        <source>Create this file for each Alertmanager. In a container, mount it, too.</source>
+        <translation>Créez ce fichier pour chaque Alertmanager. Dans un conteneur, montez-le aussi.</translation>
+    </message>
+    <message>
+        <source>The lab simulates the service. Nothing leaves this machine.</source>
+        <translation>Le lab simule le service. Rien ne quitte cette machine.</translation>
+    </message>
+    <message>
+        <source>Only legacy webhooks read this. With a Slack app, each channel needs its own URL.</source>
+        <translation>Seuls les anciens webhooks lisent ce champ. Avec une application Slack, chaque canal a sa propre URL.</translation>
+    </message>
+    <message>
+        <source>A route can move only among the routes of its own list.</source>
+        <translation>Une route ne se déplace que dans sa propre liste.</translation>
+    </message>
+    <message>
+        <source>Or start from a ready-made rule</source>
+        <translation>Ou partir d’une règle toute faite</translation>
+    </message>
+    <message>
+        <source>It needs targets that run node_exporter.</source>
+        <translation>Il lui faut des cibles qui exécutent node_exporter.</translation>
+    </message>
+    <message>
+        <source>For the links in notifications. Like the machine, it applies only to this server. A path in it does not move the API, so your proxy must remove it.</source>
+        <translation>Pour les liens des notifications. Comme la machine, elle ne vaut que pour ce serveur. Un chemin n’y déplace pas l’API, votre proxy doit donc le retirer.</translation>
+    </message>
+    <message>
+        <source>Routes and rules that name %1</source>
+        <translation>Routes et règles qui nomment %1</translation>
+    </message>
+    <message>
+        <source>Update them, too</source>
+        <translation>Les adapter aussi</translation>
+    </message>
+    <message>
+        <source>Leave them as they are</source>
+        <translation>Les laisser telles quelles</translation>
+    </message>
+    <message>
+        <source>Paste a list of host:port. The lab simulates them, and contacts none.</source>
+        <translation>Collez une liste de hôte:port. Le lab les simule, sans en contacter aucun.</translation>
+    </message>
+    <message>
+        <source>%1 matches %2</source>
+        <translation>%1 correspond à %2</translation>
+    </message>
+    <message>
+        <source>%1 does not match %2</source>
+        <translation>%1 ne correspond pas à %2</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 vaut %2</translation>
+    </message>
+    <message>
+        <source>%1 is not %2</source>
+        <translation>%1 ne vaut pas %2</translation>
+    </message>
+    <message>
+        <source>%1 (some targets)</source>
+        <translation>%1 (certaines cibles)</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>an alert of a job</comment>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>all that come this far</source>
+        <translation>toutes celles qui arrivent ici</translation>
+    </message>
+    <message>
+        <source>None. A route above takes them first, or keeps them out.</source>
+        <translation>Aucune. Une route au-dessus les prend d’abord, ou les écarte.</translation>
+    </message>
+    <message>
+        <source>None. No job has this name.</source>
+        <translation>Aucune. Aucun job ne porte ce nom.</translation>
+    </message>
+    <message>
+        <source>None. No rule or target gives an alert these labels.</source>
+        <translation>Aucune. Aucune règle ni cible ne donne ces labels à une alerte.</translation>
+    </message>
+    <message>
+        <source>Not known. The files do not show all labels of the targets.</source>
+        <translation>Inconnu. Les fichiers ne montrent pas tous les labels des cibles.</translation>
+    </message>
+    <message>
+        <source>%1 rules about the pair</source>
+        <translation>%1 règles sur la paire</translation>
+    </message>
+    <message>
+        <source>perhaps %1 (if the job has that metric)</source>
+        <translation>peut-être %1 (si le job a cette métrique)</translation>
+    </message>
+    <message>
+        <source>Never sent, because no target matches or relabelling drops it: %1.</source>
+        <translation>Jamais envoyée, car aucune cible ne correspond ou le relabeling l’écarte&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>May take another route, because its expression can change labels: %1.</source>
+        <translation>Peut prendre une autre route, car son expression peut changer les labels&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Nobody would get them.</source>
+        <translation>Personne ne les recevrait.</translation>
+    </message>
+    <message>
+        <source>They would go to %1.</source>
+        <translation>Elles iraient à %1.</translation>
+    </message>
+    <message>
+        <source>This takes alerts from %1: %2.</source>
+        <translation>Cela retire des alertes à %1&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>No alert of this design reaches it.</source>
+        <translation>Aucune alerte de ce cluster ne l’atteint.</translation>
+    </message>
+    <message>
+        <source>No receiver gets an alert from it.</source>
+        <translation>Aucun destinataire n’en reçoit d’alerte.</translation>
+    </message>
+    <message>
+        <source>Its alerts can reach: %1</source>
+        <translation>Ses alertes peuvent atteindre&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>No alerting rule in these files reaches the route for %1.</source>
+        <translation>Aucune règle d’alerte de ces fichiers n’atteint la route pour %1.</translation>
+    </message>
+    <message>
+        <source>Compare the route&apos;s matchers and position with the labels of your rules and jobs, or remove the route.</source>
+        <translation>Comparez les matchers et la position de la route aux labels de vos règles et jobs, ou supprimez la route.</translation>
+    </message>
+    <message>
+        <source>Do you mean %1? If not, type this severity into the file.</source>
+        <translation>Voulez-vous dire %1&#xa0;? Sinon, saisissez cette valeur dans le fichier.</translation>
+    </message>
+    <message>
+        <source>The alerts of %1 lack the label %2 of their targets, which a route asks for. Keep it with by (%2).</source>
+        <translation>Les alertes de %1 perdent le label %2 de leurs cibles, qu’une route demande. Gardez-le avec by (%2).</translation>
     </message>
 </context>
 <context>
@@ -13481,6 +13678,14 @@ en haute disponibilité</translation>
     <message>
         <source>The cluster is saved in the folder “%1”. Open it again from the list of recent clusters, or with: halab %2</source>
         <translation>Le cluster est enregistré dans le dossier « %1 ». Rouvrez-le depuis la liste des clusters récents, ou avec : halab %2</translation>
+    </message>
+    <message>
+        <source>Replace what was changed elsewhere?</source>
+        <translation>Remplacer ce qui a été modifié ailleurs&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Changed outside this window: %1. Saving replaces these changes, and keeps a copy in %2.</source>
+        <translation>Modifié hors de cette fenêtre&#xa0;: %1. L’enregistrement remplace ces modifications et en garde une copie dans %2.</translation>
     </message>
 </context>
 <context>
@@ -15995,6 +16200,14 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Undone: %1</source>
         <translation>Annulé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Who gets what</source>
+        <translation>Qui reçoit quoi</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Appliquer</translation>
     </message>
 </context>
 <context>
@@ -20313,7 +20526,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
     <message>
         <source>Where does the second one run?</source>
-        <translation>Où tourne le second ?</translation>
+        <translation>Où tourne le second&#xa0;?</translation>
     </message>
     <message>
         <source>On the same machine</source>
@@ -21088,6 +21301,65 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::RoutingTable</name>
+    <message>
+        <source>Who gets what</source>
+        <translation>Qui reçoit quoi</translation>
+    </message>
+    <message>
+        <source>Ctrl+Up and Ctrl+Down move a route. Enter opens its receiver.</source>
+        <translation>Ctrl+Haut et Ctrl+Bas déplacent une route. Entrée ouvre son destinataire.</translation>
+    </message>
+    <message>
+        <source>In this order</source>
+        <translation>Ordre</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alertes</translation>
+    </message>
+    <message>
+        <source>Go to</source>
+        <translation>Vont à</translation>
+    </message>
+    <message>
+        <source>Rules that arrive</source>
+        <translation>Règles qui arrivent</translation>
+    </message>
+    <message>
+        <source>Preview: not applied yet</source>
+        <translation>Aperçu&#xa0;: non appliqué</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>Monter</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>Descendre</translation>
+    </message>
+    <message>
+        <source>In the file of %1:</source>
+        <translation>Dans le fichier de %1&#xa0;:</translation>
+    </message>
+    <message>
+        <source>no longer: %1</source>
+        <translation>ne reçoit plus&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The routes appear here when an Alertmanager has a valid file. Add a receiver to begin.</source>
+        <translation>Les routes apparaissent ici dès qu’un Alertmanager a un fichier valide. Commencez par ajouter un destinataire.</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>personne</translation>
+    </message>
+    <message>
+        <source>%1, and further down</source>
+        <translation>%1, puis plus bas</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::RunFiles</name>
     <message>
         <source>Open a recording</source>
@@ -21581,6 +21853,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Sending it in a simulation…</source>
         <translation>Envoi dans une simulation…</translation>
     </message>
+    <message>
+        <source>Send them to both</source>
+        <translation>Envoyer aux deux</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::SidePanel</name>
@@ -21615,6 +21891,30 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>The whole cluster</source>
         <translation>Tout le cluster</translation>
+    </message>
+    <message>
+        <source>Discard this input</source>
+        <translation>Abandonner cette saisie</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Appliquer</translation>
+    </message>
+    <message>
+        <source>“%1” has input that is not applied</source>
+        <translation>«&#xa0;%1&#xa0;» contient une saisie non appliquée</translation>
+    </message>
+    <message>
+        <source>It cannot be applied as it is. The form shows why.</source>
+        <translation>Elle ne peut pas être appliquée ainsi. Le formulaire indique pourquoi.</translation>
+    </message>
+    <message>
+        <source>It is not a part of the design until you apply it.</source>
+        <translation>Elle ne fait partie du cluster qu’une fois appliquée.</translation>
+    </message>
+    <message>
+        <source>Back to the form</source>
+        <translation>Revenir au formulaire</translation>
     </message>
 </context>
 <context>

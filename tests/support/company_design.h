@@ -31,8 +31,7 @@ inline std::vector<halab::lab::DesignEdit> companyDesignEdits(int targets = 12)
         alertmanager{.verb = halab::lab::DesignEdit::addNode, .name = "alertmanager"};
     return {addPart(Machine, {{"name", "mon1.example.org"}, {"address", "10.0.0.11"}}),
         addPart(Machine, {{"name", "mon2.example.org"}, {"address", "10.0.0.12"}}), prometheus, alertmanager,
-        halab::lab::makeLinkEdit(halab::lab::DesignEdit::link,
-            {.from = "prometheus-1", .to = "alertmanager-1", .layer = halab::lab::LinkLayer::Alert}),
+
         prometheus, alertmanager,
         addPart(Targets, {{"name", "node"}, {"addresses", numberedAddresses("web", targets - targets / 6, "9100")}}),
         addPart(Targets,

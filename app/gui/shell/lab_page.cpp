@@ -112,7 +112,7 @@ void LabPage::buildLayout()
     canvas->addWidget(m_cluster->verdictBar());
     m_cluster->designPalette()->hide();
     m_cluster->verdictBar()->hide();
-    canvas->insertWidget(1, m_message);
+    m_message->placeIn(*canvas, 1);
     auto* caption = new CaptionStrip(m_controller, m_run->canvas()->parentWidget());
     canvas->insertWidget(2, caption);
     m_run->canvas()->addWidget(m_failure);
@@ -134,14 +134,16 @@ void LabPage::buildLayout()
     column->addWidget(panes(), 1);
     column->addWidget(new PauseBar(m_controller, *m_run, this));
     bottomPane()->setStatusBar(m_status);
-    connect(panes(), &LabPanes::arranged, this, [this, canvas, column] { // keep error messages visible on every tab
-        auto* targetLayout = panes()->showsTopology() ? canvas : column;
-        if (targetLayout->indexOf(m_message) >= 0)
-            return;
-        const bool isShown = !m_message->isHidden();
-        targetLayout->insertWidget(targetLayout == canvas ? 1 : column->indexOf(panes()) + 1, m_message);
-        m_message->setVisible(isShown);
-    });
+    const auto placeMessages = [this, canvas, column] { // they must be visible on every tab
+        if (!panes()->showsTopology())
+            m_message->placeIn(*column, column->indexOf(panes()) + 1);
+        else if (m_cluster->isCluster())
+            m_message->placeOver(*m_run->canvas());
+        else
+            m_message->placeIn(*canvas, 1);
+    };
+    connect(panes(), &LabPanes::arranged, this, placeMessages);
+    connect(m_cluster, &ClusterTools::kindChanged, this, placeMessages);
 }
 
 /// Connects the LabController's signals. Snapshots, events and messages reach the panes through the RewindController.
@@ -231,6 +233,7 @@ void LabPage::connectParts()
         Q_EMIT modeChanged();
     });
     connect(m_cluster, &ClusterTools::openFilesRequested, this, &LabPage::openFilesRequested);
+    connect(m_cluster, &ClusterTools::hintGiven, m_message, &MessageBar::showHint);
     connect(m_cluster, &ClusterTools::statusMessage, m_message, &MessageBar::showMessage);
     connect(
         m_cluster, &ClusterTools::renamed, this, [this](const QString& title) { m_header->title()->setText(title); });

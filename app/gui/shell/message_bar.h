@@ -2,6 +2,8 @@
 
 #include <QFrame>
 
+class QBoxLayout;
+
 namespace halab::app {
 
 class WrapLabel;
@@ -13,12 +15,26 @@ class MessageBar : public QFrame {
 public:
     explicit MessageBar(QWidget* parent);
 
-    void showMessage(const QString& text);
+    /// Shows a refusal or a warning.
+    void showMessage(const QString& text) { display(text, "warning"); }
+    void showHint(const QString& text) { display(text, "soft"); }
+    /// Puts the bar into a column, where it takes room of its own.
+    void placeIn(QBoxLayout& column, int index);
+    /// Puts the bar over the upper edge of `view`, so that a message moves nothing. Clicks pass through it.
+    void placeOver(QWidget& view);
 
 Q_SIGNALS:
     void messageShown(const QString& text);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
+    void display(const QString& text, const char* look);
+    void followView();
+
+    QWidget* m_view = nullptr; ///< Set by placeOver().
+
     WrapLabel* m_text;
     /// Incremented for each message, so that an earlier message's timer does not hide a later one.
     int m_messageCount = 0;

@@ -4,11 +4,13 @@
 #include "cluster/design/cluster_scaling.h"
 #include "cluster/design/design.h"
 #include "cluster/design/forms/design_form.h"
+#include "cluster/design/forms/route_order.h"
 #include "cluster/design/link_edits.h"
 #include "cluster/design/node_rename.h"
 #include "cluster/design/stand_in_edits.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
+#include "settings/severities.h"
 
 #include <algorithm>
 #include <array>
@@ -17,6 +19,17 @@
 namespace halab::lab {
 
 namespace {
+
+/// Returns the form values of an edit with DesignEdit::defaultsVersion 0, completed by what was implied then.
+FormValues withFirstDefaults(const DesignPart& part, FormValues values)
+{
+    if (part.kind == PartKind::Receiver && part.name.empty())
+        values.try_emplace("matchers", R"(severity=~"critical|page")");
+    if (values.contains("smarthost") && values.at("smarthost").ends_with(":465"))
+        values.try_emplace("tls", "implicit");
+    values.try_emplace("references", "keep");
+    return values;
+}
 
 /// Applies one kind of edit to a design.
 class DesignEditor {
@@ -48,8 +61,8 @@ public:
             return makeAdditionalNode(knownNodes, kind->kind, reservedNames);
         });
         HALAB_TRY(node);
-        if (isFirst && m_design.origin == DesignOrigin::Drawing)
-            useRealIntervals(*node);
+        if (isFirst)
+            adaptDefaultNode(*node);
         HALAB_TRY(setNodes(withNodeAdded(m_design.nodes, *node)));
         return node->name;
     }
@@ -76,7 +89,9 @@ public:
         const auto part = partOfEdit(m_change);
         HALAB_TRY(part);
         HALAB_TRY(addMissingServer(part->kind));
-        return writeForm(m_design, *part, m_change.values, m_change.onlyNode);
+        return writeForm(m_design, *part,
+            m_change.defaultsVersion > 0 ? m_change.values : withFirstDefaults(*part, m_change.values),
+            m_change.onlyNode);
     }
 
     Result<std::string> removePart()
@@ -84,6 +99,12 @@ public:
         const auto part = partOfEdit(m_change);
         HALAB_TRY(part);
         HALAB_TRY(removeDesignPart(m_design, *part, m_change.onlyNode));
+        return m_change.name;
+    }
+
+    Result<std::string> moveRoute()
+    {
+        HALAB_TRY(moveDesignRoute(m_design, m_change));
         return m_change.name;
     }
 
@@ -217,9 +238,10 @@ private:
             node->machine = m_change.to;
         }
         if (!model) {
-            if (m_design.origin == DesignOrigin::Drawing)
-                useRealIntervals(*node);
+            adaptDefaultNode(*node);
             m_design.nodes.push_back(*node);
+            if (m_change.defaultsVersion > 0)
+                linkFirstServer(*node);
             return node->name;
         }
         const std::string original = model->name;
@@ -230,6 +252,26 @@ private:
                     withLinkAdded(m_design.nodes, {.from = link.from, .to = node->name, .layer = link.layer})
                         .value_or(m_design.nodes);
         return node->name;
+    }
+
+    /// Prepares a node with the workshop's files for real use, if the design is meant for that.
+    void adaptDefaultNode(NodeSpec& node) const
+    {
+        if (m_design.origin != DesignOrigin::Drawing)
+            return;
+        useRealIntervals(node);
+        if (m_change.defaultsVersion > 0)
+            useRealAlertLabels(node, findUrgentSeverity(m_design).value_or(deploy::defaultUrgentSeverity));
+    }
+
+    /// Makes each Prometheus send its alerts to each Alertmanager and scrape it, where `server` is one of the two.
+    void linkFirstServer(const NodeSpec& server)
+    {
+        for (const DesignLink& link : listPossibleLinks(m_design.nodes, server.name))
+            if (nodeNamed(link.from)->kind == NodeKind::Prometheus &&
+                nodeNamed(link.to)->kind == NodeKind::Alertmanager)
+                m_design.nodes =
+                    withLinkAdded(m_design.nodes, link).value_or(m_design.nodes); // a shared file may have it
     }
 
     /// Adds the first server of the kind whose files have parts of `kind`, if there is none.
@@ -275,11 +317,12 @@ struct DesignVerb {
     Result<std::string> (DesignEditor::*apply)();
 };
 /// The verbs that are not listed here concern only machines and zones.
-constexpr std::array<DesignVerb, 12> designVerbs{{
+constexpr std::array<DesignVerb, 13> designVerbs{{
     {DesignEdit::addLinkedNode, &DesignEditor::addLinkedNode},
     {DesignEdit::restore, &DesignEditor::restore},
     {DesignEdit::configure, &DesignEditor::configure},
     {DesignEdit::removePart, &DesignEditor::removePart},
+    {DesignEdit::moveRoute, &DesignEditor::moveRoute},
     {DesignEdit::addNode, &DesignEditor::addNode},
     {DesignEdit::replicate, &DesignEditor::replicate},
     {DesignEdit::remove, &DesignEditor::remove},

@@ -149,4 +149,16 @@ void useRealIntervals(NodeSpec& node)
     addNodeFile(node, path, edit::textOf(file->lines()));
 }
 
+void useRealAlertLabels(NodeSpec& node, const std::string& urgentSeverity)
+{
+    const auto set = [&](const std::string& path, const YamlPath& key, const std::string& value) {
+        if (auto file = YamlEditor::open(node.files.at(path), path); file && file->set(key, value, {}))
+            addNodeFile(node, path, edit::textOf(file->lines()));
+    };
+    if (node.kind == NodeKind::Prometheus)
+        set(rulesPath, {"groups", "0", "rules", "0", "labels", "severity"}, urgentSeverity);
+    else if (node.kind == NodeKind::Alertmanager)
+        set(alertmanagerConfigPath, {"route", "group_by"}, "['alertname', 'job']");
+}
+
 } // namespace halab::lab

@@ -25,4 +25,8 @@ NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name);
 /// Replaces the workshop's short notification intervals in a default node with those that suit real servers.
 void useRealIntervals(NodeSpec& node);
 
+/// Gives the rule of a default node `urgentSeverity`, and makes its route group alerts by their name, too. Otherwise a
+/// pager takes two different alerts for one incident.
+void useRealAlertLabels(NodeSpec& node, const std::string& urgentSeverity);
+
 } // namespace halab::lab

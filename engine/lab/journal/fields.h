@@ -97,6 +97,7 @@ template <class Io> void fields(Io& io, RedesignInput& input)
     io("values", input.change.values);
     io("only", input.change.onlyNode);
     io("others", input.change.others);
+    io("defaults", input.change.defaultsVersion);
     io("by", input.by);
 }
 

@@ -118,6 +118,8 @@ private Q_SLOTS:
         editing().request({.verb = lab::DesignEdit::addMachine});
         for (const char* tile : {"prometheus", "alertmanager"})
             m_student->click(m_student->find(QStringLiteral("add:") + tile));
+        editing().request(
+            {.verb = lab::DesignEdit::unlink, .name = "prometheus-1", .to = "alertmanager-1", .layer = "alert"});
         for (const char* kind : {"receiver", "target"})
             editing().request({.verb = lab::DesignEdit::addNode, .name = kind});
         QVERIFY(showsNode("app"));

@@ -65,6 +65,38 @@ class SidePanelTest : public QObject {
                     qobject_cast<QPlainTextEdit*>(input)->setPlainText(QString::fromStdString(value));
             }
     }
+    void openCompanyDesign()
+    {
+        open(emptyCluster());
+        for (const lab::DesignEdit& edit : test::companyDesignEdits())
+            tools().editing().request(edit);
+        QVERIFY(showsCard("heartbeat") && showsReceivers("heartbeat on-call team"));
+    }
+
+    bool showsReceivers(const QString& expected)
+    {
+        const auto& table = tools().editing().routingTable();
+        return m_student->waitFor([&] {
+            QStringList names;
+            for (int row = 0; row < table.rowCount(); ++row)
+                if (table.item(row, 2))
+                    names << table.item(row, 2)->text();
+            return table.isVisible() && names.join(u' ') == expected;
+        });
+    }
+
+    /// Waits for a dialog with this button, presses it, and returns the dialog's texts.
+    QString answer(const char* button)
+    {
+        if (!m_student->waitFor([&] { return m_student->find(button) != nullptr; }))
+            return {};
+        QString out;
+        for (const auto* label : m_student->find(button)->window()->findChildren<QLabel*>())
+            out += label->text();
+        qobject_cast<QAbstractButton*>(m_student->find(button))->click();
+        return out;
+    }
+
     static QByteArray readFile(const QString& path)
     {
         QFile file(path);
@@ -94,19 +126,16 @@ private Q_SLOTS:
         open(emptyCluster());
         std::size_t steps = 0;
         for (const lab::DesignEdit& edit : test::companyDesignEdits()) {
-            if (edit.verb == lab::DesignEdit::link) {
-                tools().editing().request(edit);
-            } else {
-                m_student->click(m_student->find(QString::fromStdString("add:" + edit.part + edit.name)));
-                fill(edit.values);
-                if (!edit.part.empty())
-                    m_student->click(m_student->find("formApply"));
-            }
+            m_student->click(m_student->find(QString::fromStdString("add:" + edit.part + edit.name)));
+            fill(edit.values);
+            if (!edit.part.empty())
+                m_student->click(m_student->find("formApply"));
             QVERIFY2(reachesStep(++steps), (edit.part + edit.name).c_str());
         }
         QVERIFY(showsCard("heartbeat"));
         m_student->clickNode("on-call");
-        QCOMPARE(m_student->find<WrapLabel>("formEffect")->text(), "These rules reach it: ShopDown");
+        QCOMPARE(m_student->find<WrapLabel>("formEffect")->text().remove(QChar(0x200b)),
+            "These rules reach it: InstanceDown, ShopDown, 8 rules about the pair");
         QVERIFY(tools().sidePanel()->form().lines().text().contains(
             "routing_key_file: /etc/alertmanager/secrets/on-call-key"));
         QCOMPARE(view().plan().cardOf("on-call")->routeText, "severity=critical");
@@ -134,6 +163,65 @@ private Q_SLOTS:
         m_student->find("field:name")->setFocus();
         m_student->key(Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(reachesStep(steps - 1));
+    }
+
+    void saysWhatAFormOrAMoveTakesFromThePager()
+    {
+        openCompanyDesign();
+        const std::size_t steps = state().undoCount;
+        m_student->click(m_student->find("add:receiver"));
+        fill({{"name", "web"}, {"channel", "#web"}, {"matchers", "job=\"shop\""}});
+        QTest::keyClick(m_student->find("field:name"), Qt::Key_Return);
+        QCOMPARE(m_student->find<WrapLabel>("formLosses")->text(),
+            "This takes alerts from on-call: InstanceDown of shop. They would go to web.");
+        QCOMPARE(m_lab->window().focusWidget(), m_student->find("formApply"));
+        QVERIFY(showsReceivers("heartbeat web on-call team"));
+        m_lab->pictures("design-routes");
+        m_student->click(m_student->find("formSendToBoth"));
+        QVERIFY(!m_student->find("formLosses"));
+        m_student->click(m_student->find("formApply"));
+        QVERIFY(reachesStep(steps + 1) && showsReceivers("heartbeat web, and further down on-call team"));
+
+        auto& table = tools().editing().routingTable();
+        table.setCurrentCell(2, 0);
+        QTest::keyClick(&table, Qt::Key_Up, Qt::ControlModifier);
+        QVERIFY(answer("yes").contains("This takes alerts from web: InstanceDown of shop."));
+        QVERIFY(reachesStep(steps + 2) && showsReceivers("heartbeat on-call web, and further down team"));
+        QCOMPARE(table.currentRow(), 1);
+        QTest::mousePress(table.viewport(), Qt::LeftButton, {}, table.visualItemRect(table.item(2, 0)).center());
+        QTest::mouseRelease(table.viewport(), Qt::LeftButton, {}, table.visualItemRect(table.item(1, 0)).center());
+        QVERIFY(reachesStep(steps + 3) && showsReceivers("heartbeat web, and further down on-call team"));
+    }
+
+    void saveLosesNeitherAFormNorAForeignEdit()
+    {
+        openCompanyDesign();
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("conf/alertmanager.yml");
+        const auto isSaved = [&] { return m_student->waitFor([&] { return !tools().hasUnsavedWork(); }); };
+        tools().markSaved(folder.path());
+        m_student->clickNode("team");
+        QVERIFY(tools().sidePanel()->isAncestorOf(m_student->find("nodeActions")));
+        fill({{"channel", "#typed"}});
+        QVERIFY(tools().hasUnsavedWork());
+        const QSize size = view().size();
+        m_student->click(m_student->find("saveCluster"));
+        QVERIFY(isSaved() && readFile(path).contains("#typed"));
+        m_student->rest();
+        QCOMPARE(view().size(), size);
+        const auto* notice = m_lab->page().findChild<WrapLabel*>("message");
+        QCOMPARE(notice->text(), "The cluster is saved.");
+        QVERIFY(notice->parentWidget()->parentWidget()->height() > notice->fontMetrics().height());
+        m_lab->picture("design-saved");
+
+        const QByteArray foreign = readFile(path) + "# by a colleague\n";
+        writeFile(path, foreign);
+        fill({{"api_url_file", "no path"}});
+        m_student->click(m_student->find("saveCluster"));
+        QVERIFY(answer("discardForm").contains("cannot be applied"));
+        QVERIFY(answer("yes").remove(QChar(0x200b)).contains(": conf/alertmanager.yml."));
+        QVERIFY(m_student->waitFor([&] { return readFile(path) != foreign; }));
+        QCOMPARE(readFile(folder.filePath(".halab-backup/1/conf/alertmanager.yml")), foreign);
     }
 
     void typedFileGoesToAllReplicasAndPictureStaysWhole()

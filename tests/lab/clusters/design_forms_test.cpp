@@ -2,16 +2,18 @@
 
 #include "base/text.h"
 #include "cluster/design/cluster_design.h"
-#include "cluster/design/forms/part_effects.h"
+#include "cluster/design/forms/test_alert.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/stand_ins.h"
 #include "convert/cluster.h"
 #include "convert/design_deployment.h"
+#include "convert/routing_texts.h"
 #include "deploy/sources/source.h"
 #include "exercise/snapshot.h"
 #include "export/target.h"
 #include "lab/design_state.h"
 #include "support/company_design.h"
+#include "support/design_texts.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
 #include "support/registry.h"
@@ -25,31 +27,6 @@ using namespace std::chrono_literals;
 class DesignFormsTest : public QObject {
     Q_OBJECT
 
-    static ClusterDesign makeCompanyDesign()
-    {
-        ClusterDesign design;
-        design.title = "shop";
-        for (const DesignEdit& edit : test::companyDesignEdits())
-            if (const auto result = applyDesignEdit(design, edit); !result)
-                qFatal("%s", result.error().toString().c_str());
-        return design;
-    }
-    static std::string& configOf(ClusterDesign& design, const std::string& name)
-    {
-        NodeSpec& node = *std::ranges::find(design.nodes, name, &NodeSpec::name);
-        return node.files.at(mainConfigPathOf(node));
-    }
-    /// Parses "KIND NAME;key=value;key=value". The name "+" adds a part.
-    static DesignEdit parseFormEdit(const QString& text)
-    {
-        const QStringList parts = text.split(u';'), head = parts.front().split(u' ');
-        DesignEdit out{.verb = DesignEdit::configure,
-            .name = head[1] == u"+" ? "" : head[1].toStdString(),
-            .part = head[0].toStdString()};
-        for (const QString& entry : parts.mid(1))
-            out.values[entry.section(u'=', 0, 0).toStdString()] = entry.section(u'=', 1).toStdString();
-        return out;
-    }
     static void drawCompanyDesign(Session& session)
     {
         for (const DesignEdit& edit : test::companyDesignEdits())
@@ -103,14 +80,17 @@ private Q_SLOTS:
     {
         QFETCH(const QString, edit);
         QFETCH(const QString, receivers);
-        auto design = makeCompanyDesign();
-        const auto result = applyDesignEdit(design, parseFormEdit(edit));
+        auto design = test::makeCompanyDesign();
+        QVERIFY(applyDesignEdit(design, test::parseFormEdit("rule InstanceDown;severity=page")));
+        const auto result = applyDesignEdit(design, test::parseFormEdit(edit));
         QVERIFY2(result, result ? "" : result.error().message.c_str());
         QStringList found;
         for (const char* rule : {"ShopDown", "InstanceDown", "Watchdog"})
-            found << QString::fromStdString(describePartEffect(design, {PartKind::Rule, rule})).section(": ", 1);
+            found << QString::fromStdString(
+                convert::describePartEffect(convert::evaluateRouting(design), {PartKind::Rule, rule}))
+                         .section(": ", 1);
         QVERIFY2(found.join(u'|') == receivers,
-            qPrintable(found.join(u'|') + u'\n' + configOf(design, "alertmanager-2").c_str()));
+            qPrintable(found.join(u'|') + u'\n' + test::mainConfigOf(design, "alertmanager-2").c_str()));
     }
 
     void wrongValueGetsItsReasonAtTheField_data()
@@ -138,6 +118,26 @@ private Q_SLOTS:
                               << "chat_id";
         QTest::newRow("matchers") << "receiver on-call;matchers=critical"
                                   << "matchers";
+        QTest::newRow("two matchers as one") << "receiver on-call;matchers=severity=critical and team=db"
+                                             << "matchers";
+        QTest::newRow("single quotes") << "receiver on-call;matchers=team='db'"
+                                       << "matchers";
+        QTest::newRow("two values") << "receiver on-call;matchers=team=a,team=b"
+                                    << "matchers";
+        QTest::newRow("only a name") << "receiver +;name=dba"
+                                     << "matchers";
+        QTest::newRow("mail address") << "receiver team;service=email;to=dba example.org"
+                                      << "to";
+        QTest::newRow("mail server") << "receiver team;service=email;to=a@b.org;from=a@b.org;smarthost=mail"
+                                     << "smarthost";
+        QTest::newRow("STARTTLS on 465") << "receiver team;service=email;to=a@b.org;from=a@b.org;smarthost=mail:465"
+                                         << "smarthost";
+        QTest::newRow("pattern as a label") << "targets node;labels=team=~db"
+                                            << "labels";
+        QTest::newRow("label of another field") << "rule ShopDown;labels=severity=page"
+                                                << "labels";
+        QTest::newRow("mistyped severity") << "rule ShopDown;severity=critcal"
+                                           << "severity";
         QTest::newRow("service") << "receiver on-call;service=fax"
                                  << "service";
         QTest::newRow("expression") << "rule ShopDown;expression=up =="
@@ -151,8 +151,8 @@ private Q_SLOTS:
     {
         QFETCH(const QString, edit);
         QFETCH(const QString, field);
-        auto design = makeCompanyDesign();
-        const auto change = parseFormEdit(edit);
+        auto design = test::makeCompanyDesign();
+        const auto change = test::parseFormEdit(edit);
         const auto form = readForm(design, *partOfEdit(change), change.values);
         QVERIFY(form.firstProblem());
         QCOMPARE(form.firstProblem()->key, field.toStdString());
@@ -160,22 +160,150 @@ private Q_SLOTS:
         QVERIFY(!result && result.error().message.find("SECRET") == std::string::npos);
     }
 
+    void writesValuesAsEntered_data()
+    {
+        QTest::addColumn<QString>("typed"); // "OLD=>NEW" in all files, before the edit
+        QTest::addColumn<QString>("edit");
+        QTest::addColumn<QString>("expected"); // in a file or a flag
+        const QString mail = "receiver team;service=email;to=a@b.org;from=a@b.org;";
+        const QString groups =
+            "    - api2.example.org:8443\n=>  - targets: [api2.example.org:8443]\n    labels: {team: db}\n";
+        QTest::newRow("TLS at once") << "" << mail + "smarthost=m.org:465;tls=implicit"
+                                     << "require_tls: false";
+        QTest::newRow("TLS on another port") << "" << mail + "smarthost=m.org:2465;tls=implicit"
+                                             << "force_implicit_tls: true";
+        QTest::newRow("no TLS") << "" << mail + "smarthost=m.org:25;tls=none"
+                                << "require_tls: false";
+        QTest::newRow("STARTTLS against global")
+            << "resolve_timeout: 5m=>smtp_require_tls: false" << mail + "smarthost=m.org:587"
+            << "require_tls: true";
+        QTest::newRow("labels of a job") << ""
+                                         << "targets shop;labels=team=\"yes\""
+                                         << "labels:\n      team: \"yes\"";
+        QTest::newRow("labels of a rule") << ""
+                                          << "rule ShopDown;labels=team=\"web\""
+                                          << "severity: critical\n      team: web";
+        QTest::newRow("corrected address")
+            << groups << "targets shop;addresses=api1.example.org:8443\napi3.example.org:8443"
+            << "api3.example.org:8443']\n    labels: {team: db}";
+        QTest::newRow("URL of a probe")
+            << "  scheme: https=>  relabel_configs: [{target_label: __address__, replacement: 'box.org:9115'}]"
+            << "targets shop;addresses=https://example.org/a"
+            << "- https://example.org/a";
+        QTest::newRow("folder of the secrets") << "/etc/alertmanager/secrets=>/run/secrets"
+                                               << "receiver +;name=b;matchers=a=\"b\""
+                                               << "/run/secrets/b-url";
+        QTest::newRow("path in the external URL") << ""
+                                                  << "server alertmanager-1;external_url=https://example.org/am"
+                                                  << "--web.route-prefix=/\n";
+        QTest::newRow("urgent ready-made rule") << "severity=\"critical\"=>severity=\"p1\""
+                                                << "rule +;preset=DiskFullSoon"
+                                                << "severity: p1";
+        QTest::newRow("job in a rule") << ""
+                                       << "targets shop;name=store"
+                                       << "sum(up{job=\"store\"}) == 0";
+        QTest::newRow("job in a pattern") << "job=\"shop\"=>job=~'shop|shops'"
+                                          << "targets shop;name=a.b"
+                                          << R"(job=~"a\\.b|shops")";
+        QTest::newRow("job in old matchers") << "matchers: [severity=\"critical\"]=>match_re: {job: (shop|a)}"
+                                             << "targets shop;name=store"
+                                             << "(store|a)";
+        QTest::newRow("job left alone") << ""
+                                        << "targets shop;name=store;references=keep"
+                                        << "up{job=\"shop\"}";
+    }
+
+    void writesValuesAsEntered()
+    {
+        QFETCH(const QString, typed);
+        QFETCH(const QString, edit);
+        QFETCH(const QString, expected);
+        auto design = test::makeCompanyDesign();
+        test::typeIntoFiles(design, typed);
+        const auto change = test::parseFormEdit(edit);
+        const auto name = applyDesignEdit(design, change);
+        QVERIFY2(name, name ? "" : name.error().message.c_str());
+        std::string texts;
+        for (const NodeSpec& node : design.nodes)
+            texts += joined(node.arguments, "\n") + "\n" +
+                joined(node.files, "", [](const auto& file) { return file.second; });
+        QVERIFY2(texts.find(expected.toStdString()) != std::string::npos, texts.c_str());
+        for (const auto& [key, value] : readForm(design, {partOfEdit(change)->kind, *name}).values())
+            if (change.values.contains(key))
+                QCOMPARE(value, change.values.at(key));
+    }
+
+    void readsContinueAsAlertmanagerDoes()
+    {
+        for (const auto& [word, mode] : {std::pair{"False", "instead"}, {"no", "instead"}, {"Yes", "as-well"}}) {
+            auto design = test::makeCompanyDesign();
+            test::typeIntoFiles(design, QString("- receiver: on-call=>- receiver: on-call\n    continue: ") + word);
+            QCOMPARE(readForm(design, {PartKind::Receiver, "on-call"}).values().at("routing"), mode);
+        }
+    }
+
+    void undoOfAStopKeepsTheEditBeforeIt()
+    {
+        test::OpenedCluster cluster(convert::buildCluster({}));
+        Session& session = cluster.session();
+        QVERIFY(session.perform({.fault = "config.set",
+                                    .node = "alertmanager-1",
+                                    .otherNode = {},
+                                    .file = "/etc/alertmanager/alertmanager.yml",
+                                    .text = "route: {receiver: nobody}\n"},
+            Actor::Student));
+        cluster.stop("alertmanager-1");
+        cluster.runFor(20s);
+        QVERIFY(session.redesign({.verb = DesignEdit::undo}, Actor::Student));
+        QCOMPARE(session.designState({}).undoCount, 1U);
+    }
+
+    void editsOfOlderJournalsKeepTheirDefaults()
+    {
+        ClusterDesign design;
+        for (DesignEdit edit :
+            {test::parseFormEdit("targets +;name=a;addresses=a.org:1"), test::parseFormEdit("receiver +;name=b"),
+                test::parseFormEdit("receiver +;name=c"), test::parseFormEdit("receiver +;name=d"),
+                makeLinkEdit(DesignEdit::link, {"prometheus-1", "alertmanager-1", LinkLayer::Alert})}) {
+            edit.defaultsVersion = 0;
+            QVERIFY(applyDesignEdit(design, edit));
+        }
+        QCOMPARE(readRoutesOf(design.nodes.back()).route.groupBy, std::vector<std::string>{"job"});
+        QCOMPARE(readForm(design, {PartKind::Rule, "InstanceDown"}).values().at("severity"), "page");
+    }
+
+    void healthyHeartbeatIsNeverRed()
+    {
+        test::OpenedCluster cluster(convert::buildEmptyCluster());
+        drawCompanyDesign(cluster.session());
+        std::set<std::string> kinds;
+        for (int i = 0; i < 24; ++i) {
+            cluster.runFor(5s);
+            for (const NodeView& node : cluster.session().snapshot().nodes)
+                if (node.kind == NodeKind::Alertmanager)
+                    kinds.insert(node.badgeKind);
+        }
+        QVERIFY(kinds.contains("ok") && !kinds.contains("alert"));
+    }
+
     void keepsCommentsAndUnknownKeys()
     {
-        auto design = makeCompanyDesign();
-        std::string& jobs = configOf(design, "prometheus-2");
+        auto design = test::makeCompanyDesign();
+        std::string& jobs = test::mainConfigOf(design, "prometheus-2");
         replaceAll(jobs, "- job_name: node\n", "- job_name: node # ours\n  sample_limit: 7\n");
-        std::string& routes = configOf(design, "alertmanager-1");
+        std::string& routes = test::mainConfigOf(design, "alertmanager-1");
         replaceAll(routes, "- receiver: on-call\n", "- receiver: on-call\n    group_wait: 7s\n");
-        QVERIFY(applyDesignEdit(design, parseFormEdit("targets node;path=/m")));
-        QVERIFY(applyDesignEdit(design, parseFormEdit("receiver on-call;routing=as-well")));
-        QVERIFY(configOf(design, "prometheus-2").find("node # ours\n  sample_limit: 7\n") != std::string::npos);
+        QVERIFY(applyDesignEdit(design, test::parseFormEdit("targets node;path=/m")));
+        QVERIFY(applyDesignEdit(design, test::parseFormEdit("receiver on-call;routing=as-well")));
+        QVERIFY(
+            test::mainConfigOf(design, "prometheus-2").find("node # ours\n  sample_limit: 7\n") != std::string::npos);
         for (const char* server : {"prometheus-1", "prometheus-2"})
-            QVERIFY(configOf(design, server).find("metrics_path: /m\n") != std::string::npos);
-        QVERIFY2(configOf(design, "alertmanager-1").find("group_wait: 7s\n    continue: true") != std::string::npos,
-            configOf(design, "alertmanager-1").c_str());
+            QVERIFY(test::mainConfigOf(design, server).find("metrics_path: /m\n") != std::string::npos);
+        QVERIFY2(test::mainConfigOf(design, "alertmanager-1").find("group_wait: 7s\n    continue: true") !=
+                std::string::npos,
+            test::mainConfigOf(design, "alertmanager-1").c_str());
 
-        auto only = parseFormEdit("server prometheus-1;scrape_interval=15s");
+        auto only = test::parseFormEdit("server prometheus-1;scrape_interval=15s");
         only.onlyNode = "prometheus-1";
         QVERIFY(applyDesignEdit(design, only));
         QCOMPARE(readForm(design, {PartKind::Server, "prometheus-1"}).values().at("scrape_interval"), "15s");
@@ -184,9 +312,9 @@ private Q_SLOTS:
 
     void addressOfAMachineLeadsToItsServer()
     {
-        auto design = makeCompanyDesign();
-        QVERIFY(applyDesignEdit(
-            design, parseFormEdit("targets +;name=own;addresses=mon2.example.org:9093 10.0.0.11:9093 10.0.0.11:9100")));
+        auto design = test::makeCompanyDesign();
+        QVERIFY(applyDesignEdit(design,
+            test::parseFormEdit("targets +;name=own;addresses=mon2.example.org:9093 10.0.0.11:9093 10.0.0.11:9100")));
         const auto addresses = readForm(design, {.kind = PartKind::Targets, .name = "own"}).values().at("addresses");
         QCOMPARE(addresses, std::string("alertmanager-1:9093\nalertmanager-2:9093\n10.0.0.11:9100"));
     }
@@ -203,9 +331,9 @@ private Q_SLOTS:
     {
         QFETCH(const QString, values);
         ClusterDesign design;
-        QVERIFY(applyDesignEdit(design, parseFormEdit("receiver +;name=first;service=slack")));
+        QVERIFY(applyDesignEdit(design, test::parseFormEdit("receiver +;name=first;service=slack")));
         const auto added =
-            applyDesignEdit(design, parseFormEdit("receiver +;name=it;matchers=team=db;service=" + values));
+            applyDesignEdit(design, test::parseFormEdit("receiver +;name=it;matchers=team=db;service=" + values));
         QVERIFY2(added, added ? "" : added.error().message.c_str());
         const auto message = simulateTestAlert(design, "it");
         QVERIFY2(message, message ? "" : message.error().message.c_str());
@@ -214,14 +342,16 @@ private Q_SLOTS:
 
     void newReceiverHasUsefulDefaults()
     {
-        auto design = makeCompanyDesign();
+        auto design = test::makeCompanyDesign();
         const auto page = simulateTestAlert(design, "on-call").value(),
                    chat = simulateTestAlert(design, "team").value();
         QVERIFY2(page.find(R"("severity":"critical")") != std::string::npos, page.c_str());
         QVERIFY2(chat.find(R"("text":)") != std::string::npos && chat.find(R"("text":"")") == std::string::npos,
             chat.c_str());
-        QVERIFY(applyDesignEdit(design, parseFormEdit("receiver +;name=pager;service=pagerduty")));
-        QVERIFY(describePartEffect(design, {PartKind::Rule, "InstanceDown"}).ends_with("pager"));
+        QVERIFY(applyDesignEdit(
+            design, test::parseFormEdit("receiver +;name=pager;service=pagerduty;matchers=severity=critical")));
+        QVERIFY(convert::describePartEffect(convert::evaluateRouting(design), {PartKind::Rule, "InstanceDown"})
+                    .ends_with("pager"));
         QVERIFY(simulateTestAlert(design, "pager"));
     }
 
@@ -234,15 +364,15 @@ private Q_SLOTS:
         QCOMPARE(cluster.count(kind::targetDown), 0);
         const auto nodes = session.snapshot().nodes;
         QCOMPARE(std::ranges::find(nodes, "prometheus-1", &NodeView::name)->badge, "only the heartbeat");
-        QCOMPARE(cluster.getJson("prometheus-2", "/api/v1/targets")["data"]["activeTargets"].size(), 14U);
+        QCOMPARE(cluster.getJson("prometheus-2", "/api/v1/targets")["data"]["activeTargets"].size(), 16U);
         QVERIFY(
             session.perform({.fault = "machine.off", .node = {}, .otherNode = {}, .machineOrZone = "mon1.example.org"},
                 Actor::Student));
         cluster.stop("shop");
         cluster.runFor(4min);
         QCOMPARE(cluster.count(kind::notificationSent, {{"firing_names", "ShopDown"}}), 1);
-        QCOMPARE(cluster.getJson("on-call", "/api/notifications").size(), 1U);
-        QCOMPARE(cluster.getJson("team", "/api/notifications").size(), 2U); // InstanceDown, for two jobs
+        QCOMPARE(cluster.getJson("on-call", "/api/notifications").size(), 3U); // with InstanceDown, for two jobs
+        QCOMPARE(cluster.getJson("team", "/api/notifications").size(), 0U);
         QVERIFY(cluster.getJson("heartbeat", "/api/notifications").size() > 0);
     }
 
@@ -256,10 +386,10 @@ private Q_SLOTS:
         session.world().trace().subscribe([&](const Event& event) { started.insert(event.node); }, kind::nodeStarted);
         for (const char* edit : {"targets node;addresses=db.example.org:9100", "receiver team;channel=#b",
                  "server prometheus-1;scrape_interval=20s"})
-            QVERIFY(session.redesign(parseFormEdit(edit), Actor::Student));
+            QVERIFY(session.redesign(test::parseFormEdit(edit), Actor::Student));
         cluster.runFor(1min);
         QVERIFY(started.empty() && cluster.count(kind::targetDown) == 0);
-        QVERIFY(session.redesign(parseFormEdit("server prometheus-1;retention=30d"), Actor::Student));
+        QVERIFY(session.redesign(test::parseFormEdit("server prometheus-1;retention=30d"), Actor::Student));
         cluster.runFor(1min);
         QVERIFY(started == std::set<std::string>({"prometheus-1", "prometheus-2"}));
     }
@@ -290,8 +420,8 @@ private Q_SLOTS:
 
     void debianExportAsksOnlyForSecretsAndOpensAgain()
     {
-        auto design = makeCompanyDesign();
-        QVERIFY(applyDesignEdit(design, parseFormEdit("server alertmanager-1;repeat_interval=30m")));
+        auto design = test::makeCompanyDesign();
+        QVERIFY(applyDesignEdit(design, test::parseFormEdit("server alertmanager-1;repeat_interval=30m")));
         const auto deployment = convert::makeDesignDeployment(design, "/lab");
         const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("debian"), {});
         QVERIFY(exported && exported->newErrors.empty());

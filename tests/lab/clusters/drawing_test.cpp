@@ -185,10 +185,10 @@ private Q_SLOTS:
         test::OpenedCluster cluster(convert::buildEmptyCluster());
         applyEdits(cluster.session(),
             {"add-machine", "add-machine", "add-node prometheus", "add-node alertmanager", "add-node receiver"});
-        QVERIFY(listDesignLinks(cluster.session().exercise().nodes).empty());
+        QCOMPARE(listDesignLinks(cluster.session().exercise().nodes).size(), 2U); // alerts, and a scrape
         applyEdits(cluster.session(),
-            {"link prometheus-1 alertmanager-1 alert", "link alertmanager-1 webhook notification",
-                "replicate prometheus-1", "replicate alertmanager-1", "rename webhook pager"});
+            {"link alertmanager-1 webhook notification", "replicate prometheus-1", "replicate alertmanager-1",
+                "rename webhook pager"});
         cluster.runFor(60s);
         QCOMPARE(cluster.memberCount("alertmanager-1"), 2);
         QVERIFY(cluster.session().perform(
@@ -288,7 +288,7 @@ private Q_SLOTS:
             QVERIFY2(fix && cluster.session().redesign(*fix, Actor::Student), finding.id.c_str());
             fixes << QString::fromStdString(fix->verb);
         }
-        QCOMPARE(fixes.join(u' '), QStringLiteral("link link replicate replicate spread"));
+        QCOMPARE(fixes.join(u' '), QStringLiteral("link replicate replicate spread"));
     }
 };
 

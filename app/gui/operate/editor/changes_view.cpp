@@ -141,6 +141,12 @@ void ChangesView::display(const Content& content)
         lines << ShownLine{Heading, content.note};
     appendFileChanges(lines, content);
     appendFlagChanges(lines, content);
+    if (content.isListing) {
+        lines.removeIf([](const ShownLine& line) { return line.role == Context || line.role == Removed; });
+        for (ShownLine& line : lines)
+            if (line.role == Added)
+                line = {Context, line.text.mid(2)};
+    }
     if (lines.isEmpty() && !content.after.empty())
         lines << ShownLine{Context, tr("No existing file or flag changes.")};
     m_heading->setText(content.heading);

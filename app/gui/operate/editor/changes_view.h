@@ -21,6 +21,7 @@ public:
         QString heading;
         QString note = {};
         std::vector<lab::NodeSpec> before = {}, after = {};
+        bool isListing = false; ///< True to show only the added lines, without the marks of a difference.
     };
 
     explicit ChangesView(QWidget* parent);

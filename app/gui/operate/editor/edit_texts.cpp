@@ -33,7 +33,7 @@ QString describePartEdit(const lab::DesignEdit& edit, const lab::DesignPart& par
         return EditText::tr("Remove %1").arg(sanitizeLine(part.name));
     if (!part.name.empty())
         return EditText::tr("Change the settings of %1").arg(sanitizeLine(part.name));
-    const auto name = edit.values.find(lab::nameField);
+    const auto name = edit.values.find(edit.values.contains(lab::nameField) ? lab::nameField : lab::presetField);
     return EditText::tr("Add %1").arg(name == edit.values.end() ? QString() : sanitizeLine(name->second));
 }
 
@@ -119,6 +119,8 @@ QString describeDesignEdit(const lab::DesignEdit& edit)
         return EditText::tr("Add %1").arg(name);
     if (edit.verb == DesignEdit::replicate)
         return EditText::tr("Add a replica of %1").arg(name);
+    if (edit.verb == DesignEdit::moveRoute)
+        return EditText::tr("Move route %1 to place %2").arg(name, to);
     if (edit.verb == DesignEdit::swap)
         return EditText::tr("Swap %1 and %2").arg(name, to);
     if (edit.verb == DesignEdit::spread)
@@ -132,7 +134,10 @@ QString nextStepAfterEdit(const lab::DesignEdit& edit, const QString& result, co
     if (edit.verb == DesignEdit::addMachine || edit.verb == DesignEdit::addZone)
         return EditText::tr("Drag a card into %1 to move its node there.").arg(sanitizeLine(result));
     const auto touchesResult = [&](const lab::DesignLink& link) { return link.touches(result.toStdString()); };
-    if ((edit.verb == DesignEdit::addNode || edit.verb == DesignEdit::replicate) &&
+    const auto* kind = lab::kindNamed(edit.name);
+    const bool isLinkedLater =
+        kind && (kind->kind == lab::NodeKind::Prometheus || kind->kind == lab::NodeKind::Alertmanager);
+    if ((edit.verb == DesignEdit::addNode || edit.verb == DesignEdit::replicate) && !isLinkedLater &&
         std::ranges::none_of(lab::listDesignLinks(nodes), touchesResult))
         return EditText::tr("%1 has no links yet. Drag from the dot on its card to another card.")
             .arg(sanitizeLine(result));

@@ -72,6 +72,12 @@ bool FormRow::eventFilter(QObject* watched, QEvent* event)
     return !hasTyping && (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo));
 }
 
+/// Keeps Enter from the window, which would press the button to which submitted() has moved the focus.
+void FormRow::keyPressEvent(QKeyEvent* event)
+{
+    event->setAccepted(event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter);
+}
+
 void FormRow::showField(const lab::FormField& field, bool showsProblem, bool keepsText)
 {
     const bool isWrong = showsProblem && !field.problem.empty();

@@ -1,9 +1,11 @@
 #include "gui/operate/editor/settings_form.h"
 
 #include "cluster/design/cluster_design.h"
-#include "cluster/design/forms/part_effects.h"
+#include "cluster/design/forms/test_alert.h"
 #include "common/plain_text.h"
+#include "convert/routing_texts.h"
 #include "gui/kit/platform/async.h"
+#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/layout_flush.h"
@@ -23,13 +25,15 @@ namespace halab::app {
 
 using lab::DesignEdit, lab::PartKind;
 
-SettingsForm::SettingsForm(QWidget* parent)
+SettingsForm::SettingsForm(std::function<RoutingPtr()> currentRouting, QWidget* parent)
     : QWidget(parent)
+    , m_currentRouting(std::move(currentRouting))
     , m_scroll(new QScrollArea(this))
     , m_rowColumn(new QVBoxLayout)
     , m_replicas(new ComboBox(this))
     , m_effect(new WrapLabel(this))
     , m_error(new WrapLabel(this))
+    , m_losses(new WrapLabel(this))
     , m_message(new QPlainTextEdit(this))
     , m_lines(new ChangesView(this))
 {
@@ -41,7 +45,7 @@ SettingsForm::SettingsForm(QWidget* parent)
     m_effect->setProperty("role", "title");
     m_error->setObjectName(QStringLiteral("formError"));
     m_error->setProperty("role", "error");
-    m_error->setContentsMargins(14, 6, 14, 0);
+    m_losses->setObjectName(QStringLiteral("formLosses"));
     m_message->setObjectName(QStringLiteral("testMessage"));
     m_message->setAccessibleName(tr("Message of the test alert"));
     m_message->setReadOnly(true);
@@ -69,7 +73,11 @@ SettingsForm::SettingsForm(QWidget* parent)
     column->setSpacing(0);
     column->addWidget(m_scroll, 1);
     column->addWidget(makeHairline(this));
-    column->addWidget(m_error);
+    auto* warnings = new QVBoxLayout;
+    warnings->setContentsMargins(14, 6, 14, 0);
+    warnings->addWidget(m_error);
+    warnings->addWidget(m_losses);
+    column->addLayout(warnings);
     column->addWidget(makeButtons());
 
     m_refreshTimer.setSingleShot(true);
@@ -91,6 +99,11 @@ QWidget* SettingsForm::makeButtons()
     };
     m_apply = add("formApply", {}, [this] { submit(); });
     m_apply->setProperty("kind", "primary");
+    m_sendToBoth = add("formSendToBoth", tr("Send them to both"), [this] {
+        draft().typed["routing"] = "as-well";
+        m_apply->setFocus(Qt::OtherFocusReason);
+        refresh();
+    });
     m_discard = add("formDiscard", tr("Cancel"), [this] {
         forgetDraft(m_part);
         if (m_part.name.empty())
@@ -118,6 +131,29 @@ void SettingsForm::showEvent(QShowEvent* event)
     refresh();
 }
 
+void SettingsForm::hideEvent(QHideEvent* event)
+{
+    QWidget::hideEvent(event);
+    m_refreshTimer.stop();
+    Q_EMIT routingPreviewed({});
+}
+
+std::vector<lab::DesignPart> SettingsForm::listUnappliedParts() const
+{
+    std::vector<lab::DesignPart> out;
+    for (const auto& [key, entry] : m_drafts) {
+        const lab::DesignPart part{.kind = key.first, .name = key.second};
+        const std::string replica = part == m_part ? onlyNode() : std::string();
+        if (!entry.typed.empty() &&
+            lab::readForm(m_design, part, entry.typed, replica).values() !=
+                lab::readForm(m_design, part, {}, replica).values())
+            out.push_back(part);
+    }
+    return out;
+}
+
+QString SettingsForm::lossText() const { return m_losses->text(); }
+
 void SettingsForm::setPart(const lab::DesignPart& part)
 {
     if (std::exchange(m_part, part) == part)
@@ -128,6 +164,7 @@ void SettingsForm::setPart(const lab::DesignPart& part)
     }
     const QSignalBlocker blocker(m_replicas);
     m_replicas->clear();
+    m_scroll->verticalScrollBar()->setValue(0);
     if (isVisible())
         refresh();
 }
@@ -158,6 +195,7 @@ bool SettingsForm::refresh()
     m_message->hide();
     m_apply->setText(isNew ? tr("Add") : tr("Apply"));
     m_discard->setVisible(isNew || !draft().typed.empty());
+    m_sendToBoth->setVisible(form.values()["routing"] == "instead" && m_takesFromOthers);
     m_test->setVisible(m_part.kind == PartKind::Receiver);
     m_remove->setVisible(!isNew);
     return isValid;
@@ -178,7 +216,7 @@ void SettingsForm::showRows(const lab::DesignForm& form)
         if (isKept)
             continue;
         const bool isChoice = field.input == lab::FormField::Input::Choice;
-        connect(row, &FormRow::submitted, this, &SettingsForm::submit);
+        connect(row, &FormRow::submitted, this, &SettingsForm::submitUnlessLossy);
         connect(row, &FormRow::edited, this, [this, row, isChoice](const std::string& value) {
             draft().typed[row->key()] = value;
             if (isChoice) // it may change the other fields
@@ -221,10 +259,7 @@ bool SettingsForm::showPreview(const lab::DesignForm& form)
     m_previewName = name.value_or(std::string());
     m_error->setText(name ? QString() : addBreakHints(sanitizeText(name.error().message)));
     m_error->setVisible(!name);
-    m_effect->setText(isValid
-            ? addBreakHints(sanitizeText(lab::describePartEffect(m_preview, {m_part.kind, m_previewName})))
-            : QString());
-    m_effect->setVisible(!m_effect->text().isEmpty());
+    showRouting(isValid, isChanged);
     // The lines of an unchanged part are those that its removal would take away.
     auto before = m_design;
     const bool hasLines =
@@ -232,25 +267,68 @@ bool SettingsForm::showPreview(const lab::DesignForm& form)
     if (hasLines)
         m_lines->setContent({.heading = isChanged ? tr("This writes:") : tr("Its lines:"),
             .before = before.nodes,
-            .after = m_preview.nodes});
+            .after = m_preview.nodes,
+            .isListing = !isChanged});
     m_lines->setVisible(hasLines);
     return isValid;
 }
 
+void SettingsForm::showRouting(bool isValid, bool isChanged)
+{
+    RoutingPreview preview;
+    QString effect;
+    if (isValid && lab::serverKindOf(m_part.kind)) {
+        preview.before = m_currentRouting();
+        if (isChanged) {
+            preview.after = std::make_shared<convert::DesignRouting>(convert::evaluateRouting(m_preview));
+            preview.losses = convert::findRoutingLosses(*preview.before, *preview.after);
+        }
+        effect = sanitizeText(
+            convert::describePartEffect(isChanged ? *preview.after : *preview.before, {m_part.kind, m_previewName}));
+    }
+    const auto& losses = preview.losses;
+    m_effect->setText(addBreakHints(effect));
+    m_effect->setVisible(!effect.isEmpty());
+    m_losses->setText(
+        losses.empty() ? QString() : addBreakHints(sanitizeText(convert::describeLosses(*preview.before, losses))));
+    m_losses->setVisible(!losses.empty());
+    setLook(m_losses, "role",
+        std::ranges::all_of(losses, &convert::RoutingLoss::isExpected) ? QStringLiteral("title")
+                                                                       : QStringLiteral("error"));
+    m_apply->setAccessibleDescription(m_losses->text());
+    m_takesFromOthers = std::ranges::any_of(
+        losses, [&](const convert::RoutingLoss& loss) { return loss.remainingReceivers.contains(m_previewName); });
+    Q_EMIT routingPreviewed(preview);
+}
+
 void SettingsForm::submit()
 {
+    if (const auto edit = validate(); edit && (m_part.name.empty() || !edit->values.empty()))
+        Q_EMIT editRequested(*edit);
+}
+
+void SettingsForm::submitUnlessLossy()
+{
+    if (m_refreshTimer.isActive())
+        refresh();
+    if (lossText().isEmpty())
+        submit();
+    else
+        m_apply->setFocus(Qt::TabFocusReason);
+}
+
+std::optional<DesignEdit> SettingsForm::validate()
+{
     draft().showsAllProblems = true;
-    if (refresh()) {
-        if (m_part.name.empty() || !draft().typed.empty())
-            Q_EMIT editRequested(lab::makePartEdit(DesignEdit::configure, m_part, draft().typed, onlyNode()));
-        return;
-    }
+    if (refresh())
+        return lab::makePartEdit(DesignEdit::configure, m_part, draft().typed, onlyNode());
     const auto form = lab::readForm(m_design, m_part, draft().typed, onlyNode());
     if (const auto* field = form.firstProblem()) {
         FormRow* row = *std::ranges::find(m_rows, field->key, &FormRow::key);
         row->setFocus(Qt::OtherFocusReason);
         m_scroll->ensureWidgetVisible(row);
     }
+    return std::nullopt;
 }
 
 void SettingsForm::sendTestAlert()

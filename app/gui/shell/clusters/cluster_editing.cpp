@@ -5,7 +5,10 @@
 #include "cluster/design/link_edits.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
+#include "convert/routing_texts.h"
 #include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/platform/async.h"
+#include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/node_changes.h"
 #include "gui/operate/editor/changes_view.h"
@@ -29,7 +32,7 @@ namespace halab::app {
 
 namespace {
 
-const QString changesPage = QStringLiteral("changes");
+const QString changesPage = QStringLiteral("changes"), routingPage = QStringLiteral("routing");
 
 } // namespace
 
@@ -40,7 +43,18 @@ ClusterEditing::ClusterEditing(LabController& controller, RunPanes& panes, QObje
     , m_editor(new TopologyEditor(*panes.topology()))
     , m_commands(new EditCommands(*panes.topology(), *m_editor, [this](const lab::DesignEdit& edit) { request(edit); }))
     , m_changes(new ChangesView(panes.bottomPane()))
+    , m_routingTable(new RoutingTable(panes.bottomPane()))
 {
+    constexpr double routingHeightEm = 15;
+    panes.bottomPane()->addPage({.id = routingPage,
+                                    .title = tr("Who gets what"),
+                                    .page = m_routingTable,
+                                    .tools = m_routingTable->tools(),
+                                    .visibility = BottomPane::Visibility::Hidden,
+                                    .heightEm = routingHeightEm,
+                                    .isLiveOnly = true},
+        0);
+    connect(m_routingTable, &RoutingTable::editRequested, this, &ClusterEditing::request);
     panes.bottomPane()->addPage({.id = changesPage,
         .title = tr("Changes"),
         .page = m_changes,
@@ -71,7 +85,8 @@ void ClusterEditing::reset(bool isEnabled)
     setState({});
     m_changes->setContent({.heading = tr("The lines that your edits change appear here.")});
     using enum BottomPane::Visibility;
-    m_panes.bottomPane()->setPageVisibility(changesPage, isEnabled ? Always : Hidden);
+    for (const QString& page : {routingPage, changesPage})
+        m_panes.bottomPane()->setPageVisibility(page, isEnabled ? Always : Hidden);
 }
 
 bool ClusterEditing::eventFilter(QObject* /*watched*/, QEvent* event)
@@ -81,9 +96,58 @@ bool ClusterEditing::eventFilter(QObject* /*watched*/, QEvent* event)
 
 void ClusterEditing::setState(lab::DesignState state)
 {
+    const bool keepsRouting = m_state.design.title == state.design.title &&
+        std::ranges::equal(
+            m_state.design.nodes, state.design.nodes, [](const lab::NodeSpec& first, const lab::NodeSpec& second) {
+                return std::tie(first.name, first.files, first.arguments) ==
+                    std::tie(second.name, second.files, second.arguments);
+            });
     m_state = std::move(state);
+    if (!keepsRouting)
+        updateRoutingTable();
     m_editor->setNodes(m_state.nodes);
     Q_EMIT stateChanged();
+}
+
+void ClusterEditing::updateRoutingTable()
+{
+    m_routing.reset();
+    const int generation = ++m_routingGeneration;
+    if (!m_hasState)
+        return m_routingTable->setRouting(nullptr);
+    m_routingTable->markOutdated();
+    runAsync(
+        this,
+        [design = m_state.design] {
+            return RoutingPtr(std::make_shared<convert::DesignRouting>(convert::evaluateRouting(design)));
+        },
+        [this, generation](const RoutingPtr& routing) {
+            if (generation == m_routingGeneration)
+                m_routingTable->setRouting(m_routing = routing);
+        });
+}
+
+RoutingPtr ClusterEditing::routing()
+{
+    if (!m_routing)
+        m_routing = std::make_shared<convert::DesignRouting>(convert::evaluateRouting(m_state.design));
+    return m_routing;
+}
+
+QString ClusterEditing::describeLossesOf(const lab::DesignEdit& edit)
+{ // A gesture on a derived card edits the job or the receiver behind it.
+    const bool editsPart = edit.verb == lab::DesignEdit::moveRoute || edit.verb == lab::DesignEdit::removePart ||
+        std::ranges::any_of(m_state.nodes, [&](const lab::NodeSpec& node) {
+            return node.isDerived &&
+                (node.name == edit.name || node.name == edit.to || std::ranges::count(edit.others, node.name) > 0);
+        });
+    if (!editsPart || edit.verb == lab::DesignEdit::configure)
+        return {};
+    auto after = m_state.design;
+    if (!lab::applyDesignEdit(after, edit))
+        return {};
+    return sanitizeText(
+        convert::describeLosses(*routing(), convert::findRoutingLosses(*routing(), convert::evaluateRouting(after))));
 }
 
 QString ClusterEditing::undoText() const { return describeDesignAction(m_state.nextUndo); }
@@ -130,18 +194,24 @@ void ClusterEditing::request(const lab::DesignEdit& edit)
             return;
         }
     }
-    send(m_editor->extendToGroup(edit));
+    const lab::DesignEdit whole = m_editor->extendToGroup(edit);
+    const QString losses = describeLossesOf(whole);
+    if (losses.isEmpty())
+        return send(whole);
+    askConfirmation(
+        m_panes.topology()->window(), describeDesignEdit(whole), losses, tr("Apply"), [this, whole] { send(whole); });
 }
 
 void ClusterEditing::stepHistory(int direction)
 {
-    if (requireLive())
-        send({.verb = direction < 0 ? lab::DesignEdit::undo : lab::DesignEdit::redo});
+    send({.verb = direction < 0 ? lab::DesignEdit::undo : lab::DesignEdit::redo});
 }
 
-void ClusterEditing::send(const lab::DesignEdit& edit)
+void ClusterEditing::send(const lab::DesignEdit& edit, const std::function<void()>& done)
 {
-    m_controller.redesign(edit, this, [this, edit](const LabController::RedesignResult& result) {
+    if (!requireLive())
+        return;
+    m_controller.redesign(edit, this, [this, edit, done](const LabController::RedesignResult& result) {
         setState(*result.after);
         if (std::ranges::count(m_state.nodes, m_panes.inspector()->node().toStdString(), &lab::NodeSpec::name) == 0 &&
             !m_panes.inspector()->node().isEmpty())
@@ -154,10 +224,16 @@ void ClusterEditing::send(const lab::DesignEdit& edit)
         const auto note = nextStepAfterEdit(edit, result.name, m_state.nodes);
         m_changes->setContent(
             {.heading = heading, .note = note, .before = result.before->design.nodes, .after = m_state.design.nodes});
-        if (!m_panes.panes()->isTabbed() && !m_panes.bottomPane()->isCollapsed()) // it must not hide the picture
+        const bool showsRouting = m_panes.bottomPane()->currentPage() == routingPage;
+        if (showsRouting && !note.isEmpty())
+            Q_EMIT hintGiven(note);
+        // The lines must hide neither the picture nor the routes.
+        if (!showsRouting && !m_panes.panes()->isTabbed() && !m_panes.bottomPane()->isCollapsed())
             m_panes.bottomPane()->showPage(changesPage);
         Q_EMIT announced((heading + QStringLiteral(". ") + note).trimmed());
         Q_EMIT edited(edit, result.name.toStdString());
+        if (done)
+            done();
     });
 }
 

@@ -3,9 +3,12 @@
 // Sends the edits of a user's own cluster to the engine, keeps a copy of its design, and shows the changed lines.
 
 #include "cluster/design/forms/design_form.h"
+#include "gui/operate/editor/routing_table.h"
 #include "lab/design_state.h"
 
 #include <QObject>
+
+#include <functional>
 
 namespace halab::app {
 
@@ -22,7 +25,10 @@ public:
 
     /// Enables the editor for a cluster, or disables it for an exercise.
     void reset(bool isEnabled);
+    /// Sends `edit`. Asks first if it takes alerts from a receiver, unless it comes from a form, which has said so.
     void request(const lab::DesignEdit& edit);
+    /// Sends `edit` without a question, and calls `done` if the engine has applied it.
+    void send(const lab::DesignEdit& edit, const std::function<void()>& done = {});
     /// Undoes an action if `direction` is -1, and redoes one if it is 1.
     void stepHistory(int direction);
 
@@ -33,12 +39,16 @@ public:
     TopologyEditor& editor() const { return *m_editor; }
     EditCommands& commands() const { return *m_commands; }
     ChangesView& changes() const { return *m_changes; }
+    RoutingTable& routingTable() const { return *m_routingTable; }
+    /// Returns the routing of the current design, and evaluates it if that has not happened yet.
+    RoutingPtr routing();
 
 Q_SIGNALS:
     void stateChanged();
     /// Emitted after stateChanged() when the engine has applied `edit`. `name` is what it returned.
     void edited(const halab::lab::DesignEdit& edit, const std::string& name);
     void statusMessage(const QString& message);
+    void hintGiven(const QString& text);
     void announced(const QString& text); ///< For screen readers.
     void lineRequested(const QString& node, const QString& file, int line);
 
@@ -51,13 +61,20 @@ private:
     /// Fetches the design after a command, and shows the lines that it has changed.
     void refresh(bool isTyped);
     void preview(const lab::DesignEdit& edit);
-    void send(const lab::DesignEdit& edit);
+    /// Evaluates the routing in the background, and shows it in the table.
+    void updateRoutingTable();
+    /// Returns the sentences about the alerts that a gesture takes from their receivers, or an empty string.
+    QString describeLossesOf(const lab::DesignEdit& edit);
 
     LabController& m_controller;
     RunPanes& m_panes;
     TopologyEditor* m_editor;
     EditCommands* m_commands;
     ChangesView* m_changes;
+    RoutingTable* m_routingTable;
+    RoutingPtr m_routing; ///< nullptr until it has been evaluated for the current design.
+    int m_routingGeneration = 0; ///< Incremented by each change of the files, so that an older result is dropped.
+
     lab::DesignState m_state;
     bool m_isEnabled = false, m_hasState = false;
 };

@@ -9,10 +9,12 @@
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/design_palette.h"
 #include "gui/operate/cluster/fire_panel.h"
+#include "gui/operate/editor/settings_form.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/file_patching.h"
+#include "gui/shell/clusters/own_clusters.h"
 #include "gui/shell/clusters/side_panel.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
@@ -52,6 +54,7 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     });
     connect(patching, &FilePatching::statusMessage, this, &ClusterTools::statusMessage);
     connectBars();
+    connect(m_editing, &ClusterEditing::hintGiven, this, &ClusterTools::hintGiven);
     connect(m_editing, &ClusterEditing::statusMessage, this, &ClusterTools::statusMessage);
     connect(m_panel, &ClusterPanel::openFilesRequested, this, &ClusterTools::openFilesRequested);
     connect(m_panel, &ClusterPanel::statusMessage, this, &ClusterTools::statusMessage);
@@ -98,7 +101,8 @@ void ClusterTools::connectBars()
 
 bool ClusterTools::hasUnappliedEdits() const
 {
-    return !m_panes.inspector()->configurationPage()->unsentCommands().empty();
+    return !m_panes.inspector()->configurationPage()->unsentCommands().empty() ||
+        !m_sidePanel->form().listUnappliedParts().empty();
 }
 
 bool ClusterTools::hasUnsavedWork() const
@@ -134,6 +138,9 @@ void ClusterTools::begin(const ClusterStart& cluster)
     setCluster(true);
     m_panel->setCluster(cluster);
     m_savedFolder = cluster.savedFolder;
+    // A restored draft is older than what the folder now has.
+    m_savedDigests =
+        cluster.isUnsaved ? OwnClusters::recallDigests(m_savedFolder) : OwnClusters::recordDigests(m_savedFolder);
     m_isChanged = m_isUnsaved = cluster.isUnsaved;
     if (cluster.initialAlertLabels.empty())
         return;
@@ -193,6 +200,7 @@ void ClusterTools::markSaved(const QString& folder)
 {
     m_isUnsaved = false;
     m_savedFolder = folder;
+    m_savedDigests = OwnClusters::recordDigests(folder);
     Q_EMIT unsavedWorkResolved();
 }
 

@@ -7,6 +7,7 @@
 #include "exercise/snapshot.h"
 
 #include <QObject>
+#include <QStringList>
 
 namespace halab::app {
 
@@ -54,6 +55,8 @@ public:
     /// Returns the folder that Save writes to, or an empty string if the cluster has none yet.
     const QString& savedFolder() const { return m_savedFolder; }
 
+    /// Returns the digests of that folder's files, as they were when the cluster was opened or last saved.
+    const QStringList& savedDigests() const { return m_savedDigests; }
     ClusterEditing& editing() const { return *m_editing; }
     ClusterPanel* panel() const { return m_panel; }
     SidePanel* sidePanel() const { return m_sidePanel; }
@@ -65,6 +68,8 @@ public:
 Q_SIGNALS:
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
     void statusMessage(const QString& message);
+    void hintGiven(const QString& text); ///< Like statusMessage(), for what is no problem.
+
     void unsavedWorkResolved(); ///< The user has saved the unsaved work, or agreed to discard it.
     void renamed(const QString& title);
     /// Emitted whenever a lab is opened or restarted. `isCluster` is true for a user's own cluster, and false for an
@@ -87,6 +92,7 @@ private:
     DesignCommandBar* m_commandBar;
     VerdictBar* m_verdictBar;
     QString m_savedFolder;
+    QStringList m_savedDigests;
     std::string m_title; ///< The title in the latest snapshot.
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
     /// The index of the exercise's current step, or -1. Only changes made in this step count as unsaved work, because

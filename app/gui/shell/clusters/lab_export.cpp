@@ -12,6 +12,7 @@
 #include "gui/operate/export/export_page.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/window_pages.h"
 #include "host/world.h"
@@ -48,8 +49,12 @@ Result<deploy::Deployment> withImportedSettings(
 
 void LabExport::show()
 {
-    if (!m_pages.isInLab())
-        return;
+    if (m_pages.isInLab())
+        m_pages.lab()->cluster()->sidePanel()->resolveForms([this] { showDesign(); });
+}
+
+void LabExport::showDesign()
+{
     const auto& options = m_controller.options();
     const auto title = m_pages.lab()->cluster()->isCluster()
         ? m_pages.lab()->header()->title()->text()

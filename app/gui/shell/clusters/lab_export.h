@@ -19,6 +19,8 @@ public:
     ExportPage* page() const { return m_page; } ///< Returns the export page, or nullptr if it has never been shown.
 
 private:
+    void showDesign();
+
     LabController& m_controller;
     WindowPages& m_pages;
     ExportPage* m_page = nullptr;

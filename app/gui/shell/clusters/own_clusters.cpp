@@ -1,5 +1,7 @@
 #include "gui/shell/clusters/own_clusters.h"
 
+#include "base/text.h"
+#include "common/output_folder.h"
 #include "convert/cluster.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
@@ -21,6 +23,7 @@
 #include <QStandardPaths>
 
 #include <algorithm>
+#include <set>
 
 namespace halab::app {
 
@@ -46,7 +49,7 @@ QString digestOf(const std::string& text)
         QCryptographicHash::hash(QByteArrayView(text), QCryptographicHash::Sha256).toHex().left(16));
 }
 
-/// Returns the settings key for the digests of the files that HA Lab last wrote to `folder`.
+/// Returns the settings key for the digests of the files that HA Lab last read from or wrote to `folder`.
 QString writtenFilesKey(const QString& folder)
 {
     return QStringLiteral("writtenFiles/") + digestOf(QDir(folder).canonicalPath().toStdString());
@@ -61,10 +64,6 @@ void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidge
     if (!written)
         return app::showMessageBox(
             window, ClustersText::tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
-    QStringList digests;
-    for (const auto& [path, text] : files)
-        digests << digestOf(path + text);
-    QSettings().setValue(writtenFilesKey(folder), digests);
     recordConsent(folder, machine->host().disk());
     RecentClusters::rememberFolder(folder);
     deliverSavedFile(folder);
@@ -79,6 +78,27 @@ void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidge
         ClustersText::tr("The cluster is saved in the folder “%1”. Open it again from the list of recent clusters, or "
                          "with: halab %2")
             .arg(sanitizeLine(QFileInfo(folder).fileName()), sanitizeLine(folder)));
+}
+
+/// Returns the present texts of the files that saving would replace, unless their digest is among `digests`.
+OwnClusters::Files findForeignFiles(const QString& folder, const OwnClusters::Files& files, const QStringList& digests)
+{
+    const auto machine = makeMachineHost();
+    OwnClusters::Files out;
+    for (const auto& [path, text] : files)
+        if (auto existing = machine->host().disk().read(folder.toStdString() + '/' + path);
+            existing && *existing != text && !digests.contains(digestOf(path + *existing)))
+            out[path] = std::move(*existing);
+    return out;
+}
+
+/// Returns false, after telling the user, if the backup cannot be written.
+bool backUpForeignFiles(const QString& folder, const OwnClusters::Files& foreign, QWidget* window)
+{
+    const auto backup = writeBackup(folder.toStdString(), foreign);
+    if (!backup)
+        showMessageBox(window, ClustersText::tr("Not saved: %1").arg(sanitizeText(backup.error().toString())));
+    return backup.has_value();
 }
 
 } // namespace
@@ -106,17 +126,44 @@ void OwnClusters::save(const Files& files, QWidget* window, const OwnClusters::S
         [=](const QString& folder) { saveTo(folder, files, window, onSaved, isQuiet); });
 }
 
-void OwnClusters::saveInPlace(const QString& folder, const Files& files, QWidget* window, const SavedCallback& onSaved)
+QStringList OwnClusters::recordDigests(const QString& folder)
 {
+    if (folder.isEmpty())
+        return {};
     const auto machine = makeMachineHost();
-    const auto digests = QSettings().value(writtenFilesKey(folder)).toStringList();
-    const auto isEditedElsewhere = [&](const auto& file) {
-        const auto existing = machine->host().disk().read(folder.toStdString() + '/' + file.first);
-        return existing && *existing != file.second && !digests.contains(digestOf(file.first + *existing));
+    const Disk& disk = machine->host().disk();
+    std::set<std::string> paths{"lab.yaml"};
+    for (const lab::NodeSpec& node : lab::loadNodes(disk, folder.toStdString()).value_or(std::vector<lab::NodeSpec>()))
+        for (const auto& source : node.sources)
+            paths.insert(source.second);
+    QStringList out;
+    for (const std::string& path : paths)
+        if (const auto text = disk.read(folder.toStdString() + '/' + path))
+            out << digestOf(path + *text);
+    QSettings().setValue(writtenFilesKey(folder), out);
+    return out;
+}
+
+QStringList OwnClusters::recallDigests(const QString& folder)
+{
+    return QSettings().value(writtenFilesKey(folder)).toStringList();
+}
+
+void OwnClusters::saveInPlace(const QString& folder, const QStringList& digests, const Files& files, QWidget* window,
+    const SavedCallback& onSaved)
+{
+    const auto save = [=] {
+        if (backUpForeignFiles(folder, findForeignFiles(folder, files, digests), window))
+            writeCluster(folder, files, window, onSaved, true);
     };
-    if (std::ranges::none_of(files, isEditedElsewhere))
-        return writeCluster(folder, files, window, onSaved, true);
-    saveTo(folder, files, window, onSaved, true);
+    const Files foreign = findForeignFiles(folder, files, digests);
+    if (foreign.empty())
+        return save();
+    askConfirmation(window, ClustersText::tr("Replace what was changed elsewhere?"),
+        ClustersText::tr("Changed outside this window: %1. Saving replaces these changes, and keeps a copy in %2.")
+            .arg(sanitizeLine(joined(foreign, ", ", [](const auto& file) { return file.first; })),
+                sanitizeLine(folder.toStdString() + '/' + std::string(outputBackupName))),
+        ClustersText::tr("Replace"), save);
 }
 
 void OwnClusters::saveTo(
@@ -131,7 +178,10 @@ void OwnClusters::saveTo(
     askConfirmation(window, ClustersText::tr("Replace the lab in this folder?"),
         ClustersText::tr("%1 already contains a lab. Saving replaces its lab.yaml and its configuration files.")
             .arg(sanitizeLine(folder)),
-        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, onSaved, isQuiet); });
+        ClustersText::tr("Replace"), [=] {
+            if (backUpForeignFiles(folder, findForeignFiles(folder, files, {}), window))
+                writeCluster(folder, files, window, onSaved, isQuiet);
+        });
 }
 
 } // namespace halab::app

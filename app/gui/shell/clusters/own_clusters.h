@@ -6,6 +6,7 @@
 #include "base/result.h"
 
 #include <QString>
+#include <QStringList>
 
 #include <functional>
 #include <map>
@@ -39,9 +40,13 @@ public:
         const QString& folder, const Files& files, QWidget* window,
         const SavedCallback& onSaved = [](const QString&) {}, bool isQuiet = false);
 
-    /// Saves over the cluster's own folder. Asks first if that would replace a file that was written or edited
-    /// elsewhere.
-    static void saveInPlace(const QString& folder, const Files& files, QWidget* window, const SavedCallback& onSaved);
+    /// Saves over the cluster's own folder. If that replaces a file whose digest is not among `digests`, it names
+    /// the file, asks, and keeps a backup.
+    static void saveInPlace(const QString& folder, const QStringList& digests, const Files& files, QWidget* window,
+        const SavedCallback& onSaved);
+    /// Returns the digests of lab.yaml and of the nodes' files in `folder`, and stores them for recallDigests().
+    static QStringList recordDigests(const QString& folder);
+    static QStringList recallDigests(const QString& folder);
 
 private:
     std::shared_ptr<TemporaryLabFolder> m_folder;

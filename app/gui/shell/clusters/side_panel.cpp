@@ -9,6 +9,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/button_menu.h"
 #include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
@@ -18,6 +19,7 @@
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/node_actions.h"
 #include "gui/workspace/panes/run_panes.h"
 
 #include <QKeyEvent>
@@ -73,6 +75,9 @@ SidePanel::SidePanel(RunPanes& panes, ClusterEditing& editing, QWidget* overview
     connect(&editing.commands(), &EditCommands::machineChosen, this,
         [this](const std::string& machine) { showPart({.kind = lab::PartKind::Machine, .name = machine}); });
     connect(m_form, &SettingsForm::editRequested, &editing, &ClusterEditing::request);
+    connect(m_form, &SettingsForm::routingPreviewed, &editing.routingTable(), &RoutingTable::setPreview);
+    connect(&editing.routingTable(), &RoutingTable::partRequested, this, &SidePanel::showPart);
+    panes.nodeActions()->setOuterSlot(m_actionSlot);
     connect(m_form, &SettingsForm::cancelled, &panes, &RunPanes::closeNodePanel);
     connect(m_tabs, &TabStrip::currentChanged, this, &SidePanel::chooseInspectorPage);
     connect(m_partChoice, &QComboBox::currentIndexChanged, this,
@@ -131,11 +136,13 @@ QWidget* SidePanel::makeDetailPage()
     head->setContentsMargins(14, 8, 12, 4);
     head->setSpacing(6);
     head->addLayout(titleRow);
+    m_actionSlot = new QWidget(page);
+    head->addWidget(m_actionSlot);
     head->addWidget(m_tabs, 0, Qt::AlignLeft);
     head->addWidget(m_partChoice);
 
     m_details = new QStackedWidget(page);
-    m_form = new SettingsForm(m_details);
+    m_form = new SettingsForm([this] { return m_editing.routing(); }, m_details);
     auto* inspectorPage = new QWidget(m_details);
     m_inspectorColumn = makeTightColumn(inspectorPage);
     m_details->addWidget(m_form);
@@ -183,6 +190,34 @@ void SidePanel::showPart(const lab::DesignPart& part)
     refresh();
     m_tabs->setCurrent(settingsTab);
     m_form->focusFirstField();
+}
+
+void SidePanel::resolveForms(const std::function<void()>& then)
+{
+    const auto parts = m_form->listUnappliedParts();
+    if (parts.empty())
+        return then();
+    const bool isOpen = m_form->isVisible() && containsValue(parts, m_form->part());
+    if (!isOpen)
+        showPart(parts.front());
+    const lab::DesignPart part = m_form->part();
+    const auto edit = m_form->validate();
+    const auto apply = [this, change = edit.value_or(lab::DesignEdit()), then] {
+        m_editing.send(change, [this, then] { resolveForms(then); });
+    };
+    if (edit && isOpen && m_form->lossText().isEmpty())
+        return apply();
+    QList<DialogChoice> choices{{QStringLiteral("discardForm"), tr("Discard this input"), [this, part, then] {
+                                     m_form->forgetDraft(part);
+                                     resolveForms(then);
+                                 }}};
+    if (edit)
+        choices.prepend({QStringLiteral("applyForm"), tr("Apply"), apply});
+    askToChoose(window(), tr("“%1” has input that is not applied").arg(describeDesignPart(part)),
+        !edit                              ? tr("It cannot be applied as it is. The form shows why.")
+            : m_form->lossText().isEmpty() ? tr("It is not a part of the design until you apply it.")
+                                           : m_form->lossText(),
+        choices, tr("Back to the form"));
 }
 
 void SidePanel::followSelection()
@@ -270,6 +305,8 @@ void SidePanel::showTab()
     const QString tab = m_tabs->current();
     TabStrip* pages = m_panes.inspector()->tabs();
     m_partChoice->setVisible(tab == settingsTab && m_parts.size() > 1);
+    m_actionSlot->setFixedHeight(Theme::target(2 * Theme::letter()));
+    m_actionSlot->setVisible(!m_panes.inspector()->node().isEmpty());
     m_details->setCurrentIndex(tab == settingsTab ? 0 : 1);
     pages->setVisible(tab == stateTab);
     m_panes.inspector()->header()->setVisible(tab != filesTab);

@@ -7,6 +7,8 @@
 
 #include <QFrame>
 
+#include <functional>
+
 class QComboBox;
 class QStackedWidget;
 class QVBoxLayout;
@@ -30,6 +32,9 @@ public:
     /// Opens the form of a part that has no card, or of a new one, and focuses it.
     void showPart(const lab::DesignPart& part);
     void showOverview();
+    /// Calls `then` once no form has input that is not applied. Applies the open form if that takes no alert from
+    /// anybody, and otherwise shows each form and asks.
+    void resolveForms(const std::function<void()>& then);
     SettingsForm& form() const { return *m_form; }
     TabStrip& tabs() const { return *m_tabs; }
 
@@ -57,6 +62,9 @@ private:
     QStackedWidget* m_details = nullptr;
     WrapLabel* m_title = nullptr;
     TabStrip* m_tabs = nullptr;
+    QWidget* m_actionSlot =
+        nullptr; ///< Holds the selected node's actions, which would cover other cards in the picture.
+
     QComboBox* m_partChoice = nullptr;
     SettingsForm* m_form = nullptr;
     QVBoxLayout* m_inspectorColumn = nullptr;

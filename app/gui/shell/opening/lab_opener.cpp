@@ -17,6 +17,7 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/own_clusters.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/history/tab_session_store.h"
 #include "gui/shell/home_page.h"
 #include "gui/shell/lab_page.h"
@@ -318,31 +319,35 @@ void LabOpener::saveAndThen(const std::function<void()>& then, bool asksForFolde
     if (!isLabOpen() || !m_pages.lab()->cluster()->isCluster())
         return;
     const auto invalidFlags = m_pages.lab()->inspector()->configurationPage()->firstFlagsError();
+    const auto save = [=, this] {
+        m_pages.lab()->inspector()->configurationPage()->sendAllEdits(); // a form edits the typed text
+        m_pages.lab()->cluster()->sidePanel()->resolveForms([=, this] { writeCluster(then, asksForFolder); });
+    };
     if (invalidFlags.isEmpty())
-        return writeCluster(then, asksForFolder);
+        return save();
     askConfirmation(m_pages.window(), tr("Save the cluster without these flags?"),
         invalidFlags + QStringLiteral("\n\n") +
             tr("Its flags are saved as they were before. Everything else is saved as you see it."),
-        tr("Save the rest"), [=, this] { writeCluster(then, asksForFolder); });
+        tr("Save the rest"), save);
 }
 
 /// Saves the cluster and calls `then`. Edited files are saved as shown in the editor, even if
 /// no node has loaded them.
 void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFolder)
 {
-    m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
     m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& running) {
         const auto machine = makeMachineHost();
         const auto& options = m_controller.options();
         const auto files = convert::labFilesToSave(machine->host().disk(), options.labFolder, running);
         const auto saved = [this, then](const QString& folder) {
             m_pages.lab()->cluster()->markSaved(folder);
-            Q_EMIT m_pages.lab()->cluster()->statusMessage(tr("The cluster is saved."));
+            Q_EMIT m_pages.lab()->cluster()->hintGiven(tr("The cluster is saved."));
             if (then)
                 then();
         };
         if (const auto folder = m_pages.lab()->cluster()->savedFolder(); !folder.isEmpty() && !asksForFolder)
-            return OwnClusters::saveInPlace(folder, files, m_pages.window(), saved);
+            return OwnClusters::saveInPlace(
+                folder, m_pages.lab()->cluster()->savedDigests(), files, m_pages.window(), saved);
         OwnClusters::save(files, m_pages.window(), saved, bool(then));
     });
 }

@@ -49,6 +49,19 @@ void NodeActions::open()
     m_doubleClickTimer.start(QApplication::doubleClickInterval());
 }
 
+void NodeActions::setOuterSlot(QWidget* slot)
+{
+    m_outerSlot = slot;
+    slot->installEventFilter(this);
+}
+
+bool NodeActions::eventFilter(QObject* /*watched*/, QEvent* event)
+{ // Queued, because the slot is also hidden on its way to destruction.
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide || event->type() == QEvent::Resize)
+        QMetaObject::invokeMethod(this, &NodeActions::refresh, Qt::QueuedConnection);
+    return false;
+}
+
 QRect NodeActions::footer() const
 {
     constexpr qreal heightMinEm = 1.3; // the picture may be zoomed out
@@ -80,13 +93,14 @@ void NodeActions::refresh()
     if (const int step = snapshot->guide.currentStep; step >= 0)
         m_actionBar->setNeededFaults(snapshot->guide.steps[std::size_t(step)].stage.faults);
     m_actionBar->showNode(m_node, node->state, node->pod.has_value());
-    const bool isInSidebar = footer().isNull() && !sidebarSlot().isNull();
-    if (auto* host = isInSidebar ? &m_header : &m_pane; host != parentWidget()) {
+    const bool isInSlot = m_outerSlot && m_outerSlot->isVisible(),
+               isInSidebar = !isInSlot && footer().isNull() && !sidebarSlot().isNull();
+    if (QWidget* host = isInSlot ? m_outerSlot.data() : isInSidebar ? &m_header : &m_pane; host != parentWidget()) {
         setParent(host);
         m_cardRect = {};
         show();
     }
-    const QRect box = isInSidebar ? sidebarSlot() : footer();
+    const QRect box = isInSlot ? m_outerSlot->rect() : isInSidebar ? sidebarSlot() : footer();
     m_isFloating = box.isNull();
     setLook(this, "card", m_isFloating ? QStringLiteral("current") : QStringLiteral("footer"));
     m_actionBar->setMenuVisible(!isInSidebar); // the sidebar has its own

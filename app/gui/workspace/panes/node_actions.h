@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QFrame>
+#include <QPointer>
 #include <QTimer>
 
 namespace halab::app {
@@ -22,10 +23,13 @@ public:
 
     /// Shows the actions of the selected node. They stay hidden if the lab does not control that node.
     void open();
+    /// Offers an empty widget outside the picture. While it is visible, the actions fill it.
+    void setOuterSlot(QWidget* slot);
     QString node() const { return m_node; }
     NodeActionBar* actionBar() const { return m_actionBar; }
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
@@ -40,6 +44,7 @@ private:
     InspectorHeader& m_header;
     QWidget& m_pane; ///< Contains the topology view. It is the parent unless the actions are in the sidebar.
     NodeActionBar* m_actionBar;
+    QPointer<QWidget> m_outerSlot;
     QString m_node;
     bool m_isFloating = false;
     QRectF m_cardRect; ///< The position of the node's card at the last update.

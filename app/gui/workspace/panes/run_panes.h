@@ -35,6 +35,7 @@ public:
     /// their data from `lab`. `page` owns the widgets and must add panes() to its layout.
     RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page);
 
+    NodeActions* nodeActions() const { return m_actions; }
     /// Removes all actions that could change the nodes.
     void setReadOnly();
     /// Marks the run as finished. The nodes become read-only, and even the end of the timeline is shown as history

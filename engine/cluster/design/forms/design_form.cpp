@@ -16,6 +16,7 @@
 #include "prometheus/config/rule_file.h"
 #include "prometheus/config/skip_unsupported.h"
 #include "redact/messages.h"
+#include "settings/severities.h"
 
 #include <algorithm>
 #include <array>
@@ -177,11 +178,13 @@ DesignForm readForm(
         ? none
         : *std::ranges::find(
               design.nodes, containsValue(out.replicas, onlyNode) ? onlyNode : out.replicas.front(), &NodeSpec::name);
-    const FormValues stored = readStoredValues(design, part, server);
+    const FormContext context{
+        .design = design, .server = server, .name = part.name, .preset = formValue(typed, presetField)};
+    const FormValues stored = definitionOf(part.kind).read(context);
     FormValues values = stored;
     for (const auto& [key, value] : typed)
         values[key] = trimSpace(value.substr(0, fieldBytesMax));
-    out.fields = definitionOf(part.kind).fields({.design = design, .server = server, .name = part.name}, values);
+    out.fields = definitionOf(part.kind).fields(context, values);
     for (FormField& field : out.fields) {
         field.value = formValue(values, field.key);
         if (field.input == FormField::Input::Choice &&
@@ -283,6 +286,14 @@ std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, cons
                 add(server, address, {.kind = PartKind::Targets, .name = job.name.value});
     }
     return out;
+}
+
+std::optional<std::string> findUrgentSeverity(const ClusterDesign& design)
+{
+    const auto server = std::ranges::find(design.nodes, NodeKind::Alertmanager, &NodeSpec::kind);
+    const std::string routed =
+        server == design.nodes.end() ? "" : deploy::findRoutedUrgentSeverity(readRoutesOf(*server));
+    return routed.empty() ? std::nullopt : std::optional(routed);
 }
 
 std::optional<NodeKind> serverKindOf(PartKind kind) { return definitionOf(kind).serverKind; }

@@ -26,6 +26,7 @@ struct DesignPart {
 
 using FormValues = std::map<std::string, std::string>; ///< By FormField::key.
 
+inline constexpr char presetField[] = "preset"; ///< The key of the field that chooses the defaults of a new part.
 inline constexpr char nameField[] = "name"; ///< The key of the field that renames a part.
 
 /// All texts are translated.
@@ -74,6 +75,9 @@ std::vector<std::string> listDesignParts(const ClusterDesign& design, PartKind k
 /// Returns the parts that the card of `node` shows: the server, or the jobs or receivers that lead to it. `nodes`
 /// includes the stand-ins.
 std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, const std::string& node);
+
+/// Returns the severity for urgent alerts that a route of the design asks for, or std::nullopt.
+std::optional<std::string> findUrgentSeverity(const ClusterDesign& design);
 
 /// Returns the kind of server in whose files such parts stand, or std::nullopt for machines and servers.
 std::optional<NodeKind> serverKindOf(PartKind kind);

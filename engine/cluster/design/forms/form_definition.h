@@ -13,6 +13,7 @@ struct FormContext {
     const ClusterDesign& design;
     const NodeSpec& server; ///< An empty spec for a machine, or if the design has no such server yet.
     const std::string& name; ///< Empty for a new part.
+    std::string preset = {}; ///< The value of `presetField`.
 };
 
 /// The values of a form before and after an edit.

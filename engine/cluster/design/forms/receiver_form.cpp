@@ -1,5 +1,6 @@
 // The form of a receiver: its service, the files with its secrets, and which alerts it gets.
 #include "alertmanager/config/matcher_parser.h"
+#include "base/file_path.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
@@ -7,17 +8,22 @@
 #include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/forms/form_definition.h"
+#include "cluster/design/forms/label_fields.h"
+#include "cluster/design/forms/mail_fields.h"
 #include "cluster/design/forms/receiver_routing.h"
 #include "cluster/design/forms/receiver_services.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
+#include "cluster/design/secret_stand_ins.h"
 #include "redact/redactor.h"
+#include "settings/severities.h"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <set>
 
 namespace halab::lab {
 
@@ -84,6 +90,19 @@ std::vector<std::string> listReceivers(const NodeSpec& server)
     return out;
 }
 
+/// Returns the matchers for urgent alerts. If these have a route already, the user must choose others.
+std::string suggestMatchers(const ClusterDesign& design)
+{
+    if (findUrgentSeverity(design))
+        return {};
+    std::set<std::string> severities{deploy::defaultUrgentSeverity};
+    for (const DesignedRule& rule : listAlertingRules(design.nodes))
+        if (const auto value = memberText(memberOf(&rule.node, "labels"), "severity");
+            containsValue(deploy::urgentSeverities, value))
+            severities.insert(value);
+    return (severities.size() > 1 ? "severity=~\"" : "severity=\"") + joined(severities, "|") + '"';
+}
+
 FormValues readReceiver(const FormContext& context)
 {
     const auto file = openRoutedConfig(context.server);
@@ -91,9 +110,9 @@ FormValues readReceiver(const FormContext& context)
     if (!file || !receiver || context.name.empty())
         return {{nameField, ""}, {"service", "slack"},
             {"routing", !file || dropsUnroutedAlerts(*file) ? "rest" : "instead"},
-            {"matchers", R"(severity=~"critical|page")"}}; // HA Lab's own rules have the severity "page"
+            {"matchers", suggestMatchers(context.design)}, {mailTlsField, defaultMailTls}};
     const auto routing = readReceiverRouting(*file, context.name);
-    FormValues out{{nameField, context.name}, {"service", "other"},
+    FormValues out{{nameField, context.name}, {"service", "other"}, {mailTlsField, defaultMailTls},
         {"routing", std::string(routingKeywords.at(std::size_t(routing.mode)))}};
     if (routing.mode == ReceiverRouting::Mode::Instead || routing.mode == ReceiverRouting::Mode::AsWell)
         out["matchers"] = routing.matchers;
@@ -103,6 +122,8 @@ FormValues readReceiver(const FormContext& context)
             continue;
         const bool isHeartbeat =
             service.keyword == "webhook" && findHeartbeatOfReceiver(context.design, *file, context.name);
+        if (service.keyword == "email")
+            out[mailTlsField] = readMailTls(file->root(), integrations.front());
         out["service"] = isHeartbeat ? heartbeatService : service.keyword;
         for (const ServiceSetting& setting : service.settings) {
             const std::string value = memberText(&integrations.front(), setting.key);
@@ -121,14 +142,20 @@ bool isSettingUsed(const ServiceSetting& setting, const FormValues& values)
                              : key != "auth_password_file" || !formValue(values, "auth_username").empty();
 }
 
-std::string defaultSecretPath(const ServiceSetting& setting, const FormValues& values)
+/// Returns a path in the folder in which `config` has its other secrets.
+std::string defaultSecretPath(const yaml::Node& config, const ServiceSetting& setting, const FormValues& values)
 {
+    std::string folder = "/etc/alertmanager/secrets";
+    for (const auto& file : listSecretStandIns(config, "/").files)
+        if (file.first.find("/secrets/") != std::string::npos)
+            folder = folderOf(file.first);
     const std::string name = formValue(values, nameField);
-    return "/etc/alertmanager/secrets/" + (name.empty() ? "NAME" : labIdFromTitle(name)) + "-" + setting.example;
+    return folder + "/" + (name.empty() ? "NAME" : labIdFromTitle(name)) + "-" + setting.example;
 }
 
-std::string findSettingProblem(const ServiceSetting& setting, const std::string& value)
+std::string findSettingProblem(const ServiceSetting& setting, const FormValues& values)
 {
+    const std::string value = formValue(values, setting.key);
     using enum ServiceSetting::Type;
     if (value.find('\n') != std::string::npos)
         return I18n::tr("Write it on one line.");
@@ -143,8 +170,8 @@ std::string findSettingProblem(const ServiceSetting& setting, const std::string&
             ? I18n::tr("This URL has a secret. Leave this field empty, so that it is read from a file.")
             : "";
     }
-    if (setting.type == Required && value.empty())
-        return formatText(I18n::tr("Enter a value, such as %1."), {setting.example});
+    if (setting.type == MailAddresses || setting.type == MailServer)
+        return setting.type == MailServer ? findMailServerProblem(values) : findMailAddressProblem(value);
     long long number = 0;
     const bool isNumber =
         std::from_chars(value.data(), value.data() + value.size(), number).ptr == value.data() + value.size();
@@ -160,19 +187,40 @@ void appendRoutingFields(std::vector<FormField>& out, const FormContext& context
         .label = I18n::tr("Which alerts it gets"),
         .input = FormField::Input::Choice,
         .choices = {{"rest", I18n::tr("All that no other receiver takes")},
-            {"instead", I18n::tr("Some, instead of the other receivers")},
-            {"as-well", I18n::tr("Some or all, as well as the others")}}};
+            {"instead", I18n::tr("Some, instead of the receivers below it")},
+            {"as-well", I18n::tr("Some or all, as well as those below it")}}};
     if (readReceiver(context).at("routing") == "other")
         mode.choices.push_back({"other", I18n::tr("As the routes in the file say")});
     out.push_back(std::move(mode));
     if (routing != "instead" && routing != "as-well")
         return;
-    const auto parsed = alertmanager::parseMatchers(matchers);
-    const bool isValid = matchers.empty() ? routing == "as-well" : parsed && !parsed->empty();
+    const bool isMissing = matchers.empty() && routing == "instead";
     out.push_back({.key = "matchers",
         .label = I18n::tr("Alerts with these labels"),
-        .placeholder = routing == "as-well" ? I18n::tr("all alerts") : R"(severity="critical")",
-        .problem = isValid ? "" : I18n::tr(R"(Write labels like this: severity="critical", team="db")")});
+        .placeholder = routing == "as-well" ? I18n::tr("all alerts") : R"(team="db")",
+        .problem = isMissing ? I18n::tr("Say which alerts it gets, such as team=\"db\" or job=\"shop\".")
+                             : findMatchersProblem(matchers)});
+}
+
+FormField makeSettingField(
+    const FormContext& context, const ServiceSetting& setting, const FormValues& stored, const FormValues& values)
+{
+    FormField out{.key = setting.key, .label = I18n::tr(setting.label), .problem = findSettingProblem(setting, values)};
+    const bool isElsewhere = stored.contains(setting.key) && stored.at(setting.key).empty() &&
+        formValue(stored, "url").empty() && stored.at("service") == formValue(values, "service") &&
+        isSettingUsed(setting, stored);
+    if (setting.type != ServiceSetting::Type::SecretFile) {
+        out.placeholder = setting.example;
+        out.hint = setting.hint ? I18n::tr(setting.hint) : "";
+    } else if (isElsewhere) {
+        out.hint = I18n::tr("It stands in alertmanager.yml now. Name a file to replace it.");
+    } else {
+        out.placeholder = defaultSecretPath(loadMainConfig(context.server).value_or(yaml::Node()), setting, values);
+        out.hint = context.design.origin == DesignOrigin::Deployment
+            ? I18n::tr("Create this file for each Alertmanager. In a container, mount it, too.")
+            : I18n::tr("You can leave this empty. The export tells you which file to create.");
+    }
+    return out;
 }
 
 std::vector<FormField> listReceiverFields(const FormContext& context, const FormValues& values)
@@ -191,28 +239,17 @@ std::vector<FormField> listReceiverFields(const FormContext& context, const Form
             .input = FormField::Input::Choice,
             .hint = isHeartbeat ? I18n::tr("It gets an alert that always fires, every 5 to 10 minutes. Let it call you "
                                            "after 15 minutes without one.")
-                                : I18n::tr("In the lab, a stand-in answers. Nothing leaves this machine.")}};
+                                : I18n::tr("The lab simulates the service. Nothing leaves this machine.")}};
     for (const ReceiverService& entry : receiverServices())
         out.back().choices.push_back({std::string(entry.keyword), I18n::tr(entry.label)});
     const FormValues stored = readReceiver(context);
     if (stored.at("service") == "other")
         out.back().choices.push_back({"other", I18n::tr("Another service")});
     for (const ServiceSetting& setting : service ? service->settings : std::span<const ServiceSetting>()) {
-        if (!isSettingUsed(setting, values))
-            continue;
-        const bool isSecret = setting.type == ServiceSetting::Type::SecretFile;
-        const bool isElsewhere = isSecret && stored.contains(setting.key) && stored.at(setting.key).empty() &&
-            formValue(stored, "url").empty() && stored.at("service") == formValue(values, "service") &&
-            isSettingUsed(setting, stored);
-        out.push_back({.key = setting.key,
-            .label = I18n::tr(setting.label),
-            .placeholder = isSecret && !isElsewhere ? defaultSecretPath(setting, values)
-                : isSecret                          ? ""
-                                                    : setting.example,
-            .hint = isElsewhere ? I18n::tr("It stands in alertmanager.yml now. Name a file to replace it.")
-                : isSecret      ? I18n::tr("You can leave this empty. The export tells you which file to create.")
-                                : "",
-            .problem = findSettingProblem(setting, formValue(values, setting.key))});
+        if (isSettingUsed(setting, values))
+            out.push_back(makeSettingField(context, setting, stored, values));
+        if (setting.type == ServiceSetting::Type::MailServer)
+            out.push_back(makeMailTlsField(values));
     }
     if (!isHeartbeat)
         appendRoutingFields(out, context, values);
@@ -220,19 +257,20 @@ std::vector<FormField> listReceiverFields(const FormContext& context, const Form
 }
 
 /// Returns the value to write for a setting, which is empty if the setting is not needed.
-std::string settingValue(const ServiceSetting& setting, const FormValues& values)
+std::string settingValue(const yaml::Node& config, const ServiceSetting& setting, const FormValues& values)
 {
     const std::string value = formValue(values, setting.key);
     const bool needsDefault =
         setting.type == ServiceSetting::Type::SecretFile && value.empty() && isSettingUsed(setting, values);
-    return needsDefault ? defaultSecretPath(setting, values) : value;
+    return needsDefault ? defaultSecretPath(config, setting, values) : value;
 }
 
-std::string formatIntegration(const ReceiverService& service, const FormValues& values, const std::string& indent)
+std::string formatIntegration(
+    const yaml::Node& config, const ReceiverService& service, const FormValues& values, const std::string& indent)
 {
     std::vector<std::string> lines;
     for (const ServiceSetting& setting : service.settings)
-        if (const std::string value = settingValue(setting, values); !value.empty())
+        if (const std::string value = settingValue(config, setting, values); !value.empty())
             lines.push_back(setting.key +
                 (": " + (setting.type == ServiceSetting::Type::Number ? value : yaml::quoteScalar(value))));
     if (service.initialLines)
@@ -247,7 +285,7 @@ Status updateIntegration(
         const bool isUsed = isSettingUsed(setting, change.after);
         if (!change.changes(setting.key) && isUsed == isSettingUsed(setting, change.before))
             continue;
-        const std::string value = settingValue(setting, change.after);
+        const std::string value = settingValue(file.root(), setting, change.after);
         // Of "url" and "url_file", or of a secret and its file, only one may stay.
         const bool isUrl = setting.type == ServiceSetting::Type::PublicUrl;
         const std::string rival = isUrl ? "url_file" : inlineKeyOf(setting);
@@ -269,7 +307,7 @@ Status writeIntegration(edit::YamlEditor& file, const FormChange& change)
     if (change.isNew())
         return appendListItem(file, {"receivers"},
             "- name: " + yaml::quoteScalar(change.after.at(nameField)) + "\n  " + service->section + ":\n" +
-                formatIntegration(*service, change.after, "  "));
+                formatIntegration(file.root(), *service, change.after, "  "));
     const auto stored = findReceiverIn(file, change.name);
     if (!service || !stored)
         return {};
@@ -286,7 +324,8 @@ Status writeIntegration(edit::YamlEditor& file, const FormChange& change)
         HALAB_TRY(shown->value.items.size() == 1 ? removeYamlKey(file, receiver, section)
                                                  : removeYamlItem(file, receiver / section / "0"));
     }
-    return appendListItem(file, receiver / service->section, formatIntegration(*service, change.after, {}));
+    return appendListItem(
+        file, receiver / service->section, formatIntegration(file.root(), *service, change.after, {}));
 }
 
 /// Returns the name of the design's heartbeat alert. Adds one to each Prometheus if there is none.
@@ -342,8 +381,12 @@ Status writeReceiver(ClusterDesign& design, NodeSpec* server, const FormChange& 
         HALAB_TRY(writeIntegration(file, change));
         if (!change.isNew() && change.changes(nameField))
             renameReceiver(file, change.name, name);
-        if (!findReceiverIn(file, name))
+        const auto receiver = findReceiverIn(file, name);
+        if (!receiver)
             return fail(ErrorKind::Unsupported, I18n::tr("HA Lab cannot rename this receiver. Rename it in the file."));
+        const auto mail = receiver->path / "email_configs" / "0";
+        if ((change.changes(mailTlsField) || change.changes("smarthost")) && file.at(mail))
+            HALAB_TRY(writeMailTls(file, mail, change.after));
         return writeReceiverRouting(file, name, *routing,
             [&](const auto& matchers) { return findHeartbeatOfRoute(design, matchers).has_value(); });
     });

@@ -12,15 +12,16 @@ using SettingType = ServiceSetting::Type;
 
 constexpr std::array<ServiceSetting, 2> slackSettings{{
     {"api_url_file", SettingType::SecretFile, I18n::trNoop("Webhook URL, read from this file"), "url"},
-    {"channel", SettingType::Text, I18n::trNoop("Channel"), "#alerts"},
+    {"channel", SettingType::Text, I18n::trNoop("Channel"), "#alerts",
+        I18n::trNoop("Only legacy webhooks read this. With a Slack app, each channel needs its own URL.")},
 }};
 constexpr std::array<ServiceSetting, 1> pagerDutySettings{{
     {"routing_key_file", SettingType::SecretFile, I18n::trNoop("Routing key, read from this file"), "key"},
 }};
 constexpr std::array<ServiceSetting, 5> mailSettings{{
-    {"to", SettingType::Required, I18n::trNoop("To"), "ops@example.org"},
-    {"from", SettingType::Required, I18n::trNoop("From"), "alerts@example.org"},
-    {"smarthost", SettingType::Required, I18n::trNoop("Mail server"), "mail.example.org:587"},
+    {"to", SettingType::MailAddresses, I18n::trNoop("To"), "ops@example.org"},
+    {"from", SettingType::MailAddresses, I18n::trNoop("From"), "alerts@example.org"},
+    {"smarthost", SettingType::MailServer, I18n::trNoop("Mail server"), "mail.example.org:587"},
     {"auth_username", SettingType::Text, I18n::trNoop("User name, if the server needs one"), ""},
     {"auth_password_file", SettingType::SecretFile, I18n::trNoop("Password, read from this file"), "password"},
 }};
@@ -38,7 +39,7 @@ constexpr std::array<ServiceSetting, 2> webhookSettings{{
 
 // By default, a Slack message has no text, and every PagerDuty event has the severity "error".
 constexpr char slackLines[] = R"(send_resolved: true
-text: "{{ range .Alerts }}{{ .Labels.instance }} {{ .Annotations.summary }}\n{{ end }}")";
+text: "{{ range .Alerts }}{{ .Labels.alertname }} {{ .Labels.instance }} {{ .Annotations.summary }}\n{{ end }}")";
 constexpr char pagerDutyLines[] = R"(severity: '{{ if eq .CommonLabels.severity "critical" "warning" "info" }})"
                                   "{{ .CommonLabels.severity }}{{ else }}error{{ end }}'";
 

@@ -10,7 +10,8 @@ namespace halab::lab {
 struct ServiceSetting {
     enum class Type {
         Text,
-        Required,
+        MailAddresses,
+        MailServer,
         Number,
         PublicUrl, ///< Optional, and refused if it has a secret.
         SecretFile, ///< The path of a file. `example` is the end of the default file's name.
@@ -20,6 +21,7 @@ struct ServiceSetting {
     Type type;
     const char* label; ///< Marked for translation.
     const char* example;
+    const char* hint = nullptr; ///< Marked for translation.
 };
 
 struct ReceiverService {

@@ -1,13 +1,17 @@
 // The form of an alerting rule: its name, expression, waiting time, severity and summary.
 #include "base/i18n.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/forms/form_definition.h"
+#include "cluster/design/forms/host_rules.h"
+#include "cluster/design/forms/label_fields.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/release.h"
 #include "promql/engine.h"
+#include "settings/severities.h"
 
 #include <algorithm>
 
@@ -22,18 +26,32 @@ std::vector<std::string> listRuleNames(const NodeSpec& server)
     return out;
 }
 
+FormValues defaultsOfNewRule(const FormContext& context)
+{
+    for (const HostRule& rule : hostRules)
+        if (context.preset == rule.name)
+            return {{nameField, rule.name}, {"expression", rule.expression}, {"for", rule.holdDuration},
+                {"severity",
+                    rule.isUrgent ? findUrgentSeverity(context.design).value_or(deploy::defaultUrgentSeverity)
+                                  : "warning"},
+                {"summary", rule.summary}};
+    return {{nameField, ""}, {"expression", ""}, {"for", "5m"}, {"severity", "warning"}, {"summary", ""}};
+}
+
 FormValues readRule(const FormContext& context)
 {
     const auto rule = findAlertingRule(context.server, context.name);
     if (!rule)
-        return {{nameField, ""}, {"expression", ""}, {"for", "5m"}, {"severity", "warning"}, {"summary", ""}};
+        return defaultsOfNewRule(context);
+    auto labels = stringMapOf(memberOf(&rule->node, "labels"));
+    labels.erase("severity");
     const auto entryOf = [&](const char* map, const char* key) {
         const auto* found = rule->node.find(map);
         return found ? memberText(found, key) : std::string();
     };
     return {{nameField, rule->alert()}, {"expression", trimSpace(memberText(&rule->node, "expr"))},
         {"for", memberText(&rule->node, "for")}, {"severity", entryOf("labels", "severity")},
-        {"summary", trimSpace(entryOf("annotations", "summary"))}};
+        {labelsField, formatLabelsValue(labels)}, {"summary", trimSpace(entryOf("annotations", "summary"))}};
 }
 
 std::string findAlertNameProblem(const FormContext& context, const std::string& name)
@@ -55,12 +73,21 @@ std::string findExpressionProblem(const FormContext& context, const std::string&
     return parsed ? std::string() : parsed.error().message;
 }
 
+/// Objects to a near miss of the usual severities, because no route would match it.
+std::string findSeverityProblem(const std::string& severity)
+{
+    for (const char* usual : {deploy::defaultUrgentSeverity, "warning"})
+        if (severity != usual && differsByOneTypo(severity, usual))
+            return formatText(I18n::tr("Do you mean %1? If not, type this severity into the file."), {usual});
+    return {};
+}
+
 std::vector<FormField> listRuleFields(const FormContext& context, const FormValues& values)
 {
-    return {{.key = nameField,
-                .label = I18n::tr("Name of the alert"),
-                .placeholder = "DiskAlmostFull",
-                .problem = findAlertNameProblem(context, formValue(values, nameField))},
+    std::vector<FormField> out{{.key = nameField,
+                                   .label = I18n::tr("Name of the alert"),
+                                   .placeholder = "DiskAlmostFull",
+                                   .problem = findAlertNameProblem(context, formValue(values, nameField))},
         {.key = "expression",
             .label = I18n::tr("Expression"),
             .input = FormField::Input::Lines,
@@ -71,8 +98,23 @@ std::vector<FormField> listRuleFields(const FormContext& context, const FormValu
             .label = I18n::tr("Fires after (for)"),
             .placeholder = "0s",
             .problem = findDurationProblem(formValue(values, "for"))},
-        {.key = "severity", .label = I18n::tr("Severity"), .placeholder = "critical"},
+        {.key = "severity",
+            .label = I18n::tr("Severity"),
+            .placeholder = "critical",
+            .problem = findSeverityProblem(formValue(values, "severity"))},
+        makeLabelsField(values, {"alertname", "severity"}),
         {.key = "summary", .label = I18n::tr("Summary"), .placeholder = I18n::tr("optional")}};
+    if (!context.name.empty())
+        return out;
+    FormField preset{.key = presetField,
+        .label = I18n::tr("Or start from a ready-made rule"),
+        .input = FormField::Input::Choice,
+        .choices = {{"", I18n::tr("none")}},
+        .hint = context.preset.empty() ? "" : I18n::tr("It needs targets that run node_exporter.")};
+    for (const HostRule& rule : hostRules)
+        preset.choices.push_back({rule.name, I18n::tr(rule.label)});
+    out.insert(out.begin() + 1, std::move(preset));
+    return out;
 }
 
 std::string formatRuleBlock(const FormValues& values)
@@ -80,8 +122,9 @@ std::string formatRuleBlock(const FormValues& values)
     const auto line = [&](const char* prefix, const char* key) {
         return values.at(key).empty() ? std::string() : prefix + yaml::quoteScalar(values.at(key)) + "\n";
     };
+    const std::string labels = line("    severity: ", "severity") + formatLabelMembers(values, "    ");
     return line("- alert: ", nameField) + line("  expr: ", "expression") + line("  for: ", "for") +
-        line("  labels:\n    severity: ", "severity") + line("  annotations:\n    summary: ", "summary");
+        (labels.empty() ? "" : "  labels:\n" + labels) + line("  annotations:\n    summary: ", "summary");
 }
 
 Status writeRule(ClusterDesign& /*design*/, NodeSpec* server, const FormChange& change)
@@ -97,7 +140,7 @@ Status writeRule(ClusterDesign& /*design*/, NodeSpec* server, const FormChange& 
         for (const auto& [key, map] : {std::pair{"severity", "labels"}, {"summary", "annotations"}})
             if (change.changes(key))
                 HALAB_TRY(setYamlText(file, rule->path / map, key, change.after.at(key)));
-        return {};
+        return writeLabelChanges(file, rule->path, change);
     });
 }
 

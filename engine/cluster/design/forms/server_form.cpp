@@ -104,7 +104,8 @@ std::vector<FormField> listServerFields(const FormContext& context, const FormVa
     out.push_back({.key = "external_url",
         .label = I18n::tr("External URL"),
         .placeholder = I18n::tr("optional"),
-        .hint = I18n::tr("For the links in notifications. Like the machine, it applies only to this server."),
+        .hint = I18n::tr("For the links in notifications. Like the machine, it applies only to this server. A path in "
+                         "it does not move the API, so your proxy must remove it."),
         .problem = findExternalUrlProblem(formValue(values, "external_url"))});
     return out;
 }
@@ -123,6 +124,18 @@ Status writeIntervals(edit::YamlEditor& file, const FormChange& change)
     return {};
 }
 
+/// Keeps the API where the other servers expect it. By default, it would move to the path of a new external URL.
+void keepRoutePrefix(NodeSpec& server, const std::string& newUrl)
+{
+    const auto pathOf = [](const std::string& text) {
+        const auto url = parseUrl(text);
+        return "/" + std::string(url ? trimmed(url->path, "/") : "");
+    };
+    const std::string path = pathOf(lastFlagValue(server, externalUrlFlag));
+    if (pathOf(newUrl) != path && lastFlagValue(server, "web.route-prefix").empty())
+        setFlagValues(server, "web.route-prefix", {path});
+}
+
 Status writeServer(ClusterDesign& design, NodeSpec* server, const FormChange& change)
 {
     const auto setFlag = [&](const char* field, const char* flag) {
@@ -132,8 +145,10 @@ Status writeServer(ClusterDesign& design, NodeSpec* server, const FormChange& ch
     };
     setFlag("release", "like");
     setFlag("retention", retentionFlagOf(*server));
-    if (change.isSelected)
+    if (change.isSelected) {
+        keepRoutePrefix(*server, change.after.at("external_url"));
         setFlag("external_url", externalUrlFlag);
+    }
     if (change.isSelected && change.changes("machine"))
         HALAB_TRY(applySiteEdit(design.site, design.nodes,
             {.verb = DesignEdit::move, .name = server->name, .to = change.after.at("machine")}));

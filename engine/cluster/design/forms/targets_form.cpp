@@ -5,6 +5,8 @@
 #include "base/yaml_access.h"
 #include "base/yaml_writer.h"
 #include "cluster/design/forms/form_definition.h"
+#include "cluster/design/forms/job_references.h"
+#include "cluster/design/forms/label_fields.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/names.h"
@@ -47,13 +49,24 @@ std::vector<std::string> splitAddressList(std::string text)
     return out;
 }
 
+/// Returns the labels that all static groups of the job have, except for those that other fields set.
+std::map<std::string, std::string> findCommonLabels(const deploy::ScrapeJob& job)
+{
+    auto out = job.staticGroups.empty() ? std::map<std::string, std::string>() : job.staticGroups.front().labels;
+    for (const deploy::StaticGroup& group : job.staticGroups)
+        std::erase_if(out,
+            [&](const auto& label) { return label.first == "job" || std::ranges::count(group.labels, label) == 0; });
+    return out;
+}
+
 FormValues readJob(const FormContext& context)
 {
     const auto config = loadMainConfig(context.server).value_or(yaml::Node());
     const auto job = findJobNamed(config, context.name);
     if (context.name.empty() || !job)
         return {{nameField, ""}, {"addresses", ""}, {"scheme", "http"}, {"path", ""}};
-    return {{nameField, context.name}, {"addresses", joined(job->staticAddresses(), "\n")}, {"scheme", job->scheme},
+    return {{nameField, context.name}, {"addresses", joined(job->staticAddresses(), "\n")},
+        {labelsField, formatLabelsValue(findCommonLabels(*job))}, {"references", "rename"}, {"scheme", job->scheme},
         {"path", memberText(nodeAt(config, job->path), "metrics_path")}};
 }
 
@@ -63,7 +76,10 @@ std::string findAddressesProblem(const FormContext& context, const std::vector<s
         return I18n::tr("Enter at least one address.");
     if (addresses.size() > jobAddressesMax)
         return formatText(I18n::tr("A job can have %1 addresses here."), {std::to_string(jobAddressesMax)});
-    const auto stored = splitAddressList(readJob(context).at("addresses"));
+    const auto job = findJobNamed(loadMainConfig(context.server).value_or(yaml::Node()), context.name);
+    if (job && job->exporterAddress) // its exporter may take URLs or bare host names
+        return {};
+    const auto stored = job ? job->staticAddresses() : std::vector<std::string>();
     const std::set<std::string> known(stored.begin(), stored.end());
     for (const std::string& address : addresses) {
         if (known.contains(address))
@@ -79,21 +95,46 @@ std::string findAddressesProblem(const FormContext& context, const std::vector<s
     return {};
 }
 
+/// Returns the offer to update what names a renamed job, or std::nullopt if nothing does.
+std::optional<FormField> makeReferencesField(const FormContext& context, const std::string& newName)
+{
+    constexpr std::size_t shownMax = 8;
+    if (context.name.empty() || newName == context.name)
+        return std::nullopt;
+    auto design = context.design;
+    const auto owners = renameJobReferences(design, context.name, newName);
+    if (owners && owners->empty())
+        return std::nullopt;
+    std::vector names =
+        owners ? std::vector<std::string>(owners->begin(), owners->end()) : std::vector{owners.error().message};
+    if (names.size() > shownMax) {
+        names.resize(shownMax);
+        names.emplace_back("…");
+    }
+    return FormField{.key = "references",
+        .label = formatText(I18n::tr("Routes and rules that name %1"), {context.name}),
+        .input = FormField::Input::Choice,
+        .choices = {{"rename", I18n::tr("Update them, too")}, {"keep", I18n::tr("Leave them as they are")}},
+        .hint = joined(names)};
+}
+
 std::vector<FormField> listJobFields(const FormContext& context, const FormValues& values)
 {
     const std::string path = formValue(values, "path");
     const bool isValidPath =
         path.empty() || (path.starts_with('/') && path.find_first_of(" ?#\n") == std::string::npos);
-    return {{.key = nameField,
-                .label = I18n::tr("Job"),
-                .placeholder = "node",
-                .problem = findNameProblem(formValue(values, nameField), context, listJobs(context.server))},
+    std::vector<FormField> out{
+        {.key = nameField,
+            .label = I18n::tr("Job"),
+            .placeholder = "node",
+            .problem = findNameProblem(formValue(values, nameField), context, listJobs(context.server))},
         {.key = "addresses",
             .label = I18n::tr("Addresses"),
             .input = FormField::Input::Lines,
             .placeholder = "web1.example.org:9100",
-            .hint = I18n::tr("Paste a list of host:port. In the lab, a stand-in answers for them."),
+            .hint = I18n::tr("Paste a list of host:port. The lab simulates them, and contacts none."),
             .problem = findAddressesProblem(context, splitAddressList(formValue(values, "addresses")))},
+        makeLabelsField(values, {"job"}),
         {.key = "scheme",
             .label = I18n::tr("Scheme"),
             .input = FormField::Input::Choice,
@@ -102,6 +143,11 @@ std::vector<FormField> listJobFields(const FormContext& context, const FormValue
             .label = I18n::tr("Path"),
             .placeholder = "/metrics",
             .problem = isValidPath ? "" : I18n::tr("A path starts with a slash, as in /metrics.")}};
+    if (formValue(values, "addresses").empty()) // discovered targets get no labels from here
+        std::erase_if(out, [&](const FormField& field) { return field.key == labelsField && !context.name.empty(); });
+    if (const auto references = makeReferencesField(context, formValue(values, nameField)))
+        out.insert(out.begin() + 1, *references);
+    return out;
 }
 
 std::string formatTargetItems(const std::vector<std::string>& addresses, const std::string& indent)
@@ -147,20 +193,46 @@ Status updateTargetList(edit::YamlEditor& file, const edit::YamlPath& group, con
     return removeYamlItem(file, group);
 }
 
+/// Returns the new addresses for each static group. One that stands in the place of a removed address joins that one's
+/// group, and so keeps its labels. Any other joins the group of the address above it.
+std::map<std::size_t, std::vector<std::string>> assignToGroups(const deploy::ScrapeJob& job,
+    const std::vector<std::string>& wanted, const std::set<std::string>& known, const std::set<std::string>& removed)
+{
+    const auto present = job.staticAddresses();
+    std::vector<std::size_t> groups;
+    for (std::size_t i = 0; i < job.staticGroups.size(); ++i)
+        groups.insert(groups.end(), job.staticGroups[i].addresses.size(), i);
+    std::map<std::string_view, std::size_t> positions;
+    for (std::size_t i = 0; i < present.size(); ++i)
+        positions.try_emplace(present[i], i);
+    std::map<std::size_t, std::vector<std::string>> out;
+    std::size_t next = 0;
+    for (const std::string& address : wanted) {
+        if (positions.contains(address))
+            next = positions.at(address) + 1;
+        if (known.contains(address))
+            continue;
+        if (next < present.size() && removed.contains(present[next]))
+            ++next;
+        out[next == 0 ? 0 : groups[next - 1]].push_back(address);
+    }
+    return out;
+}
+
 Status writeAddresses(edit::YamlEditor& file, const deploy::ScrapeJob& job, const FormChange& change)
 {
     const auto before = splitAddressList(formValue(change.before, "addresses")), present = job.staticAddresses();
-    auto added = splitAddressList(change.after.at("addresses"));
+    const auto wanted = splitAddressList(change.after.at("addresses"));
     std::set<std::string> removed(before.begin(), before.end()), known = removed;
     known.insert(present.begin(), present.end());
-    for (const std::string& address : added)
+    for (const std::string& address : wanted)
         removed.erase(address);
-    std::erase_if(added, [&](const std::string& address) { return known.contains(address); });
+    auto added = assignToGroups(job, wanted, known, removed);
     const std::size_t groups = job.staticGroups.size();
     if (groups == 0)
-        return appendListItem(file, job.path / "static_configs", "- targets:\n" + formatTargetItems(added, "  "));
+        return appendListItem(file, job.path / "static_configs", "- targets:\n" + formatTargetItems(added[0], "  "));
     for (std::size_t i = 0; i < groups; ++i)
-        HALAB_TRY(updateTargetList(file, job.path / "static_configs" / i, removed, std::exchange(added, {})));
+        HALAB_TRY(updateTargetList(file, job.path / "static_configs" / i, removed, added[i]));
     return {};
 }
 
@@ -187,17 +259,21 @@ FormChange withServerAddresses(const ClusterDesign& design, FormChange change)
 Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed)
 {
     const FormChange change = withServerAddresses(design, typed);
+    if (formValue(change.after, "references") == "rename")
+        HALAB_TRY(renameJobReferences(design, change.name, change.after.at(nameField)));
     return editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
         const edit::YamlPath jobs{"scrape_configs"};
         const std::string &name = change.after.at(nameField), &scheme = change.after.at("scheme"),
                           &path = change.after.at("path");
+        const std::string labels = formatLabelMembers(change.after, "      ");
         if (change.isNew())
             return appendListItem(file, jobs,
                 "- job_name: " + yaml::quoteScalar(name) + "\n" +
                     (scheme == "http" ? "" : "  scheme: " + scheme + "\n") +
                     (path.empty() ? "" : "  metrics_path: " + yaml::quoteScalar(path) + "\n") +
                     "  static_configs:\n  - targets:\n" +
-                    formatTargetItems(splitAddressList(change.after.at("addresses")), "    "));
+                    formatTargetItems(splitAddressList(change.after.at("addresses")), "    ") +
+                    (labels.empty() ? "" : "    labels:\n" + labels));
         const auto job = findJobNamed(file.root(), change.name);
         HALAB_TRY(job);
         if (change.changes(nameField))
@@ -206,7 +282,12 @@ Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed
             HALAB_TRY(setYamlText(file, job->path, "scheme", scheme == "http" ? "" : scheme));
         if (change.changes("path"))
             HALAB_TRY(setYamlText(file, job->path, "metrics_path", path));
-        return change.changes("addresses") ? writeAddresses(file, *job, change) : Status();
+        if (change.changes("addresses"))
+            HALAB_TRY(writeAddresses(file, *job, change));
+        const auto groups = job->path / "static_configs";
+        for (std::size_t i = 0; i < itemsOf(file.at(groups)).size(); ++i)
+            HALAB_TRY(writeLabelChanges(file, groups / i, change));
+        return {};
     });
 }
 

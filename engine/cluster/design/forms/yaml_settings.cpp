@@ -5,6 +5,8 @@
 #include "base/yaml_writer.h"
 #include "cluster/design/link_settings.h"
 
+#include <algorithm>
+
 namespace halab::lab {
 
 namespace {
@@ -13,6 +15,24 @@ namespace {
 Status rewriteCollection(edit::YamlEditor& file, const edit::YamlPath& path, const yaml::Node& node)
 {
     return file.set(path, formatFlowYaml(node), {});
+}
+
+/// Returns the index of the first line of each item of a block list, with its comments, and the index behind the last.
+std::vector<std::ptrdiff_t> findItemBounds(const edit::YamlEditor& file, const edit::YamlPath& list)
+{
+    const auto& lines = file.lines();
+    std::vector<std::ptrdiff_t> out;
+    for (const yaml::Node& item : file.at(list)->items) {
+        auto line = std::size_t(item.line - 1);
+        while (line > 0 && (edit::isComment(lines[line - 1].text) || trimSpace(lines[line - 1].text) == "-"))
+            --line;
+        out.push_back(std::ptrdiff_t(line));
+    }
+    auto shorter = file;
+    (void)shorter.removeItem(
+        list / (out.size() - 1), {}); // fails for a flow list, whose items have no lines of their own
+    out.push_back(std::min(out.back() + std::ssize(lines) - std::ssize(shorter.lines()), std::ssize(lines)));
+    return out;
 }
 
 } // namespace
@@ -73,6 +93,26 @@ Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& item)
     yaml::Node rest = *file.at(list);
     rest.items.erase(rest.items.begin() + std::stol(item.back()));
     return rewriteCollection(file, list, rest);
+}
+
+Status moveYamlItem(edit::YamlEditor& file, const edit::YamlPath& item, const edit::YamlPath& place)
+{
+    const edit::YamlPath list(item.begin(), item.end() - 1);
+    const long from = std::stol(item.back()), to = std::stol(place.back());
+    const long first = std::min(from, to), middle = from < to ? from + 1 : from, last = std::max(from, to) + 1;
+    yaml::Node wanted = *file.at(list);
+    std::rotate(wanted.items.begin() + first, wanted.items.begin() + middle, wanted.items.begin() + last);
+
+    auto lines = file.lines();
+    const auto bounds = findItemBounds(file, list);
+    const auto lineOf = [&](long index) { return lines.begin() + bounds[std::size_t(index)]; };
+    if (std::ranges::is_sorted(bounds))
+        std::rotate(lineOf(first), lineOf(middle), lineOf(last));
+    auto moved = edit::YamlEditor::openVerbatim(edit::textOf(lines), {});
+    if (!moved || !moved->at(list) || canonicalYaml(*moved->at(list)) != canonicalYaml(wanted))
+        return rewriteCollection(file, list, wanted); // a flow list, or an alias would precede its anchor
+    file = std::move(*moved);
+    return {};
 }
 
 } // namespace halab::lab

@@ -27,5 +27,7 @@ Status setYamlSource(
 Status removeYamlKey(edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key);
 /// Removes a list item, also a mapping from a flow list.
 Status removeYamlItem(edit::YamlEditor& file, const edit::YamlPath& item);
+/// Moves a list item, with the comments above it, to the place of another item of that list.
+Status moveYamlItem(edit::YamlEditor& file, const edit::YamlPath& item, const edit::YamlPath& place);
 
 } // namespace halab::lab

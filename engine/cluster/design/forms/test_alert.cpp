@@ -1,4 +1,4 @@
-#include "cluster/design/forms/part_effects.h"
+#include "cluster/design/forms/test_alert.h"
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/dispatch/route.h"
@@ -25,9 +25,9 @@ namespace {
 using AlertLabelMap = std::map<std::string, std::string>;
 
 /// The routing tree of one Alertmanager.
-class DesignRouting {
+class TestAlertRouter {
 public:
-    explicit DesignRouting(const NodeSpec& server)
+    explicit TestAlertRouter(const NodeSpec& server)
     {
         const auto path = mainConfigPathOf(server);
         if (auto config = alertmanager::loadConfig(
@@ -65,15 +65,11 @@ AlertLabelMap labelsOfRule(const DesignedRule& rule)
     return out;
 }
 
-/// Returns the first Alertmanager that has the part, or for a rule the first of all. Returns nullptr if there is none.
+/// Returns the first Alertmanager that has the receiver, or nullptr.
 const NodeSpec* findRoutingServer(const ClusterDesign& design, const DesignPart& part)
 {
-    const auto replicas =
-        part.kind == PartKind::Receiver ? readForm(design, part).replicas : std::vector<std::string>();
-    const auto found = std::ranges::find_if(design.nodes, [&](const NodeSpec& node) {
-        return node.kind == NodeKind::Alertmanager &&
-            (part.kind == PartKind::Rule || containsValue(replicas, node.name));
-    });
+    const auto replicas = readForm(design, part).replicas;
+    const auto found = std::ranges::find_first_of(design.nodes, replicas, {}, &NodeSpec::name);
     return found == design.nodes.end() ? nullptr : &*found;
 }
 
@@ -95,7 +91,7 @@ std::optional<AlertLabelMap> chooseTestLabels(
     std::vector<AlertLabelMap> candidates;
     collectExampleLabels(readRoutesOf(server).route, {{"alertname", "TestAlert"}, {"job", "test"}}, candidates);
     std::ranges::transform(listAlertingRules(design.nodes), std::back_inserter(candidates), labelsOfRule);
-    const DesignRouting routing(server);
+    const TestAlertRouter routing(server);
     for (const AlertLabelMap& labels : candidates)
         if (containsValue(routing.receiversOf(labels), receiver))
             return labels;
@@ -118,38 +114,7 @@ std::string formatTestAlert(const AlertLabelMap& labels)
     return out.take();
 }
 
-std::string abbreviatedList(std::vector<std::string> names)
-{
-    constexpr std::size_t shownMax = 8;
-    const std::size_t count = names.size();
-    if (count <= shownMax)
-        return joined(names);
-    names.resize(shownMax);
-    return formatText(I18n::tr("%1 and %2 more"), {joined(names), std::to_string(count - shownMax)});
-}
-
 } // namespace
-
-std::string describePartEffect(const ClusterDesign& design, const DesignPart& part)
-{
-    if (part.kind != PartKind::Rule && part.kind != PartKind::Receiver)
-        return {};
-    const NodeSpec* server = findRoutingServer(design, part);
-    const DesignRouting routing(server ? *server : NodeSpec());
-    std::vector<std::string> names;
-    for (const DesignedRule& rule : listAlertingRules(design.nodes)) {
-        if (part.kind == PartKind::Rule && rule.name == part.name)
-            names = routing.receiversOf(labelsOfRule(rule));
-        else if (part.kind == PartKind::Receiver && containsValue(routing.receiversOf(labelsOfRule(rule)), part.name))
-            names.push_back(rule.name);
-    }
-    if (names.empty())
-        return part.kind == PartKind::Rule ? I18n::tr("With the rule's own labels, its alerts reach no receiver.")
-                                           : I18n::tr("No rule reaches it with its own labels.");
-    return formatText(
-        part.kind == PartKind::Rule ? I18n::tr("Its alerts reach: %1") : I18n::tr("These rules reach it: %1"),
-        {abbreviatedList(std::move(names))});
-}
 
 Result<std::string> simulateTestAlert(const ClusterDesign& design, const std::string& receiver)
 {

@@ -1,0 +1,200 @@
+#include "convert/routing_texts.h"
+
+#include "base/i18n.h"
+#include "base/text.h"
+
+#include <algorithm>
+
+namespace halab::convert {
+
+namespace {
+
+std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax, const char* separator = ", ")
+{
+    const std::size_t count = names.size();
+    names.resize(std::min(count, namesMax));
+    return count <= namesMax
+        ? joined(names, separator)
+        : formatText(I18n::tr("%1 and %2 more"), {joined(names, separator), std::to_string(count - namesMax)});
+}
+
+std::string describeRouteMatcher(const model::Matcher& matcher)
+{
+    const std::string pattern = matcher.isRegex()
+        ? (matcher.isEqual() ? I18n::tr("%1 matches %2") : I18n::tr("%1 does not match %2"))
+        : (matcher.isEqual() ? I18n::tr("%1 is %2") : I18n::tr("%1 is not %2"));
+    return matcher.value().empty() ? matcher.toString() : formatText(pattern, {matcher.name(), matcher.value()});
+}
+
+/// Names the selected alerts of one rule that have this value of RoutedAlert::isLikely. Empty if there are none.
+std::string describeRuleAlerts(
+    const DesignRouting& routing, const RoutedRule& rule, const std::set<std::size_t>& selected, bool isLikely)
+{
+    constexpr std::size_t jobsMax = 4;
+    std::set<std::string> jobs, otherJobs;
+    for (std::size_t i = 0; i < rule.alerts.size(); ++i)
+        if (const RoutedAlert& alert = rule.alerts[i]; alert.isLikely == isLikely)
+            (selected.contains(i) ? jobs : otherJobs).insert(alert.targets ? routing.targets[*alert.targets].job : "");
+    if (jobs.empty())
+        return {};
+    if (jobs.contains("") || (isLikely && otherJobs.empty()))
+        return rule.name;
+    std::vector<std::string> names;
+    names.reserve(jobs.size());
+    for (const std::string& job : jobs)
+        names.push_back(otherJobs.contains(job) ? formatText(I18n::tr("%1 (some targets)"), {job}) : job);
+    return formatText(I18n::tr("%1 of %2", "an alert of a job"), {rule.name, joinFirstNames(names, jobsMax, " / ")});
+}
+
+/// Returns the user's rules whose alerts lack a label of their targets that a route asks for, by that label.
+std::map<std::string, std::set<std::string>> findDroppedLabels(const DesignRouting& routing)
+{
+    std::set<std::pair<std::string_view, std::string_view>> wanted;
+    for (const RouteRow& row : routing.rows)
+        for (const model::Matcher& matcher : row.matchers)
+            if (matcher.isEqual())
+                wanted.emplace(matcher.name(), matcher.value());
+    std::map<std::string, std::set<std::string>> out;
+    for (const RoutedRule& rule : routing.rules)
+        for (const RoutedAlert& alert : rule.alerts) {
+            if (rule.isAdded || !alert.targets || !alert.isLikely)
+                continue;
+            for (const auto& label : routing.targets[*alert.targets].labels)
+                if (wanted.contains(label) && !alert.labels.has(label.first))
+                    out[std::string(label.first)].insert(rule.name);
+        }
+    return out;
+}
+
+} // namespace
+
+std::string describeRouteCondition(const RouteRow& row)
+{
+    if (!row.matchers.empty())
+        return joined(row.matchers, ", ", describeRouteMatcher);
+    return row.number.empty() ? I18n::tr("all that come this far") : I18n::tr("all alerts");
+}
+
+std::string describeRouteObstacle(const RouteRow& row)
+{
+    switch (row.obstacle) {
+    case RouteRow::Obstacle::EarlierRoute:
+        return I18n::tr("None. A route above takes them first, or keeps them out.");
+    case RouteRow::Obstacle::UnknownJob:
+        return I18n::tr("None. No job has this name.");
+    case RouteRow::Obstacle::OtherLabels:
+        return I18n::tr("None. No rule or target gives an alert these labels.");
+    case RouteRow::Obstacle::MissingData:
+        return I18n::tr("Not known. The files do not show all labels of the targets.");
+    case RouteRow::Obstacle::None:
+        break;
+    }
+    return {};
+}
+
+std::vector<AlertSelection> listArrivals(const DesignRouting& routing)
+{
+    std::vector<AlertSelection> out(routing.rows.size());
+    for (std::size_t i = 0; i < routing.rules.size(); ++i)
+        for (std::size_t k = 0; k < routing.rules[i].alerts.size(); ++k)
+            for (const std::size_t row : routing.rules[i].alerts[k].rows)
+                out[row][i].insert(k);
+    return out;
+}
+
+std::string describeAlerts(const DesignRouting& routing, const AlertSelection& alerts, std::size_t namesMax)
+{
+    std::vector<std::string> likely, possible, added;
+    for (const auto& [index, selected] : alerts) {
+        const RoutedRule& rule = routing.rules[index];
+        const std::string name = rule.isAdded || selected.size() == rule.alerts.size()
+            ? rule.name
+            : describeRuleAlerts(routing, rule, selected, true);
+        if (name.empty())
+            possible.push_back(describeRuleAlerts(routing, rule, selected, false));
+        else
+            (rule.isAdded ? added : likely).push_back(name);
+    }
+    std::vector parts{joinFirstNames(likely, namesMax),
+        added.size() > 1 ? formatText(I18n::tr("%1 rules about the pair"), {std::to_string(added.size())})
+                         : joined(added)};
+    std::erase(parts, "");
+    const std::string rest = possible.empty()
+        ? ""
+        : formatText(I18n::tr("perhaps %1 (if the job has that metric)"), {joinFirstNames(possible, namesMax)});
+    return joined(parts) + (parts.empty() || rest.empty() ? "" : "; ") + rest;
+}
+
+std::vector<std::string> listRoutingCaveats(const DesignRouting& routing)
+{
+    constexpr std::size_t namesMax = 6;
+    std::vector<std::string> silent, inexact, out;
+    for (const RoutedRule& rule : routing.rules)
+        if (!rule.isAdded && (rule.alerts.empty() || !rule.isExact))
+            (rule.alerts.empty() ? silent : inexact).push_back(rule.name);
+    auto unrouted = routing.receivers;
+    for (const RouteRow& row : routing.rows)
+        unrouted.erase(row.receiver);
+    const auto add = [&](const std::string& pattern, const std::vector<std::string>& names) {
+        if (!names.empty())
+            out.push_back(formatText(pattern, {joinFirstNames(names, namesMax)}));
+    };
+    add(I18n::tr("No route leads to the receiver %1."), {unrouted.begin(), unrouted.end()});
+    add(I18n::tr("Never sent, because no target matches or relabelling drops it: %1."), silent);
+    add(I18n::tr("May take another route, because its expression can change labels: %1."), inexact);
+    for (const auto& [label, rules] : findDroppedLabels(routing))
+        out.push_back(formatText(
+            I18n::tr(
+                "The alerts of %1 lack the label %2 of their targets, which a route asks for. Keep it with by (%2)."),
+            {joinFirstNames({rules.begin(), rules.end()}, namesMax), label}));
+    return out;
+}
+
+std::string describeLosses(const DesignRouting& before, const std::vector<RoutingLoss>& losses)
+{ // Each receiver gets one line, and a second for the alerts that nobody would get.
+    std::vector<RoutingLoss> merged;
+    for (const RoutingLoss& loss : losses) {
+        auto entry = std::ranges::find_if(merged, [&](const RoutingLoss& other) {
+            return other.receiver == loss.receiver &&
+                other.remainingReceivers.empty() == loss.remainingReceivers.empty();
+        });
+        if (entry == merged.end())
+            entry = merged.insert(entry, loss);
+        entry->remainingReceivers.insert(loss.remainingReceivers.begin(), loss.remainingReceivers.end());
+        for (const auto& [rule, alerts] : loss.alerts)
+            entry->alerts[rule].insert(alerts.begin(), alerts.end());
+    }
+    return joined(merged, "\n", [&](const RoutingLoss& loss) {
+        const std::string outcome = loss.remainingReceivers.empty()
+            ? I18n::tr("Nobody would get them.")
+            : formatText(I18n::tr("They would go to %1."), {joined(loss.remainingReceivers)});
+        return formatText(
+                   I18n::tr("This takes alerts from %1: %2."), {loss.receiver, describeAlerts(before, loss.alerts)}) +
+            " " + outcome;
+    });
+}
+
+std::string describePartEffect(const DesignRouting& routing, const lab::DesignPart& part)
+{
+    using enum lab::PartKind;
+    if (!lab::serverKindOf(part.kind))
+        return {};
+    AlertSelection arrivals;
+    std::set<std::string> receivers;
+    for (std::size_t i = 0; i < routing.rules.size(); ++i)
+        for (std::size_t k = 0; k < routing.rules[i].alerts.size(); ++k) {
+            const RoutedAlert& alert = routing.rules[i].alerts[k];
+            if (part.kind == Receiver && routing.receiversOf(alert).contains(part.name))
+                arrivals[i].insert(k);
+            if ((part.kind == Rule && routing.rules[i].name == part.name) ||
+                (part.kind == Targets && alert.targets && routing.targets[*alert.targets].job == part.name))
+                receivers.merge(routing.receiversOf(alert));
+        }
+    if (part.kind == Receiver)
+        return arrivals.empty() ? I18n::tr("No alert of this design reaches it.")
+                                : formatText(I18n::tr("These rules reach it: %1"), {describeAlerts(routing, arrivals)});
+    return receivers.empty() ? I18n::tr("No receiver gets an alert from it.")
+                             : formatText(I18n::tr("Its alerts can reach: %1"), {joined(receivers)});
+}
+
+} // namespace halab::convert

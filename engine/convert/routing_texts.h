@@ -1,0 +1,31 @@
+#pragma once
+
+// Words the routing of a design for the table "Who gets what" and for the forms. All texts are translated.
+
+#include "cluster/design/forms/design_form.h"
+#include "convert/routing_losses.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::convert {
+
+/// Returns a text such as "team is db" or "all alerts".
+std::string describeRouteCondition(const RouteRow& row);
+/// Returns why no alert arrives, or an empty string.
+std::string describeRouteObstacle(const RouteRow& row);
+
+/// Returns the alerts that arrive at each of DesignRouting::rows.
+std::vector<AlertSelection> listArrivals(const DesignRouting& routing);
+/// Returns a text such as "ShopDown, InstanceDown of node, 8 rules about the pair". It names up to `namesMax` rules.
+std::string describeAlerts(const DesignRouting& routing, const AlertSelection& alerts, std::size_t namesMax = 6);
+/// Returns sentences about the rules and receivers that the rows leave out, or cannot show for sure.
+std::vector<std::string> listRoutingCaveats(const DesignRouting& routing);
+
+/// Returns lines such as "This takes alerts from on-call: ShopDown. They would go to team."
+std::string describeLosses(const DesignRouting& before, const std::vector<RoutingLoss>& losses);
+/// Returns a sentence that names the receivers of a rule or a job, or the alerts that reach a receiver. Returns an
+/// empty string for other parts.
+std::string describePartEffect(const DesignRouting& routing, const lab::DesignPart& part);
+
+} // namespace halab::convert

@@ -1,0 +1,209 @@
+// Tests who gets what in a design, what an edit takes from whom, and the findings of a new design.
+
+#include "base/text.h"
+#include "convert/design_deployment.h"
+#include "convert/routing_texts.h"
+#include "deploy/sources/source.h"
+#include "lint/linter.h"
+#include "support/design_texts.h"
+#include "support/registry.h"
+
+#include <QTest>
+
+using namespace halab;
+
+class DesignRoutingTest : public QObject {
+    Q_OBJECT
+
+    /// Returns the company's design, in which the job "shop" has the label team="web".
+    static lab::ClusterDesign makeDesign(const QStringList& edits = {})
+    {
+        auto design = test::makeCompanyDesign();
+        for (const QString& edit : QStringList{"targets shop;labels=team=web"} + edits)
+            if (const auto result = applyDesignEdit(design, test::parseFormEdit(edit)); !result)
+                qFatal("%s", result.error().toString().c_str());
+        return design;
+    }
+
+    static QString formatTable(const lab::ClusterDesign& design)
+    {
+        const auto routing = convert::evaluateRouting(design);
+        const auto arrivals = listArrivals(routing);
+        std::string out;
+        for (std::size_t i = 0; i < routing.rows.size(); ++i)
+            out += routing.rows[i].number + " " + routing.rows[i].receiver + ": " +
+                describeAlerts(routing, arrivals[i]) + describeRouteObstacle(routing.rows[i]) + "\n";
+        return QString::fromStdString(out + joined(listRoutingCaveats(routing)));
+    }
+
+    static std::vector<lint::CheckFinding> check(const lab::ClusterDesign& design)
+    {
+        deploy::DeploymentInput input;
+        input.deployment = convert::makeDesignDeployment(design, "/lab");
+        return lint::checkDeployment(input);
+    }
+
+private Q_SLOTS:
+    void showsWhatArrives_data()
+    {
+        QTest::addColumn<QString>("edits");
+        QTest::addColumn<QString>("row");
+        QTest::addColumn<QString>("findings");
+        const QString web = "receiver +;name=web;matchers=";
+        QTest::newRow("as drawn")
+            << "rule ShopDown"
+            << "1 heartbeat: Watchdog\n2 on-call: InstanceDown, ShopDown, 8 rules about the pair\n team: \n"
+            << "";
+        QTest::newRow("sum drops the label") << web + "team=web"
+                                             << "2 web: InstanceDown of shop\n"
+                                             << "";
+        QTest::newRow("and says so") << web + "team=web"
+                                     << "ShopDown lack the label team"
+                                     << "";
+        QTest::newRow("one instance") << web + "instance=web2.example.org:9100"
+                                      << "2 web: InstanceDown of node (some targets)\n"
+                                      << "";
+        QTest::newRow("unknown job") << web + "job=mysql"
+                                     << "2 web: None. No job has this name."
+                                     << "receiver-unreached";
+        QTest::newRow("mistyped team") << web + "team=wbe"
+                                       << "2 web: None. No rule or target"
+                                       << "receiver-unreached";
+        QTest::newRow("label of a metric") << web + "mountpoint=/\nrule +;preset=DiskAlmostFull"
+                                           << "2 web: None. No rule or target"
+                                           << "";
+        QTest::newRow("shadowed") << web + "severity=critical"
+                                  << "3 on-call: None. A route above"
+                                  << "receiver-unreached";
+        QTest::newRow("unknown exporter") << web + "team=web\nrule +;name=Slow;expression=latency > 1"
+                                          << "perhaps Slow of shop"
+                                          << "";
+        QTest::newRow("second operand") << web +
+                "team=web\nrule ShopDown;expression=up{job=\"node\"} == 0 or up{job=\"shop\"} == 0"
+                                        << "ShopDown of shop\n"
+                                        << "";
+        QTest::newRow("computed job") << web +
+                "job=x\nrule ShopDown;expression=label_replace(up == 0, \"job\", \"x\", \"\", \"\")"
+                                      << "can change labels: ShopDown"
+                                      << "";
+        QTest::newRow("own severity") << "receiver on-call;matchers=severity=p1\nrule InstanceDown;severity=p1"
+                                      << "2 on-call: InstanceDown, 8 rules about the pair\n"
+                                      << "";
+    }
+
+    void showsWhatArrives()
+    {
+        QFETCH(const QString, edits);
+        QFETCH(const QString, row);
+        QFETCH(const QString, findings);
+        const auto design = makeDesign(edits.split(u'\n'));
+        QVERIFY2(formatTable(design).contains(row), qPrintable(formatTable(design)));
+        QCOMPARE(QString::fromStdString(joined(check(design), " ", &lint::CheckFinding::rule)), findings);
+    }
+
+    void saysWhatAnEditTakes_data()
+    {
+        QTest::addColumn<QString>("edit");
+        QTest::addColumn<QString>("losses");
+        QTest::newRow("new route") << "receiver +;name=web;matchers=team=web"
+                                   << "This takes alerts from on-call: InstanceDown of shop. They would go to web.";
+        QTest::newRow("both") << "receiver +;name=web;matchers=team=web;routing=as-well"
+                              << "";
+        QTest::newRow("renamed receiver") << "receiver on-call;name=pager"
+                                          << "";
+        QTest::newRow("renamed job") << "targets shop;name=store"
+                                     << "";
+        QTest::newRow("other addresses") << "targets shop;addresses=a.org:1"
+                                         << "";
+        QTest::newRow("job without its rule") << "targets shop;name=store;references=keep"
+                                              << "This takes alerts from on-call: ShopDown. Nobody would get them.";
+        QTest::newRow("renamed and less urgent") << "rule ShopDown;name=Closed;severity=warning"
+                                                 << "This takes alerts from on-call: ShopDown. They would go to team.";
+    }
+
+    void saysWhatAnEditTakes()
+    {
+        QFETCH(const QString, edit);
+        QFETCH(const QString, losses);
+        const auto before = convert::evaluateRouting(makeDesign()),
+                   after = convert::evaluateRouting(makeDesign({edit}));
+        QCOMPARE(QString::fromStdString(describeLosses(before, findRoutingLosses(before, after))), losses);
+    }
+
+    void movesRouteInEveryStyle_data()
+    {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("prefix");
+        QTest::addColumn<QString>("after");
+        QTest::newRow("comments") << "\n  # first\n  - receiver: a # one\n  -\n    receiver: b\n"
+                                  << ""
+                                  << "\n  -\n    receiver: b\n  # first\n  - receiver: a # one\n";
+        QTest::newRow("flow") << " [{receiver: a}, {receiver: b}]\n"
+                              << ""
+                              << " [{receiver: b}, {receiver: a}]\n";
+        QTest::newRow("nested") << "\n  - routes:\n    - receiver: a\n    - receiver: b\n"
+                                << "1."
+                                << "\n  - routes:\n    - receiver: b\n    - receiver: a\n";
+        QTest::newRow("anchor") << "\n  - {receiver: &x a}\n  - {group_by: [*x]}\n"
+                                << ""
+                                << " [{group_by: [a]}, {receiver: a}]\n";
+    }
+
+    void movesRouteInEveryStyle()
+    {
+        QFETCH(const QString, before);
+        QFETCH(const QString, prefix);
+        QFETCH(const QString, after);
+        const QString file = "route:\n  routes:%1  receiver: a\nreceivers: [{name: a}, {name: b}]\n";
+        for (const auto& [from, to] : {std::pair{"1", "2"}, {"2", "1"}}) {
+            auto design = makeDesign();
+            test::mainConfigOf(design, "alertmanager-1") = test::mainConfigOf(design, "alertmanager-2") =
+                file.arg(before).toStdString();
+            QVERIFY(applyDesignEdit(design,
+                {.verb = lab::DesignEdit::moveRoute,
+                    .name = prefix.toStdString() + from,
+                    .to = prefix.toStdString() + to}));
+            QCOMPARE(QString::fromStdString(test::mainConfigOf(design, "alertmanager-2")), file.arg(after));
+            for (const char* wrong : {"", "0", "9", "1.1", "x"})
+                QVERIFY(!applyDesignEdit(design, {.verb = lab::DesignEdit::moveRoute, .name = "1", .to = wrong}));
+        }
+    }
+
+    void reportsDeadRouteOnlyIfTheLabelsAreKnown_data()
+    {
+        QTest::addColumn<QString>("setting");
+        QTest::addColumn<QString>("findings");
+        QTest::newRow("static") << "scheme: https"
+                                << "route-unreached";
+        QTest::newRow("own labels") << "honor_labels: true"
+                                    << "";
+        QTest::newRow("discovery") << "http_sd_configs: [{url: 'http://a.org/'}]"
+                                   << "";
+        QTest::newRow("relabelled metrics") << "metric_relabel_configs: [{source_labels: [a], target_label: job}]"
+                                            << "";
+    }
+
+    void reportsDeadRouteOnlyIfTheLabelsAreKnown()
+    {
+        QFETCH(const QString, setting);
+        QFETCH(const QString, findings);
+        auto design = makeDesign();
+        test::typeIntoFiles(design, "  routes:\n=>  routes:\n  - {receiver: on-call, matchers: [job=mysql]}\n");
+        test::typeIntoFiles(design, "scheme: https=>" + setting);
+        auto found = check(design);
+        std::erase_if(found, [](const auto& finding) { return !finding.rule.ends_with("-unreached"); });
+        QCOMPARE(QString::fromStdString(joined(found, " ", &lint::CheckFinding::rule)), findings);
+    }
+
+    void missingLinkIsAnError()
+    {
+        auto design = makeDesign();
+        for (const char* member : {"alertmanager-1", "alertmanager-2"})
+            QVERIFY(applyDesignEdit(
+                design, {.verb = lab::DesignEdit::unlink, .name = "prometheus-1", .to = member, .layer = "alert"}));
+        QCOMPARE(std::ranges::count(check(design), lint::Severity::Error, &lint::CheckFinding::severity), 1);
+    }
+};
+
+HALAB_TEST(DesignRoutingTest, "design_routing")
+#include "design_routing_test.moc"
