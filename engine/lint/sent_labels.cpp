@@ -79,7 +79,8 @@ public:
 
 private:
     model::Labels predictFor(const deploy::AlertCondition& condition, const model::Labels& target) const
-    { // Prometheus writes `up` itself. Any other metric may bring labels of its own.
+    {
+        // Prometheus writes `up` itself. Any other metric may bring labels of its own.
         model::Labels series =
                           condition.seriesOf(target, condition.metric() == "up" ? model::Labels() : m_unknownSeries),
                       out;

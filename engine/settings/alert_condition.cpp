@@ -55,6 +55,13 @@ bool rewritesLabels(const promql::Expr* parent, const promql::Expr* child)
         (joinsOnSomeLabels && !promql::isSetOperator(binary->op));
 }
 
+bool dropsAllLabels(const promql::Expr* expr)
+{
+    const auto* aggregate = expr->as<promql::Aggregate>();
+    return aggregate != nullptr && !preservesLabels(aggregate->op) && !aggregate->without &&
+        aggregate->grouping.empty();
+}
+
 bool isTargetMatcher(const model::Matcher& matcher) { return matcher.name() == "job" || matcher.name() == "instance"; }
 
 } // namespace
@@ -85,7 +92,8 @@ AlertCondition::AlertCondition(const promql::Expr* parsed)
     if (path.empty())
         return;
     m_selectsSeries = true;
-    m_isExact = std::ranges::adjacent_find(path, rewritesLabels) == path.end();
+    const auto rewriter = std::ranges::adjacent_find(path, rewritesLabels);
+    m_isExact = rewriter == path.end() || std::any_of(path.begin(), rewriter, dropsAllLabels);
     std::vector<std::string> equalityLabels;
     for (const model::Matcher& matcher : path.back()->as<promql::VectorSelector>()->matchers) {
         const bool isEqual = matcher.type() == model::Matcher::Type::Equal;
