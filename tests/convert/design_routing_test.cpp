@@ -4,6 +4,7 @@
 #include "convert/design_deployment.h"
 #include "convert/routing_texts.h"
 #include "deploy/sources/source.h"
+#include "export/target.h"
 #include "lint/linter.h"
 #include "support/design_texts.h"
 #include "support/registry.h"
@@ -86,6 +87,10 @@ private Q_SLOTS:
                 "job=x\nrule ShopDown;expression=label_replace(up == 0, \"job\", \"x\", \"\", \"\")"
                                       << "can change labels: ShopDown"
                                       << "";
+        QTest::newRow("computed label that is dropped")
+            << web + "job=x\nrule ShopDown;expression=count(count_values(\"v\", a)) > 1"
+            << "2 web: None. No job"
+            << "receiver-unreached";
         QTest::newRow("own severity") << "receiver on-call;matchers=severity=p1\nrule InstanceDown;severity=p1"
                                       << "2 on-call: InstanceDown, 8 rules about the pair\n"
                                       << "";
@@ -193,6 +198,15 @@ private Q_SLOTS:
         auto found = check(design);
         std::erase_if(found, [](const auto& finding) { return !finding.rule.ends_with("-unreached"); });
         QCOMPARE(QString::fromStdString(joined(found, " ", &lint::CheckFinding::rule)), findings);
+    }
+
+    void exportedRouteTestsHaveTheLabelsOfTargets()
+    {
+        const auto deployment =
+            convert::makeDesignDeployment(makeDesign({"receiver +;name=web;matchers=team=web"}), "/lab");
+        const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("compose"), {}).value();
+        const std::string text = edit::textOf(exported.file("tests/routes.txt")->lines);
+        QVERIFY2(text.find("expect web 'alertname=\"InstanceDown\"'") != std::string::npos, text.c_str());
     }
 
     void missingLinkIsAnError()

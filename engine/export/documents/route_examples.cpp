@@ -4,6 +4,7 @@
 #include "deploy/sources/source.h"
 #include "export/documents/markdown.h"
 #include "export/targets/writers.h"
+#include "settings/alert_condition.h"
 
 #include <algorithm>
 #include <map>
@@ -20,6 +21,19 @@ void collectMatchedNames(const deploy::DeployedRoute& route, std::set<std::strin
         out.insert(matcher.name());
     for (const deploy::DeployedRoute& child : route.routes)
         collectMatchedNames(child, out);
+}
+
+/// Returns results of the rule's expression for the first few kinds of targets that likely have its metric.
+std::set<model::Labels> listExampleSeries(const RuleText& rule, const std::vector<deploy::TargetClass>& classes)
+{
+    constexpr std::size_t countMax = 8;
+    const deploy::AlertCondition condition(rule.expression);
+    std::set<model::Labels> out;
+    for (const deploy::TargetClass& targets : classes)
+        if (out.size() < countMax && !condition.firesWithoutSeries() && condition.likelyReadsJob(targets.job, false) &&
+            condition.mayMatchTarget(targets.labels))
+            out.insert(condition.retainedLabels(condition.seriesOf(targets.labels, {})));
+    return out.empty() ? std::set{predictSeriesLabels(rule)} : out;
 }
 
 /// Returns true if all releases of amtool read the label in the same way from a command line.
@@ -40,11 +54,17 @@ std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported)
             labels.set(model::alertNameLabel, "Example");
         out.push_back(std::move(labels));
     }
+    std::map<const AlertSender*, std::vector<deploy::TargetClass>> classes;
     for (const auto& [name, rules] : exported.rules())
-        for (const DeployedRule& rule : rules)
-            if (rule.text.isAlert)
-                std::ranges::copy(
-                    exported.deliver(rule, predictSeriesLabels(rule.text)).alerts, std::back_inserter(out));
+        for (const DeployedRule& rule : rules) {
+            if (!rule.text.isAlert)
+                continue;
+            const auto [entry, isNew] = classes.try_emplace(rule.senders.front());
+            if (isNew)
+                entry->second = deploy::classifyTargets(entry->first->targets, {});
+            for (const model::Labels& series : listExampleSeries(rule.text, entry->second))
+                std::ranges::copy(exported.deliver(rule, series).alerts, std::back_inserter(out));
+        }
     return out;
 }
 
