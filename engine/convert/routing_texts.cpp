@@ -98,7 +98,18 @@ std::vector<AlertSelection> listArrivals(const DesignRouting& routing)
     for (std::size_t i = 0; i < routing.rules.size(); ++i)
         for (std::size_t k = 0; k < routing.rules[i].alerts.size(); ++k)
             for (const std::size_t row : routing.rules[i].alerts[k].rows)
-                out[row][i].insert(k);
+                if (routing.rows[row].notifies || routing.receiversOf(routing.rules[i].alerts[k]).empty())
+                    out[row][i].insert(k);
+    return out;
+}
+
+AlertSelection listUndeliveredAlerts(const DesignRouting& routing)
+{
+    AlertSelection out;
+    for (std::size_t i = 0; i < routing.rules.size(); ++i)
+        for (std::size_t k = 0; k < routing.rules[i].alerts.size(); ++k)
+            if (routing.receiversOf(routing.rules[i].alerts[k]).empty())
+                out[i].insert(k);
     return out;
 }
 
@@ -151,11 +162,12 @@ std::vector<std::string> listRoutingCaveats(const DesignRouting& routing)
 }
 
 std::string describeLosses(const DesignRouting& before, const std::vector<RoutingLoss>& losses)
-{ // Each receiver gets one line, and a second for the alerts that nobody would get.
+{ // If there are many, each receiver gets one line, and a second for the alerts that nobody would get.
+    constexpr std::size_t separateLinesMax = 4;
     std::vector<RoutingLoss> merged;
     for (const RoutingLoss& loss : losses) {
         auto entry = std::ranges::find_if(merged, [&](const RoutingLoss& other) {
-            return other.receiver == loss.receiver &&
+            return losses.size() > separateLinesMax && other.receiver == loss.receiver &&
                 other.remainingReceivers.empty() == loss.remainingReceivers.empty();
         });
         if (entry == merged.end())

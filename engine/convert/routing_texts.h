@@ -15,8 +15,9 @@ std::string describeRouteCondition(const RouteRow& row);
 /// Returns why no alert arrives, or an empty string.
 std::string describeRouteObstacle(const RouteRow& row);
 
-/// Returns the alerts that arrive at each of DesignRouting::rows.
+/// Returns the alerts that arrive at each of DesignRouting::rows. A row that notifies nobody lists only lost alerts.
 std::vector<AlertSelection> listArrivals(const DesignRouting& routing);
+AlertSelection listUndeliveredAlerts(const DesignRouting& routing);
 /// Returns a text such as "ShopDown, InstanceDown of node, 8 rules about the pair". It names up to `namesMax` rules.
 std::string describeAlerts(const DesignRouting& routing, const AlertSelection& alerts, std::size_t namesMax = 6);
 /// Returns sentences about the rules and receivers that the rows leave out, or cannot show for sure.

@@ -12887,6 +12887,14 @@ hochverfügbar</translation>
         <source>The alerts of %1 lack the label %2 of their targets, which a route asks for. Keep it with by (%2).</source>
         <translation>Den Alarmen von %1 fehlt das Label %2 ihrer Targets, nach dem eine Route fragt. Behalte es mit by (%2).</translation>
     </message>
+    <message>
+        <source>These alerts reach nobody</source>
+        <translation>Diese Alarme erreichen niemanden</translation>
+    </message>
+    <message>
+        <source>Export anyway</source>
+        <translation>Trotzdem exportieren</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -21311,7 +21319,7 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Strg+Auf und Strg+Ab verschieben eine Route. Enter öffnet ihren Empfänger.</translation>
     </message>
     <message>
-        <source>In this order</source>
+        <source>Order</source>
         <translation>Reihenfolge</translation>
     </message>
     <message>
@@ -21856,6 +21864,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Send them to both</source>
         <translation>An beide senden</translation>
+    </message>
+    <message>
+        <source>Confirm</source>
+        <translation>Bestätigen</translation>
     </message>
 </context>
 <context>

@@ -12887,6 +12887,14 @@ en haute disponibilité</translation>
         <source>The alerts of %1 lack the label %2 of their targets, which a route asks for. Keep it with by (%2).</source>
         <translation>Les alertes de %1 perdent le label %2 de leurs cibles, qu’une route demande. Gardez-le avec by (%2).</translation>
     </message>
+    <message>
+        <source>These alerts reach nobody</source>
+        <translation>Ces alertes n’atteignent personne</translation>
+    </message>
+    <message>
+        <source>Export anyway</source>
+        <translation>Exporter quand même</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -21311,7 +21319,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Ctrl+Haut et Ctrl+Bas déplacent une route. Entrée ouvre son destinataire.</translation>
     </message>
     <message>
-        <source>In this order</source>
+        <source>Order</source>
         <translation>Ordre</translation>
     </message>
     <message>
@@ -21856,6 +21864,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Send them to both</source>
         <translation>Envoyer aux deux</translation>
+    </message>
+    <message>
+        <source>Confirm</source>
+        <translation>Confirmer</translation>
     </message>
 </context>
 <context>

@@ -193,6 +193,17 @@ private Q_SLOTS:
         QVERIFY(reachesStep(steps + 3) && showsReceivers("heartbeat web, and further down on-call team"));
     }
 
+    void asksBeforeExportingAlertsThatReachNobody()
+    {
+        openCompanyDesign();
+        const std::size_t steps = state().undoCount;
+        tools().editing().request(lab::makePartEdit(lab::DesignEdit::removePart, {lab::PartKind::Receiver, "team"}));
+        tools().editing().request(test::addPart(lab::PartKind::Rule, {{"preset", "MemoryLow"}}));
+        QVERIFY(reachesStep(steps + 2) && showsReceivers("heartbeat on-call nobody"));
+        m_student->click(m_student->find("exportCluster"));
+        QVERIFY(answer("yes").contains("MemoryLow"));
+    }
+
     void saveLosesNeitherAFormNorAForeignEdit()
     {
         openCompanyDesign();

@@ -281,6 +281,10 @@ void ClusterPanel::showFindings()
     for (auto& finding : findings)
         if (const auto exercise = explain::formatExerciseReference(finding.rule); !exercise.empty())
             finding.fix += "\n" + exercise;
+    for (auto& finding : findings) // after an edit that no patch can hold, the design is checked as a lab
+        if (m_isFromFiles && m_checked->isLab() && !start().files->isLab() && !finding.repair &&
+            finding.location.file.ends_with("lab.yaml"))
+            finding.location = {};
     // By harm: errors, then what lets one failure lose all alerts, then the other warnings and hints.
     std::ranges::stable_sort(findings, {}, [](const lint::CheckFinding& finding) {
         return std::tuple(finding.severity != Severity::Error, !isSinglePointOfFailure(finding), finding.severity);

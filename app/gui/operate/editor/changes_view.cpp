@@ -75,6 +75,20 @@ void appendFileChanges(ShownLines& out, const ChangesView::Content& content)
     }
 }
 
+/// Returns the headings and the added lines, without their marks, and with an ellipsis for each gap between them.
+ShownLines listAddedLines(const ShownLines& lines)
+{
+    using enum ShownLine::Role;
+    ShownLines out;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (lines[i].role == Added && !out.isEmpty() && out.back().role != Heading && lines[i - 1].role != Added)
+            out << ShownLine{Context, QStringLiteral("…")};
+        if (lines[i].role == Added || lines[i].role == Heading)
+            out << (lines[i].role == Added ? ShownLine{Context, lines[i].text.mid(2)} : lines[i]);
+    }
+    return out;
+}
+
 void appendFlagChanges(ShownLines& out, const ChangesView::Content& content)
 {
     const auto restarts = lab::findNodesToRestart(content.before, content.after);
@@ -141,12 +155,8 @@ void ChangesView::display(const Content& content)
         lines << ShownLine{Heading, content.note};
     appendFileChanges(lines, content);
     appendFlagChanges(lines, content);
-    if (content.isListing) {
-        lines.removeIf([](const ShownLine& line) { return line.role == Context || line.role == Removed; });
-        for (ShownLine& line : lines)
-            if (line.role == Added)
-                line = {Context, line.text.mid(2)};
-    }
+    if (content.isListing)
+        lines = listAddedLines(lines);
     if (lines.isEmpty() && !content.after.empty())
         lines << ShownLine{Context, tr("No existing file or flag changes.")};
     m_heading->setText(content.heading);

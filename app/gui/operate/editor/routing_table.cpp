@@ -35,7 +35,7 @@ RoutingTable::RoutingTable(QWidget* parent)
     setObjectName(QStringLiteral("routingTable"));
     setAccessibleName(tr("Who gets what"));
     setAccessibleDescription(tr("Ctrl+Up and Ctrl+Down move a route. Enter opens its receiver."));
-    setHorizontalHeaderLabels({tr("In this order"), tr("Alerts"), tr("Go to"), tr("Rules that arrive")});
+    setHorizontalHeaderLabels({tr("Order"), tr("Alerts"), tr("Go to"), tr("Rules that arrive")});
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft);
     horizontalHeader()->setStretchLastSection(true);
     horizontalHeader()->setSectionsClickable(false);

@@ -193,11 +193,12 @@ bool SettingsForm::refresh()
     showReplicas(form);
     const bool isNew = m_part.name.empty(), isValid = showPreview(form);
     m_message->hide();
-    m_apply->setText(isNew ? tr("Add") : tr("Apply"));
+    m_apply->setText(!lossText().isEmpty() ? tr("Confirm") : isNew ? tr("Add") : tr("Apply"));
     m_discard->setVisible(isNew || !draft().typed.empty());
     m_sendToBoth->setVisible(form.values()["routing"] == "instead" && m_takesFromOthers);
-    m_test->setVisible(m_part.kind == PartKind::Receiver);
-    m_remove->setVisible(!isNew);
+    // A second row of buttons would move Apply from under the pointer.
+    m_test->setVisible(m_part.kind == PartKind::Receiver && m_sendToBoth->isHidden());
+    m_remove->setVisible(m_discard->isHidden());
     return isValid;
 }
 

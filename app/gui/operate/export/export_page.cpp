@@ -154,10 +154,9 @@ void ExportPage::focusFirst()
 void ExportPage::chooseFolder()
 {
     const auto choose = [this] {
-        const QString previous = m_openFolderButton->property("folder").toString();
         chooseNewFolder(this,
             {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
-                .initialPath = previous.isEmpty() ? QStringLiteral("halab-export") : previous},
+                .initialPath = QStringLiteral("halab-export")},
             [this](const QString& folder) { save(folder); });
     };
     if (!m_export.alertVerdicts.hasLosses())

@@ -135,10 +135,11 @@ RoutingPtr ClusterEditing::routing()
 }
 
 QString ClusterEditing::describeLossesOf(const lab::DesignEdit& edit)
-{ // A gesture on a derived card edits the job or the receiver behind it.
+{
+    // A gesture on a stand-in edits the job or the receiver behind it.
     const bool editsPart = edit.verb == lab::DesignEdit::moveRoute || edit.verb == lab::DesignEdit::removePart ||
         std::ranges::any_of(m_state.nodes, [&](const lab::NodeSpec& node) {
-            return node.isDerived &&
+            return !node.plays.empty() &&
                 (node.name == edit.name || node.name == edit.to || std::ranges::count(edit.others, node.name) > 0);
         });
     if (!editsPart || edit.verb == lab::DesignEdit::configure)

@@ -1,16 +1,21 @@
 #include "gui/shell/clusters/lab_export.h"
 
+#include "base/i18n.h"
 #include "convert/design_deployment.h"
 #include "convert/imported_cluster.h"
+#include "convert/routing_texts.h"
 #include "convert/selection.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/learn/course/lab_info.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/lab_page.h"
@@ -50,7 +55,21 @@ Result<deploy::Deployment> withImportedSettings(
 void LabExport::show()
 {
     if (m_pages.isInLab())
-        m_pages.lab()->cluster()->sidePanel()->resolveForms([this] { showDesign(); });
+        m_pages.lab()->cluster()->sidePanel()->resolveForms([this] { confirmDeliveries(); });
+}
+
+void LabExport::confirmDeliveries()
+{
+    ClusterEditing& editing = m_pages.lab()->cluster()->editing();
+    if (!m_pages.lab()->cluster()->isCluster() || editing.state().design.origin != lab::DesignOrigin::Drawing)
+        return showDesign();
+    const RoutingPtr routing = editing.routing();
+    const auto lost = convert::listUndeliveredAlerts(*routing);
+    if (lost.empty() || routing->receivers.empty())
+        return showDesign();
+    askConfirmation(m_pages.window(), sanitizeLine(I18n::tr("These alerts reach nobody")),
+        sanitizeText(convert::describeAlerts(*routing, lost)), sanitizeLabel(sanitizeLine(I18n::tr("Export anyway"))),
+        [this] { showDesign(); });
 }
 
 void LabExport::showDesign()

@@ -19,6 +19,8 @@ public:
     ExportPage* page() const { return m_page; } ///< Returns the export page, or nullptr if it has never been shown.
 
 private:
+    /// Calls showDesign(). Asks first if a drawn design has receivers, but some of its alerts reach none.
+    void confirmDeliveries();
     void showDesign();
 
     LabController& m_controller;

@@ -62,8 +62,8 @@ private:
     QStackedWidget* m_details = nullptr;
     WrapLabel* m_title = nullptr;
     TabStrip* m_tabs = nullptr;
-    QWidget* m_actionSlot =
-        nullptr; ///< Holds the selected node's actions, which would cover other cards in the picture.
+    /// Holds the selected node's actions, which would cover other cards in the picture.
+    QWidget* m_actionSlot = nullptr;
 
     QComboBox* m_partChoice = nullptr;
     SettingsForm* m_form = nullptr;

@@ -56,7 +56,8 @@ void NodeActions::setOuterSlot(QWidget* slot)
 }
 
 bool NodeActions::eventFilter(QObject* /*watched*/, QEvent* event)
-{ // Queued, because the slot is also hidden on its way to destruction.
+{
+    // Queued, because the slot is also hidden on its way to destruction.
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide || event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &NodeActions::refresh, Qt::QueuedConnection);
     return false;

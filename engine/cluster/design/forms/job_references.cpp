@@ -9,6 +9,7 @@
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
+#include "promql/ast.h"
 #include "promql/engine.h"
 #include "promql/lexer.h"
 

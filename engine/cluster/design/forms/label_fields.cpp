@@ -48,7 +48,7 @@ std::string findMatchersProblem(const std::string& text)
             return formatText(
                 I18n::tr("An alert has only one value of %1. To match several, write %1=~\"a|b\"."), {matcher.name()});
     }
-    return isValid ? "" : I18n::tr("Write labels like this: team=\"db\", env=\"prod\"");
+    return isValid ? "" : I18n::tr(R"(Write labels like this: team="db", env="prod")");
 }
 
 FormField makeLabelsField(const FormValues& values, const std::set<std::string>& reservedNames)
@@ -61,7 +61,7 @@ FormField makeLabelsField(const FormValues& values, const std::set<std::string>&
         .problem = findMatchersProblem(text)};
     for (const model::Matcher& matcher : parseFieldMatchers(text)) {
         if (matcher.type() != model::Matcher::Type::Equal || matcher.value().empty())
-            out.problem = I18n::tr("Write labels like this: team=\"db\", env=\"prod\"");
+            out.problem = I18n::tr(R"(Write labels like this: team="db", env="prod")");
         else if (reservedNames.contains(matcher.name()))
             out.problem = formatText(I18n::tr("The label %1 comes from another field of this form."), {matcher.name()});
     }

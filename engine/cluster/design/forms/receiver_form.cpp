@@ -198,7 +198,7 @@ void appendRoutingFields(std::vector<FormField>& out, const FormContext& context
     out.push_back({.key = "matchers",
         .label = I18n::tr("Alerts with these labels"),
         .placeholder = routing == "as-well" ? I18n::tr("all alerts") : R"(team="db")",
-        .problem = isMissing ? I18n::tr("Say which alerts it gets, such as team=\"db\" or job=\"shop\".")
+        .problem = isMissing ? I18n::tr(R"(Say which alerts it gets, such as team="db" or job="shop".)")
                              : findMatchersProblem(matchers)});
 }
 
