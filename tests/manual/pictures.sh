@@ -6,7 +6,7 @@
 #
 # The tests do not reach the moments of these screenshots. Take them from the real window, at 1366 × 820:
 # - start: the start page without any progress
-# - weak-spots, cluster, export: the example of docs/clusters.md before "Fix it", after the first heartbeat, and at its end
+# - weak-spots, export: the example of docs/clusters.md before "Fix it", and at its end
 # - drill: the finished drill of docs/examples/monitoring
 # - terminal: `halab run 2` at its first pause, in a terminal of 110 × 39
 set -euo pipefail
@@ -67,7 +67,8 @@ save_image ha-partition partition 1080x845+360+55
 run_test evidence 'showsWhatTheLabIsAbout:a failover' 'showsWhatTheLabIsAbout:a crash loop'
 save_image samples evidence-elected-replica-5
 save_image pods evidence-killed-by-a-probe-4
-run_test side_panel makesPairOfRestoredFiles
+run_test side_panel makesPairOfRestoredFiles saysWhatAFormOrAMoveTakesFromThePager
+save_image cluster design-routes-light
 save_image pair pair 1366x691+0+77
 run_test figures capturesScreenshots:large
 save_image details figures-large-light
