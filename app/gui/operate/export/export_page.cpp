@@ -1,5 +1,6 @@
 #include "gui/operate/export/export_page.h"
 
+#include "base/i18n.h"
 #include "base/text.h"
 #include "common/export_folder.h"
 #include "common/output_file.h"
