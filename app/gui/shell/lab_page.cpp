@@ -272,8 +272,9 @@ void LabPage::connectEditing()
 /// event in it jumps to that event's time and node.
 void LabPage::connectStory()
 {
+    // Behind a design's routes and a step's evidence.
     bottomPane()->addPage(
-        {.id = QStringLiteral("story"), .title = tr("Story"), .page = m_story, .tools = m_story->tools()}, 1);
+        {.id = QStringLiteral("story"), .title = tr("Story"), .page = m_story, .tools = m_story->tools()}, 2);
     connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
     connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
