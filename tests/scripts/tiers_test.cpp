@@ -55,7 +55,8 @@ private Q_SLOTS:
         QVERIFY(modules.contains("base"));
         // These modules have no test program of their own, because they need the fixtures of the module that mainly
         // uses them. Each maps to a test that covers it.
-        const QMap<QString, QString> sharedTests{{"exercise", "lab.exercise_format"}, {"cluster", "lab.faults"}};
+        const QMap<QString, QString> sharedTests{
+            {"exercise", "lab.exercise_format"}, {"settings", "deploy.setup"}, {"cluster", "lab.faults"}};
         const auto tests = selectedBy("");
         for (const auto& name : modules)
             QVERIFY2(targets.contains("test_" + name) || tests.contains(sharedTests.value(name)), qPrintable(name));
