@@ -1,6 +1,7 @@
 // Lint rules for alerts that relabelling, routes, inhibitions or time intervals keep from their receivers.
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "deploy/setups.h"
 #include "explain/weekly_schedule.h"
 #include "lint/rule_table.h"

@@ -1,6 +1,7 @@
 // The form of a Prometheus or an Alertmanager: its machine, release, retention, intervals and external URL.
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "base/yaml_access.h"
 #include "cluster/design/design.h"
