@@ -19,7 +19,10 @@ class RealTerminalTest : public QObject {
     void start(const QString& command)
     {
         WAIT_FOR_END("shell$");
-        m_terminal->enter("clear; s=$(stty -g); " + command + R"(; c=$?; [ "$s" = $(stty -g) ] && echo restored, $c)");
+        // Otherwise a wait could end on the previous command's output, and the test would type too early.
+        m_terminal->enter("clear; echo cleared");
+        WAIT_FOR_END("cleared shell$");
+        m_terminal->enter("s=$(stty -g); " + command + R"(; c=$?; [ "$s" = $(stty -g) ] && echo restored, $c)");
     }
 
     /// Presses Enter at each pause, until the step is done. Then goes on to the screen that contains `next`.
