@@ -28,7 +28,7 @@ halab_exclude_from_quick_tier(slow
     rootcause.verdict_properties rootcause.address_changes lab.weak_spots
     rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
     export.secret_outputs lint.unreadable installed.nonsense installed.programs
-    lab.old_progress lab.other_timings lab.variation
+    lab.on_call app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.renamed_export app.side_panel app.lesson_help app.design_drafts app.first_demo installed.foreign_files
@@ -74,6 +74,7 @@ halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMa
 halab_quick_subset(installed foreign_files preservesUsersWork)
 halab_quick_subset(installed programs installsWorldReadableFiles printsVersionAndCommit opensWindowWithRunningLab)
 halab_quick_subset(lab drawing editsOnlyTheLinesOfTheLink drawnPairNotifiesOnceWhenMachineFails)
+halab_quick_subset(lab on_call playsTheCauseOfTheManual)
 halab_quick_subset(lab near_misses nearMissesDoNotPass:silence-sync nearMissesDoNotPass:lose-one-prometheus)
 halab_quick_subset(prometheus api_vector whatLaterReleasesAnswer writesValuesAsTheRealOne)
 halab_quick_subset(promql series_vector notation endlessRepetitionsAreRefused)

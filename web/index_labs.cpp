@@ -17,7 +17,7 @@ int main(int argc, char** argv)
     }
     halab::I18n::setLanguage(argv[2], nullptr);
     const auto machine = halab::makeMachineHost();
-    const auto exercises = halab::lab::listExercises(machine->host().disk(), argv[1]);
+    const auto exercises = halab::lab::listLabs(machine->host().disk(), argv[1]);
     std::ofstream file(argv[3]);
     file << halab::lab::formatCourseIndex(exercises) << std::flush;
     if (exercises.empty() || !file) {

@@ -92,6 +92,9 @@ struct NodeView {
     std::string cardTitle = {};
     std::string routeText = {}; ///< LinkView::routeText of the links to a receiver. Set by picture::planDiagram().
 
+    /// True if the view has only the name, the address and the state of the process, because an incident is open.
+    bool isPlanOnly = false;
+
     /// Returns true if the node may have active alerts that `alerts` has no room for.
     bool hasUnlistedAlerts() const
     {

@@ -17,6 +17,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,21 +30,21 @@ enum class Blocked { All, Udp };
 struct NodeSpec {
     std::string name;
     NodeKind kind = NodeKind::Receiver;
-    std::vector<std::string> arguments;               ///< real flags, "--cluster.peer=alertmanager-1:9094"
-    std::map<std::uint16_t, std::uint16_t> publish;   ///< container port → port on 127.0.0.1
-    std::map<std::string, std::string> files;         ///< path in the container → text, of this timing
+    std::vector<std::string> arguments; ///< real flags, "--cluster.peer=alertmanager-1:9094"
+    std::map<std::uint16_t, std::uint16_t> publish; ///< container port → port on 127.0.0.1
+    std::map<std::string, std::string> files; ///< path in the container → text, of this timing
     std::map<std::string, std::string> originalFiles; ///< the same, as the author wrote them
-    std::map<std::string, std::string> sources;       ///< path in the container → path beside lab.yaml
-    std::map<std::string, std::string> environment;   ///< variables that its program sees
-    std::uint16_t webPort = 0;                        ///< of its HTTP API, inside the lab
-    bool start = true;                                ///< from the beginning
-    std::vector<std::string> names = {};              ///< by which the others reach it, too: see nodes/names.h
-    std::string machine = {};                         ///< with which it fails; empty = not said. See also localhostOf()
-    std::string plays = {};                           ///< whom it stands in for: "hooks.slack.com"; empty = nobody
+    std::map<std::string, std::string> sources; ///< path in the container → path beside lab.yaml
+    std::map<std::string, std::string> environment; ///< variables that its program sees
+    std::uint16_t webPort = 0; ///< of its HTTP API, inside the lab
+    bool start = true; ///< from the beginning
+    std::vector<std::string> names = {}; ///< by which the others reach it, too: see nodes/names.h
+    std::string machine = {}; ///< with which it fails; empty = not said. See also localhostOf()
+    std::string plays = {}; ///< whom it stands in for: "hooks.slack.com"; empty = nobody
     bool hasGenericName = false; ///< True for a stand-in whose name says nothing about the receivers that it serves.
-    bool sharesDisk = false;                          ///< its data lie on one disk with those of all others that say so
-    bool isWatched = false;                           ///< the linter wants an alert about its program
-    std::map<std::string, Blocked> blocked = {};      ///< by the other node's name
+    bool sharesDisk = false; ///< its data lie on one disk with those of all others that say so
+    bool isWatched = false; ///< the linter wants an alert about its program
+    std::map<std::string, Blocked> blocked = {}; ///< by the other node's name
     bool hasOwnLocalhost = false; ///< a container or a pod: it does not share localhost with the others of its machine
     bool hasVolume = true; ///< its data outlast a stop, a restart and its machine's failure. A kill never loses them
     bool mayShareMachine = false; ///< its place is not known: it may run on one machine with another such node
@@ -87,11 +88,11 @@ struct Temporal {
     static constexpr std::chrono::minutes studentWindowMin{10};
 
     enum class Kind {
-        Once,       ///< as soon as it holds; no clock
+        Once, ///< as soon as it holds; no clock
         Eventually, ///< at some moment within `to`
-        Always,     ///< at every moment until `to`
-        Never,      ///< at no moment until `to`
-        Count,      ///< occurrences between `from` and `to` are at least min and at most max; none outside
+        Always, ///< at every moment until `to`
+        Never, ///< at no moment until `to`
+        Count, ///< occurrences between `from` and `to` are at least min and at most max; none outside
     };
     Kind kind = Kind::Once;
     Duration from{}, to{};
@@ -115,8 +116,8 @@ struct Check {
     PredicatePtr predicate;
     Temporal temporal;
     std::vector<std::string> runtimes; ///< empty = all of the exercise's
-    bool skipHeadless = false;         ///< it is about the window
-    bool guard = false;                ///< holds already before the student acts
+    bool skipHeadless = false; ///< it is about the window
+    bool guard = false; ///< holds already before the student acts
     std::string pass;
     std::vector<Feedback> feedback;
     std::string say; ///< of an invariant: the warning
@@ -126,7 +127,7 @@ struct Check {
 struct Hint {
     std::string say;
     int cost = 0;
-    Duration after{};     ///< in the step
+    Duration after{}; ///< in the step
     int afterAttempts = 0; ///< failed ones; 0 = by time
     bool showsLine = false; ///< True if the editor marks the setting to change only after this hint.
 };
@@ -230,8 +231,10 @@ struct Variable {
     std::string name;
     std::vector<std::string> pool;
     bool bySeed = false; ///< else the first
-    std::string like;    ///< of another variable: the value at the same place as its
+    std::string like; ///< of another variable: the value at the same place as its
 };
+
+struct Incident;
 
 struct Exercise {
     std::string file, folder;
@@ -244,7 +247,7 @@ struct Exercise {
     std::uint64_t seed = 1;
 
     std::vector<std::string> timings; ///< all, in file order
-    std::string timing;               ///< the one that this value is for
+    std::string timing; ///< the one that this value is for
     std::map<std::string, std::string> values; ///< of the timing, for {{texts}}
 
     std::vector<std::string> expected; ///< what is wrong with the lab on purpose: rules of `halab check`
@@ -253,6 +256,7 @@ struct Exercise {
     Site site; ///< the loader has completed it
     bool hasRealIntervals = false; ///< True if an export must keep the intervals and releases of the nodes.
     std::vector<Action> setup; ///< done before the first step; the student finds out
+    std::shared_ptr<const Incident> incident; ///< nullptr unless lab.yaml has `incidents`.
     std::vector<Check> ready, invariants;
     std::vector<Narration> narration;
     std::vector<Step> steps;
@@ -271,7 +275,10 @@ struct Exercise {
     Controls controls = Controls::Window;
 
     /// In the reader's language. What the file says stays what answers, checks and saved runs go by.
-    const std::string& shown(const std::string& text) const { return translation ? translation->translate(text) : text; }
+    const std::string& shown(const std::string& text) const
+    {
+        return translation ? translation->translate(text) : text;
+    }
 
     /// Without steps: a cluster to play with, which is never finished and has no score.
     bool isCluster() const { return steps.empty(); }

@@ -281,6 +281,12 @@ enum class LabMode {
     Rehearsing, ///< The lab is testing in a hidden run whether the current step's solution still passes.
 };
 
+struct IncidentView {
+    std::uint64_t number = 0;
+    /// The IDs of the cause and of the exercise that teaches it. Both are empty while the incident is open.
+    std::string cause = {}, exercise = {};
+};
+
 struct GuideView {
     std::string labId;
     std::string title;
@@ -308,7 +314,10 @@ struct GuideView {
     /// Identifies the latest sentence of narration. It changes with every sentence, even if the same text is repeated.
     std::uint64_t narrationNumber = 0;
     std::string translationNote; ///< Says who translated the texts, or why they are untranslated. May be empty.
+    std::optional<IncidentView> incident = {};
 
+    /// Returns true while the student may see only what real servers offer.
+    bool hasOpenIncident() const { return incident && !finished; }
     /// Returns true while the lab replays earlier progress, which the student has already seen.
     bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Replaying; }
     /// Returns true while the student still has to find a cause, which the views must therefore not name.

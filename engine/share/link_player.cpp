@@ -81,6 +81,7 @@ Status LinkPlayer::openSession()
     auto lab = loadLinkLab(m_link, m_labsFolder);
     HALAB_TRY(lab);
     m_lab = std::move(*lab);
+    m_lab.seed = m_link.journal.seed;
     auto exercise = lab::exerciseOf(m_lab);
     if (!exercise)
         return cannotRunError(exercise.error().toString());

@@ -8,6 +8,7 @@
 #include "export/targets/yaml_nodes.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <set>
 
@@ -159,7 +160,7 @@ private Q_SLOTS:
             for (const QFileInfo& folder : QDir(own).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
                 addInput(folder.fileName(), readFolder(folder.filePath()));
         } else {
-            for (const QString& lab : QDir(sourceFolder() + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            for (const QString& lab : halab::test::guidedLabs())
                 addInput(lab, readLabDeployment(lab.toStdString()));
             auto receivers = everyReceiverFiles();
             addInput("every receiver", deploy::readDeployment(receivers).deployment, {"operator"});

@@ -6,6 +6,7 @@
 #include "oracle/processes.h"
 #include "settings/yaml_values.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QDirIterator>
 
@@ -55,7 +56,7 @@ class ExportProgramsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        for (const auto& name : QDir(sourceFolder() + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        for (const auto& name : halab::test::guidedLabs()) {
             const auto deployment = halab::test::readLabDeployment(name.toStdString());
             QVERIFY2(deployment, qPrintable(name));
             writeAllExports(name, *deployment);

@@ -148,7 +148,7 @@ private Q_SLOTS:
         row("two in one folder", "    hook: {kind: receiver}\n", "    hook: {kind: receiver}\n    a: {kind: alertmanager, data: shared}\n    b: {kind: alertmanager, data: shared}\n", "", "a and b use the same data folder.");
         row("data of a kind", "hook: {kind: receiver}", "hook: {kind: receiver, data: mine}", "", "it must be one of: own, shared");
         row("no runtime", "[loopback, simulated]", "[docker]", "", "unknown runtime “docker”; it must be loopback, simulated or binaries");
-        row("another version", "halab: 1", "halab: 4", "", "format version 4 is not supported; this HA Lab reads versions 1 to 3");
+        row("another version", "halab: 1", "halab: 5", "", "format version 5 is not supported; this HA Lab reads versions 1 to 4");
     }
 
     void mistakes()

@@ -29,11 +29,19 @@ inline bool isSwept(const QString& input)
         isInShare(name, QTest::currentTestFunction());
 }
 
+/// Returns the folder names of the exercises and challenges. A lab with incidents has tests of its own.
+inline QStringList guidedLabs()
+{
+    const QDir labs(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs");
+    auto names = labs.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    names.removeIf([&](const QString& name) { return labs.exists(name + "/causes"); });
+    return names;
+}
+
 /// Returns the folder names of the course's labs that the current test function takes.
 inline QStringList sweptLabs()
 {
-    auto names =
-        QDir(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    auto names = guidedLabs();
     names.removeIf([](const QString& name) { return !isSwept(name); });
     return names;
 }

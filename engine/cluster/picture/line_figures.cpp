@@ -180,7 +180,7 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     const auto &source = *plan.cardOf(link.from), &target = *plan.cardOf(link.to);
     const bool isGossip = link.layer == LinkLayer::Gossip, isLarge = !plan.bundles.empty();
     // Old recordings and observed clusters provide only member counts.
-    const bool areAlone = isGossip && source.members < 2 && target.members < 2;
+    const bool areAlone = isGossip && !source.isPlanOnly && source.members < 2 && target.members < 2;
     if (!link.cut && !link.deadEnd.empty())
         return addDeadEndLine(link, std::move(path), out);
     if (!link.cut && (link.areNotPeers || areAlone))

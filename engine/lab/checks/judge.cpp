@@ -198,7 +198,7 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
 {
     using T = Temporal::Kind;
     // A challenge is tried again and again. So it explains one try, once that is over, and keeps to what it said.
-    const bool isTry = evidence.exercise().isChallenge() && m_check->temporal.kind != T::Once;
+    const bool isTry = (evidence.exercise().isChallenge() || evidence.exercise().incident) && m_check->temporal.kind != T::Once;
     const EvidenceScope before{.since = isTry ? anchor.event : seenSince, .notBefore = zeroTime};
     if (m_settled) {
         if (m_verdict == ExerciseVerdict::Fail && !isTry) {

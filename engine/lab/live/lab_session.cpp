@@ -9,6 +9,7 @@
 #include "exercise/vocabulary.h"
 #include "host/fast_forward.h"
 #include "host/vocabulary.h"
+#include "lab/live/real_evidence.h"
 #include "lab/live/silence_preview.h"
 #include "lab/loading/loader.h"
 #include "lab/loading/theory.h"
@@ -95,7 +96,8 @@ void markWrongPorts(Snapshot& out, const GuideView& guide)
 Result<std::unique_ptr<Session>> Session::open(SessionOptions options)
 {
     const auto machine = makeMachineHost();
-    auto exercise = loadExercise(machine->host().disk(), options.labFolder, options.timing);
+    auto exercise = loadExercise(machine->host().disk(), options.labFolder, options.timing,
+        options.seed != 0 ? options.seed : options.resume.seed);
     HALAB_TRY(exercise);
     return open(std::move(options), std::move(*exercise));
 }
@@ -109,6 +111,8 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
         return fail(ErrorKind::InvalidInput,
             I18n::tr("This exercise sets the clock of a server. The real programs use the clock of this machine."));
     options.timing = exercise.timing;
+    if (exercise.incident)
+        options.seed = exercise.seed;
     exercise.controls = options.controls;
     if (options.seed == 0)
         options.seed = options.resume.seed;
@@ -141,7 +145,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     m_subscription = m_world->trace().subscribe([this](const Event& event) {
         noteEvent(event);
         if (m_recorder)
-            m_recorder->record(event, isSecret(event));
+            m_recorder->record(event, isSetupEvent(event));
     });
     if (m_options.listener)
         m_world->trace().subscribe([this](const Event& event) {
@@ -259,7 +263,7 @@ void LabSession::noteEvent(const Event& event)
     const bool isNews = !session_detail::isNoise(event.kind) && (event.kind != kind::scrapeFailed || isVirtual());
     if (isNews || event.kind == kind::log) // the topology view shows failed joins, which come from log events
         m_recordedPictureEnd = zeroTime;
-    if (isSecret(event))
+    if (isSetupEvent(event))
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
     m_stops->onEvent(event);
@@ -280,6 +284,12 @@ void LabSession::noteEvent(const Event& event)
 }
 
 bool LabSession::isSecret(const Event& event) const
+{
+    const bool hasOpenIncident = m_exercise.incident && !(m_runner && m_runner->isFinished());
+    return isSetupEvent(event) || (hasOpenIncident && !isRealEvidence(event));
+}
+
+bool LabSession::isSetupEvent(const Event& event) const
 {
     if (m_exercise.setup.empty() || !m_autopilot || m_exercise.isCluster())
         return false; // nobody has to find out what is in a cluster of their own
@@ -397,6 +407,14 @@ const ApiResponse* LabSession::said(const std::string& node, const std::string& 
 
 Snapshot LabSession::snapshot()
 {
+    auto out = fullSnapshot();
+    if (out.guide.hasOpenIncident())
+        reduceToPlan(out, *this);
+    return out;
+}
+
+Snapshot LabSession::fullSnapshot()
+{
     if (m_world->speed() <= 0 && !isVirtual())
         lookWhileItStands();
     auto out = m_view->snapshot();
@@ -417,6 +435,7 @@ Snapshot LabSession::snapshot()
         step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
         step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
     }
+    out.guide.finishText = m_view->withPublishedAddresses(std::move(out.guide.finishText));
     session_detail::markWrongPorts(out, out.guide);
     out.scenes = m_demo ? m_demo->scenes(out.guide) : nullptr;
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;

@@ -2,25 +2,25 @@
 
 // The Session (session.h) itself: joins world, fleet, poller, runner, autopilot and view.
 
+#include "cluster/nodes/fleet.h"
+#include "cluster/nodes/kubernetes/controller.h"
+#include "cluster/nodes/link_fault_controller.h"
+#include "cluster/nodes/poller.h"
+#include "cluster/nodes/prometheus_watch.h"
 #include "host/http/client.h"
 #include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
 #include "lab/live/deciding_moments.h"
-#include "lint/lab_linter.h"
-#include "cluster/nodes/fleet.h"
-#include "cluster/nodes/kubernetes/controller.h"
-#include "cluster/nodes/poller.h"
-#include "cluster/nodes/prometheus_watch.h"
-#include "cluster/nodes/link_fault_controller.h"
 #include "lab/live/pace_log.h"
 #include "lab/live/session_view.h"
+#include "lab/live/stop_points.h"
 #include "lab/pilot/autopilot.h"
 #include "lab/recording/recorder.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
-#include "lab/live/stop_points.h"
+#include "lint/lab_linter.h"
 
 namespace halab::lab {
 
@@ -61,7 +61,10 @@ public:
     NodeSettings settings(const std::string& node) const override { return m_editor->settings(node); }
     std::vector<std::pair<std::string, std::string>> configuration(const std::string& node) const override;
     Result<std::string> redesign(const DesignEdit& change, Actor by) override;
-    DesignState designState(const std::vector<LabCommand>& pendingEdits) const override { return m_editor->state(pendingEdits); }
+    DesignState designState(const std::vector<LabCommand>& pendingEdits) const override
+    {
+        return m_editor->state(pendingEdits);
+    }
     std::map<std::string, std::string> asLabFiles() const override { return m_editor->asLabFiles(); }
     Result<std::string> recording(const std::string& journal) override;
     const Exercise& exercise() const override { return m_exercise; }
@@ -78,7 +81,10 @@ private:
     Duration late(Time since) const override { return m_pace.lagSince(since); }
     /// Returns the speed for snapshots and recordings, which is higher than the requested one during a fast-forward.
     double speed() const override;
-    bool tells(std::string_view kind) const override { return m_world->programs() == nullptr || isToldByPrograms(kind); }
+    bool tells(std::string_view kind) const override
+    {
+        return m_world->programs() == nullptr || isToldByPrograms(kind);
+    }
     bool isGuest(const std::string& address) const override;
     const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
     std::optional<std::string> role(const std::string& name) const override;
@@ -87,6 +93,9 @@ private:
 
     /// Carries out a command on the running nodes, past the design and its history.
     Status runCommand(const LabCommand& command, Actor by);
+    /// Returns true for an action of the hidden setup, and for its direct effects.
+    bool isSetupEvent(const Event& event) const;
+    Snapshot fullSnapshot(); ///< Includes what an open incident withholds.
     void noteEvent(const Event& event);
     void lookSoon();
     bool isAtRest() const;

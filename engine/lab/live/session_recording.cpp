@@ -37,7 +37,7 @@ void LabSession::recordPicture()
         return;
     if (m_world->now() < m_recordedPictureEnd && m_poller->version() == m_recordedPollerVersion)
         return m_recorder->recordLinkRates([this](const LinkView& link) { return m_view->messagesPerSecond(link); });
-    const auto current = snapshot();
+    const auto current = fullSnapshot();
     constexpr auto ageMax = std::chrono::seconds{2}; // a few values change without an event, such as a file on disk
     m_recordedPictureEnd = std::min<Time>(current.now + ageMax, m_view->nextTimedChange());
     m_recordedPollerVersion = m_poller->version();
@@ -49,7 +49,7 @@ Result<std::string> LabSession::recording(const std::string& journal)
 {
     if (!m_recorder)
         return fail(ErrorKind::InvalidInput, "this run is not recorded");
-    const auto current = snapshot();
+    const auto current = fullSnapshot();
     m_recorder->record(current);
     const RecordedResult result{.at = current.now,
         .score = current.guide.score,

@@ -213,7 +213,9 @@ Course loadCourse(const Disk& disk, const std::string& labsFolder)
 {
     Course course;
     auto indexed = readCourseIndex(disk, labsFolder);
-    auto exercises = indexed ? std::move(*indexed) : listExercises(disk, labsFolder);
+    auto exercises = indexed ? std::move(*indexed) : listLabs(disk, labsFolder);
+    std::ranges::copy_if(exercises, std::back_inserter(course.practice), &ExerciseSummary::hasIncidents);
+    std::erase_if(exercises, [](const ExerciseSummary& lab) { return lab.hasIncidents; });
     CoursePlan plan;
     const auto translation = loadTranslation(disk, labsFolder + "/course.yaml", I18n::language()).value_or(nullptr);
     const auto translate = [&](const std::string& text) { return translation ? translation->translate(text) : text; };

@@ -69,6 +69,7 @@ struct CourseEntry {
 struct Course {
     std::vector<CourseChapter> chapters; ///< The course's chapters. Chapters without any exercise are omitted.
     std::map<std::string, CourseEntry> entries; ///< One for each lab in `chapters`, by ExerciseSummary::folder.
+    std::vector<ExerciseSummary> practice; ///< The labs with incidents. They are in no chapter, and have no number.
     /// The course's teaching schedules. Missing or unreadable labs are removed from each schedule.
     std::vector<CourseTrack> tracks;
     std::vector<std::string> missingExercises; ///< Listed in course.yaml, but not found on disk.

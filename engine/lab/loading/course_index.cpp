@@ -19,8 +19,9 @@ constexpr auto summaryTexts = std::to_array<SummaryField<std::string>>({{"id", &
     {"configuration", &ExerciseSummary::configuration}, {"error", &ExerciseSummary::error}});
 constexpr auto summaryNumbers = std::to_array<SummaryField<int>>(
     {{"minutes", &ExerciseSummary::minutes}, {"pass_points", &ExerciseSummary::passPoints}});
-constexpr auto summaryFlags = std::to_array<SummaryField<bool>>({{"by_model", &ExerciseSummary::isByModel},
-    {"challenge", &ExerciseSummary::isChallenge}, {"cluster", &ExerciseSummary::isCluster}});
+constexpr auto summaryFlags = std::to_array<SummaryField<bool>>(
+    {{"by_model", &ExerciseSummary::isByModel}, {"challenge", &ExerciseSummary::isChallenge},
+        {"cluster", &ExerciseSummary::isCluster}, {"incidents", &ExerciseSummary::hasIncidents}});
 constexpr auto summaryLists = std::to_array<SummaryField<std::vector<std::string>>>(
     {{"objectives", &ExerciseSummary::objectives}, {"timings", &ExerciseSummary::timings}});
 

@@ -4,6 +4,7 @@
 #include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
 #include "exercise/scripted_trial.h"
+#include "lab/action_wording.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
 #include "lab/loading/trial_clones.h"
@@ -197,10 +198,10 @@ void charts(const std::vector<StepChart>& list, const yaml::Node& where, const E
 
 /// Validates the `setup` actions. Rejects `answer`, `ui.open`, `run_until` and `play`, because the setup runs before
 /// any step is shown or has its checks evaluated.
-void setup(const yaml::Node& list, const Exercise& exercise, Reading& reading)
+void setup(const std::vector<Action>& actions, const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
     using K = Action::Kind;
-    for (const auto& one : exercise.setup) {
+    for (const auto& one : actions) {
         if (one.kind == K::RunUntil || one.kind == K::Answer || one.kind == K::UiOpen)
             reading.complain(
                 list, "“setup” runs before the first step, so it cannot contain “answer”, “ui.open” or “run_until”");
@@ -380,12 +381,18 @@ void ports(const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 
 } // namespace cross_references_detail
 
+void checkSetupActions(
+    const std::vector<Action>& actions, const yaml::Node& list, const Exercise& exercise, Reading& reading)
+{
+    cross_references_detail::setup(actions, list, exercise, reading);
+}
+
 void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& reading)
 {
     const bool isWhole = reading.complaints.empty();
     const auto& nodes = *root.find("topology")->find("nodes");
     if (const auto* setup = root.find("setup"))
-        cross_references_detail::setup(*setup, exercise, reading);
+        checkSetupActions(exercise.setup, *setup, exercise, reading);
     const auto list = [&](const char* key, const std::vector<Check>& checks) {
         for (const auto& check : checks)
             cross_references_detail::predicate(check.predicate, byId(*root.find(key), check.id), exercise, reading);
@@ -405,6 +412,16 @@ void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& 
     for (std::size_t i = 0; i < exercise.forks.size(); ++i)
         cross_references_detail::fork(
             exercise.forks[i], root.find("finish")->find("forks")->items[i], exercise, reading);
+}
+
+void checkActionTexts(const Exercise& exercise, Reading& reading)
+{
+    const auto isDefined = [&](const std::string& name) { return reading.textNames.contains(name); };
+    for (const auto& [placeholder, node] : reading.actionTexts) {
+        const auto action = parseTextAction(placeholder);
+        if (const auto problem = action ? findActionProblem(*action, exercise, isDefined) : ""; !problem.empty())
+            reading.complain(node, "in {{" + placeholder + "}}, " + problem);
+    }
 }
 
 } // namespace halab::lab::loading

@@ -28,22 +28,6 @@ void readConfigSet(MapReader& fields, LabCommand& out, Reading& reading)
     fields.string("value", out.text);
 }
 
-/// Parses the `args` of `args.set`. Each flag has a value, a list of values, or null to remove the flag.
-void readFlagChanges(const yaml::Node& args, FlagValues& out, Reading& reading)
-{
-    if (args.kind != yaml::Node::Kind::Map)
-        return reading.complain(args, "“args” must be a map of flags and values: {cluster.peer-timeout: 15s}");
-    for (const auto& [flag, value] : args.members) {
-        auto& values = out[flag.scalar];
-        if (value.kind == yaml::Node::Kind::Sequence) {
-            for (const auto& item : value.items)
-                readString(item, "the flag “" + flag.scalar + "”", reading, values.emplace_back());
-        } else if (value.kind != yaml::Node::Kind::Null) {
-            readString(value, "the flag “" + flag.scalar + "”", reading, values.emplace_back());
-        }
-    }
-}
-
 /// Returns the lab.yaml key that names what a fault applies to, such as "node" or "zone". For a fault between two
 /// nodes, returns the key for the first node.
 const char* targetKeyOf(FaultDefinition::Target target)
@@ -286,6 +270,21 @@ void actions(const yaml::Node& list, std::vector<Action>& out, Reading& reading)
 {
     for (const auto& item : list.items)
         readAction(item, out, reading);
+}
+
+void readFlagChanges(const yaml::Node& args, FlagValues& out, Reading& reading)
+{
+    if (args.kind != yaml::Node::Kind::Map)
+        return reading.complain(args, "“args” must be a map of flags and values: {cluster.peer-timeout: 15s}");
+    for (const auto& [flag, value] : args.members) {
+        auto& values = out[flag.scalar];
+        if (value.kind == yaml::Node::Kind::Sequence) {
+            for (const auto& item : value.items)
+                readString(item, "the flag “" + flag.scalar + "”", reading, values.emplace_back());
+        } else if (value.kind != yaml::Node::Kind::Null) {
+            readString(value, "the flag “" + flag.scalar + "”", reading, values.emplace_back());
+        }
+    }
 }
 
 } // namespace halab::lab::loading

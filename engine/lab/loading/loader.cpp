@@ -1,13 +1,13 @@
 #include "lab/loading/loader.h"
 
-#include "base/text.h"
 #include "base/i18n.h"
+#include "base/text.h"
+#include "cluster/nodes/kinds.h"
 #include "exercise/lab_files.h"
-#include "lab/action_wording.h"
 #include "lab/loading/default_timing.h"
+#include "lab/loading/incident_loader.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/summary_cache.h"
-#include "cluster/nodes/kinds.h"
 
 #include <algorithm>
 #include <set>
@@ -30,9 +30,9 @@ bool isExercise(const yaml::Node& root) { return root.find("steps") != nullptr; 
 int formatVersion(MapReader& fields, Reading& reading)
 {
     int version = 0;
-    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && (version < 1 || version > 3))
+    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && (version < 1 || version > 4))
         reading.complain(fields.node(),
-            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 to 3");
+            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 to 4");
     return version;
 }
 
@@ -148,7 +148,8 @@ void ending(MapReader& fields, Exercise& out, Reading& reading)
 void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& out, Reading& reading)
 {
     variables(fields, out, reading);
-    for (const auto* name : {"elapsed", "from", "count", "stopped", "survivor", "sender", "not-sender", "first", "second", "apart", "holder", "elected", "result", "attempt_suffix"})
+    for (const auto* name : {"elapsed", "from", "count", "stopped", "survivor", "sender", "not-sender", "first",
+             "second", "apart", "holder", "elected", "result", "attempt_suffix"})
         reading.textNames.emplace(name);
     for (const auto& variable : out.variables)
         reading.textNames.insert(variable.name);
@@ -259,7 +260,8 @@ NodeKind kindToCount(const NodeSpec& node, const Exercise& exercise)
 
 } // namespace loader_detail
 
-Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const std::string& timing)
+Result<Exercise> loadExercise(
+    const Disk& disk, const std::string& folder, const std::string& timing, std::uint64_t incidentNumber)
 {
     Exercise out;
     out.folder = folder;
@@ -268,7 +270,7 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
     auto text = files.readExercise();
     HALAB_TRY(text);
     out.text = std::move(*text);
-    const auto root = yaml::load(out.text, out.file);
+    auto root = yaml::load(out.text, out.file);
     if (!root)
         return tl::unexpected(root.error());
     Reading reading(out.file);
@@ -276,10 +278,14 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
     const int version = loader_detail::formatVersion(fields, reading);
     loader_detail::head(fields, out, reading);
     HALAB_TRY(loader_detail::chooseTiming(fields, timing, out, reading));
+    std::optional<loading::IncidentLoader> incident;
+    if (fields.optional("incidents")) {
+        out.seed = incidentNumber != 0 ? incidentNumber : out.seed;
+        HALAB_TRY(incident.emplace(out, reading).prepare(disk, files, *root));
+    }
     loader_detail::body(*root, fields, files, out, reading);
     fields.notYet({"requires", "allow", "timing"});
     fields.finish();
-    out.texts = std::move(reading.texts);
     out.eventKinds = std::move(reading.eventKinds);
     for (std::size_t i = 0; i < out.steps.size() && reading.complaints.empty(); ++i) {
         if (auto& slider = out.steps[i].slider)
@@ -287,10 +293,10 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
     }
     if (!out.nodes.empty() || reading.complaints.empty())
         loading::checkReferences(*root, out, reading);
-    const auto isDefined = [&](const std::string& name) { return reading.textNames.contains(name); };
-    for (const auto& [placeholder, node] : reading.actionTexts)
-        if (const auto problem = findActionProblem(parseTextAction(placeholder).value(), out, isDefined); !problem.empty())
-            reading.complain(node, "in {{" + placeholder + "}}, " + problem);
+    if (incident && reading.complaints.empty())
+        HALAB_TRY(incident->plant());
+    loading::checkActionTexts(out, reading);
+    out.texts = std::move(reading.texts);
     if (!reading.complaints.empty())
         return tl::unexpected(reading.asError());
     if (version == 1) {
@@ -298,6 +304,16 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
         loader_detail::keepDefault("data.snapshots-only", "false", out);
     }
     out.material = files.filesRead();
+    return out;
+}
+
+std::vector<Result<Exercise>> loadEachCause(const Disk& disk, const std::string& folder, const std::string& timing)
+{
+    std::vector<Result<Exercise>> out{loadExercise(disk, folder, timing)};
+    if (const auto first = out.front() ? out.front()->incident : nullptr)
+        for (const auto& cause : first->allCauses)
+            if (cause.id != first->cause.id)
+                out.push_back(loadExercise(disk, folder, timing, findIncidentNumber(first->allCauses, cause.id)));
     return out;
 }
 
@@ -362,6 +378,7 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
     summary.minutes = exercise->minutes;
     summary.isChallenge = exercise->isChallenge();
     summary.isCluster = exercise->isCluster();
+    summary.hasIncidents = exercise->incident != nullptr;
     summary.passPoints = exercise->passPoints;
     for (const auto& objective : exercise->objectives)
         summary.objectives.push_back(exercise->shown(objective));
@@ -376,7 +393,7 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
     return summary;
 }
 
-std::vector<ExerciseSummary> listExercises(const Disk& disk, const std::string& labsFolder)
+std::vector<ExerciseSummary> listLabs(const Disk& disk, const std::string& labsFolder)
 {
     std::vector<ExerciseSummary> out;
     for (const auto& entry : disk.list(labsFolder)) {
@@ -384,6 +401,13 @@ std::vector<ExerciseSummary> listExercises(const Disk& disk, const std::string& 
         if (disk.exists(folder + "/lab.yaml"))
             out.push_back(summarizeExercise(disk, folder));
     }
+    return out;
+}
+
+std::vector<ExerciseSummary> listExercises(const Disk& disk, const std::string& labsFolder)
+{
+    auto out = listLabs(disk, labsFolder);
+    std::erase_if(out, [](const ExerciseSummary& lab) { return lab.hasIncidents; });
     return out;
 }
 

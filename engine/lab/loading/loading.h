@@ -26,6 +26,8 @@ void drillAction(const yaml::Node& node, Action& out, Reading& reading);
 
 /// load_actions.cpp
 void actions(const yaml::Node& list, std::vector<Action>& out, Reading& reading);
+/// Parses the `args` of `args.set`. Each flag has a value, a list of values, or null to remove the flag.
+void readFlagChanges(const yaml::Node& args, FlagValues& out, Reading& reading);
 
 // load_forks.cpp
 void forks(const yaml::Node& list, Exercise& out, Reading& reading);
@@ -60,6 +62,11 @@ void validateStoryboards(const yaml::Node& root, const Exercise& exercise, Readi
 // cross_references.cpp: what only shows when all has been read. After other complaints it looks at names and points
 // alone.
 void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& reading);
+/// Validates the placeholders in Reading::actionTexts.
+void checkActionTexts(const Exercise& exercise, Reading& reading);
+/// Validates actions that run before the first step, and were read from `list`.
+void checkSetupActions(
+    const std::vector<Action>& actions, const yaml::Node& list, const Exercise& exercise, Reading& reading);
 
 /// The node of a named element of a list of maps (key "id"), for positions; the list itself if there is none. Checks of
 /// rounds have numbers behind the name that they are written under.

@@ -165,13 +165,15 @@ bool isChoiceId(const Exercise& exercise, const std::string& text)
 
 Result<TranslatableTexts> collectTranslatableTexts(const Disk& disk, const std::string& folder)
 {
-    const auto exercise = loadExercise(disk, folder);
-    HALAB_TRY(exercise);
     TranslatableTexts out;
-    for (const auto& node : exercise->nodes)
-        out.nodeNames.push_back(node.name);
-    appendTranslatable(out, exercise->texts);
-    std::erase_if(out.texts, [&](const SourceText& sourceText) { return isChoiceId(*exercise, sourceText.text); });
+    for (const auto& exercise : loadEachCause(disk, folder)) {
+        HALAB_TRY(exercise);
+        for (const auto& node : exercise->nodes)
+            if (std::ranges::count(out.nodeNames, node.name) == 0)
+                out.nodeNames.push_back(node.name);
+        appendTranslatable(out, exercise->texts);
+        std::erase_if(out.texts, [&](const SourceText& sourceText) { return isChoiceId(*exercise, sourceText.text); });
+    }
     return out;
 }
 

@@ -5,6 +5,7 @@
 #include "lab/loading/loader.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::lab {
 
@@ -35,7 +36,7 @@ Status applySliderValue(const Slider& slider, const std::string& value, std::vec
 
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation)
 {
-    auto out = loadExercise(disk, variation.labFolder, variation.timing);
+    auto out = loadExercise(disk, variation.labFolder, variation.timing, variation.seed);
     HALAB_TRY(out);
     auto& steps = out->steps;
     const auto index = variation.index;
@@ -51,6 +52,12 @@ Result<Exercise> loadVariation(const Disk& disk, const Variation& variation)
     out->picture = (variation.sliderValueIndex ? steps[index] : *from).picture.value_or(out->picture);
     out->picture.phone = true;
     out->forks = {fork};
+    if (std::exchange(out->incident, nullptr)) { // The fork repeats the setup, now for all to see.
+        out->setup.clear();
+        from->kind = stepKindNamed("observe");
+        out->picture.evidence = from->evidence.value_or(StepEvidence::Story);
+        out->picture.evidenceSubject = from->evidenceSubject;
+    }
     return out;
 }
 

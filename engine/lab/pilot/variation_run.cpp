@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
+#include "lab/pilot/variation_focus.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
@@ -121,9 +122,23 @@ Result<bool> VariationRun::advance()
     return false;
 }
 
+Result<VariationResult> VariationRun::runToEnd(const Variation& variation)
+{
+    const auto run = open(variation);
+    HALAB_TRY(run);
+    for (bool isFinished = false; !isFinished;) {
+        const auto advanced = (*run)->advance();
+        HALAB_TRY(advanced);
+        isFinished = *advanced;
+    }
+    return (*run)->takeResult();
+}
+
 VariationResult VariationRun::takeResult()
 {
     auto out = std::exchange(m_result, {});
+    if (out.diagram.evidence == StepEvidence::Alert)
+        focusOnAlert(out, out.diagram.evidenceSubject);
     summarizeNotifications(out);
     return out;
 }

@@ -26,6 +26,8 @@ public:
     static constexpr std::size_t eventsMax = 100'000, framesMax = 200;
 
     static Result<std::unique_ptr<VariationRun>> open(const Variation& variation);
+    /// Runs the whole variation at once.
+    static Result<VariationResult> runToEnd(const Variation& variation);
 
     /// Runs a short slice of lab time, so that the caller can do other work in between. Returns true when the run is
     /// finished.

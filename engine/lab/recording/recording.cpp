@@ -204,7 +204,7 @@ Result<Exercise> exerciseOf(const RecordedLab& lab)
 {
     const auto world = makeSimulatedWorld();
     auto& host = world->addHost({.name = "recording", .publishedPorts = {}, .mountedFiles = layoutOf(lab)});
-    auto exercise = loadExercise(host.disk(), labFolder(lab), lab.timing);
+    auto exercise = loadExercise(host.disk(), labFolder(lab), lab.timing, lab.seed);
     if (exercise)
         translate(host.disk(), I18n::language(), *exercise);
     return exercise;

@@ -3,6 +3,7 @@
 #include "host/vocabulary.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/runner/expected_commands.h"
+#include "lab/runner/leftovers.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/time_breakdown.h"
 
@@ -205,8 +206,14 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
         judge.reset();
         anchor = {};
     }
+    // A stopped server or a cut link can hide an incident's symptom, but it is no repair.
+    const auto ownFaults = m_exercise.incident && anchor.set && !judge.isSettled()
+        ? findLeftoverFaults(m_evidence, [](const Event& /*command*/) { return false; })
+        : std::vector<Obstacle>();
     if (showsLoss)
         judge.refuse(m_moves->lossReason());
+    else if (!ownFaults.empty())
+        judge.refuse(ownFaults.front().text);
     else if (!isLost())
         judge.update(anchor, progress.seenSince != 0 ? progress.seenSince : newest() + 1, m_evidence);
     const bool isInTime = mayFail || judge.verdict() != ExerciseVerdict::Fail;

@@ -19,6 +19,8 @@ Exercise makeTrialExercise(const Exercise& exercise, const ScriptedTrial& trial)
     out.runtimes = {"simulated"};
     out.steps = {trial.step};
     out.setup.clear(); // it would plant the repaired fault again
+    out.incident.reset();
+    out.forks.clear();
     out.invariants.clear();
     out.narration.clear();
     for (NodeSpec& node : out.nodes)

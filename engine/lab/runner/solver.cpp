@@ -18,7 +18,6 @@ namespace halab::lab {
 
 namespace solver_detail {
 
-constexpr auto betweenActions = std::chrono::milliseconds{50};
 constexpr auto answerWithin = std::chrono::seconds{10};
 
 /// Twice as long as anything takes that a command can lead to, from a failed scrape to the last Alertmanager's
@@ -67,7 +66,7 @@ void Solver::next()
 {
     while (!m_queue.empty() && !applies(m_queue.front()))
         m_queue.pop_front();
-    m_timer = m_clock.after(solver_detail::betweenActions, [this] {
+    m_timer = m_clock.after(actionInterval, [this] {
         if (m_queue.empty()) {
             m_busy = false;
             return;

@@ -20,6 +20,8 @@ class Runner;
 
 class Solver {
 public:
+    static constexpr std::chrono::milliseconds actionInterval{50};
+
     using Resolve = std::function<std::optional<std::string>(const std::string&)>;
 
     /// `by`: in whose name it acts.

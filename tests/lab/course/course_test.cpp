@@ -71,18 +71,18 @@ private Q_SLOTS:
         const auto fieldsOf = [](const halab::lab::ExerciseSummary& summary) {
             // Stops compiling if ExerciseSummary gets a field, which the index must then store.
             const auto& [folder, id, title, level, minutes, objectives, timings, nodes, says, configuration, isByModel,
-                isChallenge, isCluster, passPoints, error] = summary;
+                isChallenge, isCluster, hasIncidents, passPoints, error] = summary;
             return std::tuple(folder.substr(folder.rfind('/')), id, title, level, minutes, objectives, timings, nodes,
-                says, configuration, isByModel, isChallenge, isCluster, passPoints, error);
+                says, configuration, isByModel, isChallenge, isCluster, hasIncidents, passPoints, error);
         };
         const auto machine = halab::makeMachineHost();
-        const auto parsed = halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs");
+        const auto parsed = halab::lab::listLabs(machine->host().disk(), lt::sourceFolder() + "/labs");
         const TempCourseFolder course;
         course.write("index.en.json", halab::lab::formatCourseIndex(parsed));
         const auto indexed = halab::lab::readCourseIndex(machine->host().disk(), course.folder()).value();
         QVERIFY(std::ranges::equal(parsed, indexed, {}, fieldsOf, fieldsOf));
         QVERIFY(indexed.front().folder.starts_with(course.folder() + "/"));
-        QCOMPARE(course.course().chapters.at(0).exercises.size(), parsed.size());
+        QCOMPARE(course.course().chapters.at(0).exercises.size() + course.course().practice.size(), parsed.size());
     }
 
     /// The symptoms come from course.yaml, so the browser's index need not store them.

@@ -26,8 +26,8 @@ inline QMap<QString, QString> loadProductionCommands()
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
     for (const auto& entry :
-        lab::listExercises(disk, qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs")) {
-        const auto exercise = lab::loadExercise(disk, entry.folder);
+        halab::lab::listExercises(disk, qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs")) {
+        const auto exercise = halab::lab::loadExercise(disk, entry.folder);
         if (!exercise)
             qFatal("%s", exercise.error().toString().c_str());
         for (const auto& step : exercise->steps) {

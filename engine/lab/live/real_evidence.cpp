@@ -1,0 +1,81 @@
+#include "lab/live/real_evidence.h"
+
+#include "base/i18n.h"
+#include "exercise/incident.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::lab {
+
+namespace {
+
+std::string describeProcessState(NodeState state)
+{
+    return state == NodeState::Paused ? I18n::tr("the process is frozen") : I18n::tr("the process is not running");
+}
+
+NodeView toPlannedNode(const NodeView& node, const Evidence& evidence, bool hasSockets)
+{
+    const auto& events = evidence.events();
+    NodeView out;
+    out.name = node.name;
+    out.kind = node.kind;
+    out.state = NodeState::Running;
+    out.address = node.address;
+    if (const auto* spec = evidence.exercise().node(node.name))
+        out.stateText = formatText(I18n::tr("port %1"), {std::to_string(spec->webPort)});
+    out.ownAddress = node.ownAddress;
+    out.addressNote = node.addressNote;
+    out.machine = node.machine;
+    out.webUrl = hasSockets ? "http://" + node.address + '/' : ""; // also for a process that is down
+    out.isGuest = node.isGuest;
+    out.isPlanOnly = true;
+    const auto& ready = events.of(kind::labReady);
+    if (ready.empty() || node.state == NodeState::Running || node.state == NodeState::Settling)
+        return out;
+    const auto inspectsNode = [&](const Event& event) { return event.fieldText("what").starts_with(node.name + '/'); };
+    const bool isNew = node.stateSince >= ready.front().at || node.state == NodeState::Starting;
+    if (isNew || events.last(kind::uiOpened, inspectsNode) != nullptr) {
+        out.state = node.state;
+        out.stateText = isNew ? node.stateText : describeProcessState(node.state);
+    }
+    return out;
+}
+
+} // namespace
+
+bool isRealEvidence(const Event& event)
+{
+    static constexpr auto kinds =
+        std::to_array<std::string_view>({kind::log, kind::labReady, kind::labPace, kind::stepStarted, kind::stepPassed,
+            kind::checkChanged, kind::uiOpened, kind::configReloaded, kind::nodeReady, kind::nodeFailed});
+    const auto actor = event.fieldText("by");
+    return actor == "student" || actor == "solve" || std::ranges::count(kinds, event.kind) > 0;
+}
+
+void reduceToPlan(Snapshot& snapshot, const Evidence& evidence)
+{
+    for (auto& node : snapshot.nodes)
+        node = toPlannedNode(node, evidence, snapshot.runtime != "simulated");
+    auto links = evidence.exercise().incident->plannedLinks;
+    for (auto& link : links) {
+        for (const auto& actual : snapshot.links) { // these lack the faults of the setup
+            if (actual.from != link.from || actual.to != link.to || actual.layer != link.layer)
+                continue;
+            link.cut = actual.cut;
+            link.degraded = actual.degraded;
+            link.fault = actual.fault;
+        }
+    }
+    snapshot.links = std::move(links);
+    auto& guide = snapshot.guide;
+    guide.narration = guide.playing ? I18n::tr("The servers get a few seconds to settle. Then the outage is repeated.")
+                                    : I18n::tr("This is the plan of the system. It does not show what works.");
+    guide.narrationNumber = guide.playing ? 2 : 1;
+    for (auto& step : guide.steps)
+        step.trialRuns.reset();
+}
+
+} // namespace halab::lab

@@ -1,0 +1,16 @@
+complaint: silenced
+stage: delivery
+exercise: silence-in-a-split
+title: The Alertmanagers had different cluster labels
+text: >-
+  An Alertmanager discards gossip with another `--cluster.label`. So the silence never reached {{alertmanager-2}},
+  which paged.
+hint: Count the members on both Alertmanagers. Then read their logs and flags.
+edits:
+  - {at: alertmanager-2, args: {cluster.label: prod}}
+proof:
+  run: >-
+    curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_cluster_members
+  prints: alertmanager_cluster_members 1
+warning: >-
+  alertmanager_cluster_members < 2

@@ -1,0 +1,18 @@
+complaint: missing
+stage: routing
+exercise: silence-sync
+title: A forgotten silence matched too much
+text: >-
+  The silence was meant for test systems, and excluded `prod`. But the real value is `production`, so it muted that,
+  too.
+hint: Stop {{shop}}, and read the state of its alert on an Alertmanager.
+setup:
+  - silence.create: {at: alertmanager-1, matchers: '{team="sales", env!="prod"}', for: 720h, comment: test systems}
+repair:
+  - silence.expire: {at: alertmanager-1, match: {env: prod}}
+proof:
+  run: >-
+    curl -s 127.0.0.1:9094/metrics | grep 'suppressed_total.* [1-9]'
+  prints: 'reason="silence"'
+warning: >-
+  alertmanager_notifications_suppressed_total{reason="silence"} > 0

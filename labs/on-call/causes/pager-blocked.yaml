@@ -1,0 +1,18 @@
+complaint: missing-in-upgrade
+stage: delivery
+exercise: ill-pager
+title: A firewall kept {{alertmanager-2}} from the pager
+text: >-
+  Only {{mon-1}} was allowed to reach the pager. As long as {{alertmanager-1}} ran, each page still arrived.
+hint: >-
+  A firewall is at work between {{alertmanager-2}} and pager. To open it, {{do heal $alertmanager-2 pager}}.
+setup:
+  - block.port: {a: alertmanager-2, b: pager, port: 8080}
+repair:
+  - heal: {a: alertmanager-2, b: pager}
+proof:
+  run: >-
+    curl -s 127.0.0.1:9094/metrics | grep 'requests_failed_total.* [1-9]'
+  prints: 'integration="webhook"'
+warning: >-
+  alertmanager_notification_requests_failed_total > 0

@@ -1,0 +1,19 @@
+complaint: missing
+stage: delivery
+exercise: ill-pager
+title: The receiver had a wrong port
+text: >-
+  The pager listens on port 8080, so every request was refused. The heartbeat uses another receiver, and proves
+  nothing about this one.
+hint: Read the log of an Alertmanager, and compare it with the address of the pager.
+edits:
+  - at: [alertmanager-1, alertmanager-2]
+    file: alertmanager.yml
+    replace: 'pager:8080'
+    with: 'pager:8008'
+proof:
+  run: >-
+    curl -s 127.0.0.1:9094/metrics | grep 'requests_failed_total.* [1-9]'
+  prints: 'integration="webhook"'
+warning: >-
+  alertmanager_notification_requests_failed_total > 0

@@ -1,0 +1,15 @@
+complaint: twice
+stage: delivery
+exercise: name-each-other
+title: The peers were named with their web port
+text: "`--cluster.peer` had port 9093, but gossip uses 9094. The two never became a cluster, so each one paged."
+hint: Count the members on both Alertmanagers. Then read their logs and flags.
+edits:
+  - {at: alertmanager-1, args: {cluster.peer: "alertmanager-2:9093"}}
+  - {at: alertmanager-2, args: {cluster.peer: "alertmanager-1:9093"}}
+proof:
+  run: >-
+    curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_cluster_members
+  prints: alertmanager_cluster_members 1
+warning: >-
+  alertmanager_cluster_members < 2

@@ -1,0 +1,15 @@
+complaint: silenced
+stage: rule
+exercise: silence-sync
+title: A second rule paged for the same outage
+text: TargetMissing also covers {{shop}}. The silence named only {{ShopDown}}, so it did not match that alert.
+hint: Compare the labels of the first page with the matchers of the silence.
+edits:
+  - at: [prometheus-1, prometheus-2]
+    file: heartbeat.yml
+    replace: 'severity: none'
+    with: "severity: none\n\n      - alert: TargetMissing\n        expr: up{job!~\"monitoring|wiki\"} < 1\n        for: 4s\n        labels:\n          severity: critical"
+proof:
+  run: >-
+    promtool query instant http://127.0.0.1:9091 'count_over_time(ALERTS[1h])'
+  prints: 'TargetMissing'

@@ -1,0 +1,19 @@
+complaint: missing
+stage: routing
+exercise: build-a-pair
+title: No route matched the alert's severity
+text: >-
+  The rule said `Critical`, and the route `critical`. Matchers are case-sensitive, so the alert went to the default
+  receiver, the chat.
+hint: Take the labels of the alert through the routes, from the top.
+edits:
+  - at: [prometheus-1, prometheus-2]
+    file: apps.yml
+    replace: 'severity: critical'
+    with: 'severity: Critical'
+proof:
+  run: >-
+    promtool query instant http://127.0.0.1:9091 'count_over_time(ALERTS[1h])'
+  prints: 'severity="Critical"'
+warning: >-
+  count_over_time(ALERTS{severity!~"critical|warning|none"}[1h])

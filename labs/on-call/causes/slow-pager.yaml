@@ -1,0 +1,20 @@
+complaint: twice
+stage: delivery
+exercise: ill-pager
+title: The pager answered more slowly than the peer waits
+text: >-
+  The sender writes its log entry only when the pager has answered, after 1.3 s. Its peer waited for 1 s, found no
+  entry, and paged again.
+hint: Compare the metric `alertmanager_notification_latency_seconds` with `--cluster.peer-timeout`.
+setup: [{receiver.slow: {node: pager, by: 1300ms}}]
+repair:
+  - args.set: {node: alertmanager-1, args: {cluster.peer-timeout: 2s}}
+  - restart: alertmanager-1
+  - args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 2s}}
+  - restart: alertmanager-2
+proof:
+  run: >-
+    curl -s 127.0.0.1:9094/metrics | grep 'latency_seconds_sum.* [1-9][0-9.]*$'
+  prints: 'integration="webhook"'
+warning: >-
+  alertmanager_notification_latency_seconds_count > ignoring(le) alertmanager_notification_latency_seconds_bucket{le="1.0"}
