@@ -24,7 +24,7 @@ GuideProgress guideProgressOf(const lab::GuideView& guide)
         .currentStep = guide.currentStep,
         .isFinished = guide.finished,
         .hasMistake = hasStep && hasMistakeOrFailedCheck(guide.steps[std::size_t(guide.currentStep)]),
-        .isChallenge = stepCount > 0 && guide.steps.front().moves};
+        .isChallenge = stepCount > 0 && (guide.steps.front().moves || guide.incident)};
     if (guide.isCatchingUp())
         out.replayTarget =
             guide.mode == lab::LabMode::Replaying ? stepCount : std::max(0, guide.currentStep) + guide.stepsToResume;

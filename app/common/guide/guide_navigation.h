@@ -22,7 +22,7 @@ struct GuideProgress {
     bool isFinished = false;
     std::optional<int> replayTarget = {}; ///< While the lab replays saved progress, the step at which it will stop.
     bool hasMistake = false; ///< True if the current step has feedback that the student must see.
-    bool isChallenge = false; ///< A challenge shows its result at once.
+    bool isChallenge = false; ///< A challenge or an incident shows its result at once.
 };
 
 GuideProgress guideProgressOf(const lab::GuideView& guide);

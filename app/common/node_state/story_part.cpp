@@ -1,5 +1,6 @@
 #include "common/node_state/story_part.h"
 
+#include "base/text.h"
 #include "cluster/picture/columns.h"
 #include "common/node_state/state_history.h"
 
@@ -84,6 +85,15 @@ void hideReminder(lab::StoryBlock& block)
     if (block.kind == lab::StoryBlock::Kind::Received)
         block.brief = explain::notificationKindText(explain::NotificationKind::Firing);
     block.text = block.brief;
+}
+
+std::string describeStoryRow(const lab::StoryRow& row, Time now)
+{
+    std::vector<std::string> entries;
+    for (const auto& block : row.blocks)
+        if (!lab::isTick(block.kind))
+            entries.push_back(lab::storyText(block, now));
+    return entries.empty() ? "" : row.node + (row.peer.empty() ? "" : " – " + row.peer) + ": " + joined(entries, " → ");
 }
 
 } // namespace halab::app

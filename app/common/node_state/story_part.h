@@ -33,4 +33,7 @@ bool isOffTopic(const lab::StoryBlock& block, const lab::TopologyDisplayOptions&
 /// Labels a reminder like any other notification. Its name would tell a student the cause that they are looking for.
 void hideReminder(lab::StoryBlock& block);
 
+/// Returns a row as one line, such as "app: stopped → started", or an empty string if it has only ticks.
+std::string describeStoryRow(const lab::StoryRow& row, Time now);
+
 } // namespace halab::app

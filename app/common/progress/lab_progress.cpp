@@ -15,6 +15,14 @@ namespace {
 
 QString progressKey(const QString& labId) { return QStringLiteral("progress/") + labId; }
 
+QMap<QString, int> loadSolvedCauses(const QString& labId)
+{
+    QMap<QString, int> out;
+    for (const auto& entry : userSettings().value(progressKey(labId) + QStringLiteral("/causes")).toStringList())
+        out[entry.section(u'=', 0, -2)] = entry.section(u'=', -1).toInt();
+    return out;
+}
+
 } // namespace
 
 LabProgress LabProgress::load(const QString& labId)
@@ -24,19 +32,30 @@ LabProgress LabProgress::load(const QString& labId)
         .finished = settings.value(progressKey(labId) + QStringLiteral("/finished"), false).toBool(),
         .step = settings.value(progressKey(labId) + QStringLiteral("/step")).toString(),
         .hasSavedRun = SavedRuns::load(labId).has_value(),
-        .finishedAt = settings.value(progressKey(labId) + QStringLiteral("/finishedAt")).toDateTime()};
+        .finishedAt = settings.value(progressKey(labId) + QStringLiteral("/finishedAt")).toDateTime(),
+        .solvedCauses = loadSolvedCauses(labId)};
+}
+
+bool LabProgress::addSolvedCauses(const QMap<QString, int>& causes)
+{
+    const auto before = solvedCauses;
+    for (auto cause = causes.begin(); cause != causes.end(); ++cause)
+        solvedCauses.insert(cause.key(), std::min(cause.value(), before.value(cause.key(), cause.value())));
+    return solvedCauses != before;
 }
 
 void LabProgress::save(const QString& labId) const
 {
     auto settings = userSettings();
-    const auto stored = load(labId);
+    auto stored = load(labId);
+    stored.addSolvedCauses(solvedCauses);
     // The score of an abandoned run counts only until a run is finished.
     const int bestScore = finished == stored.finished ? std::max(score, stored.score) : finished ? score : stored.score;
     LabProgress{.score = bestScore,
         .finished = finished || stored.finished,
         .step = step,
-        .finishedAt = finished ? QDateTime::currentDateTime() : QDateTime()}
+        .finishedAt = finished ? QDateTime::currentDateTime() : QDateTime(),
+        .solvedCauses = stored.solvedCauses}
         .overwrite(labId);
     settings.setValue(QStringLiteral("progress/last"), finished ? QString() : labId);
     settings.setValue(QStringLiteral("progress/lastAt"), QDateTime::currentDateTime());
@@ -50,6 +69,11 @@ void LabProgress::overwrite(const QString& labId) const
     settings.setValue(progressKey(labId) + QStringLiteral("/step"), step);
     if (finishedAt.isValid())
         settings.setValue(progressKey(labId) + QStringLiteral("/finishedAt"), finishedAt);
+    QStringList causes;
+    for (auto cause = solvedCauses.begin(); cause != solvedCauses.end(); ++cause)
+        causes << cause.key() + u'=' + QString::number(cause.value());
+    if (!causes.isEmpty())
+        settings.setValue(progressKey(labId) + QStringLiteral("/causes"), causes);
 }
 
 QString LabProgress::recentUnfinishedLabId(const QDateTime& now)
@@ -74,6 +98,9 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
         return false;
     if (!SavedRuns::save(labId, guide, snapshot.timing, snapshot.seed, hasStartedOver))
         progress.step = LabProgress::load(labId).step;
+    if (guide.incident && guide.steps.front().state == lab::StepState::Passed && !guide.steps.front().solved)
+        progress.solvedCauses[QString::fromStdString(guide.incident->cause)] =
+            int(std::ranges::count(guide.steps.front().hints, true, &lab::HintView::shown));
     progress.save(labId);
     saveFoundWay(guide);
     return true;

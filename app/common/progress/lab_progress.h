@@ -5,6 +5,7 @@
 #include "exercise/snapshot.h"
 
 #include <QDateTime>
+#include <QMap>
 #include <QString>
 
 namespace halab::app {
@@ -21,6 +22,11 @@ struct LabProgress {
     bool hasSavedRun = false;
     QDateTime finishedAt = {}; ///< most recent finish; invalid if an older version didn't record it
 
+    /// For a lab with incidents: each cause that the student has solved, with the fewest hints that it took.
+    QMap<QString, int> solvedCauses = {};
+
+    /// Adds `causes` to solvedCauses. Returns true if one is new, or took fewer hints.
+    bool addSolvedCauses(const QMap<QString, int>& causes);
     bool isPassed(int passPoints = defaultPassPoints) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);

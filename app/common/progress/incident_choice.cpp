@@ -1,0 +1,67 @@
+#include "common/progress/incident_choice.h"
+
+#include "base/i18n.h"
+#include "common/data_folder.h"
+#include "common/progress/lab_progress.h"
+#include "host/world.h"
+#include "lab/loading/incident_loader.h"
+#include "lab/loading/loader.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace halab::app {
+
+std::vector<std::string> listSuitableCauses(const std::vector<lab::IncidentCause>& causes,
+    const lab::CoursePlan& course, const QString& labId, const std::string& avoided)
+{
+    const auto isFinished = [](const std::string& name) {
+        return LabProgress::load(QString::fromStdString(name)).finished;
+    };
+    std::set<std::string> learned;
+    for (const auto& chapter : course.chapters)
+        if (std::ranges::all_of(chapter.exercises, isFinished))
+            learned.insert(chapter.exercises.begin(), chapter.exercises.end());
+    const auto solved = LabProgress::load(labId).solvedCauses;
+    std::map<std::tuple<bool, bool, bool>, std::vector<std::string>> byRank;
+    for (const auto& cause : causes) {
+        const bool isAhead = !learned.empty() && !cause.exercise.empty() && !learned.contains(cause.exercise);
+        byRank[{cause.id == avoided, solved.contains(QString::fromStdString(cause.id)), isAhead}].push_back(cause.id);
+    }
+    return byRank.empty() ? std::vector<std::string>() : byRank.begin()->second;
+}
+
+void assignIncident(lab::SessionOptions& options, const QString& labId, std::uint64_t previousNumber)
+{
+    const auto machine = makeMachineHost();
+    const auto& disk = machine->host().disk();
+    if (options.seed != 0 || lab::loading::listCauseIds(disk, options.labFolder).empty())
+        return;
+    const auto exercise = lab::loadExercise(disk, options.labFolder, options.timing);
+    if (!exercise || !exercise->incident)
+        return;
+    options.seed = options.resume.seed;
+    if (options.seed != 0)
+        return;
+    const auto& causes = exercise->incident->allCauses;
+    const auto suitable =
+        listSuitableCauses(causes, lab::loadCoursePlan(disk, labsFolder()).value_or(lab::CoursePlan()), labId,
+            previousNumber == 0 ? "" : lab::selectCause(causes, previousNumber).id);
+    auto& random = machine->host().random();
+    options.seed = lab::findIncidentNumber(
+        causes, suitable[std::size_t(random.below(suitable.size()))], 1 + random.below(lab::Incident::numberMax));
+}
+
+std::string describeSolvedCauses(const QString& labId)
+{
+    const auto hints = LabProgress::load(labId).solvedCauses.values();
+    return hints.isEmpty()
+        ? std::string()
+        : formatText(
+              I18n::tr("You have solved %n cause, %1 without a hint.|You have solved %n causes, %1 without a hint.",
+                  nullptr, int(hints.size())),
+              {std::to_string(hints.count(0))});
+}
+
+} // namespace halab::app

@@ -1,0 +1,25 @@
+#pragma once
+
+// Draws the number of a student's next incident from their stored progress, for the window and the terminal.
+
+#include "exercise/incident.h"
+#include "lab/loading/course.h"
+#include "lab/session.h"
+
+#include <QString>
+
+namespace halab::app {
+
+/// Returns the IDs of the causes that suit the student best, except `avoided` if there are others. Unsolved causes come
+/// first, and among them those whose exercise is in a chapter that the student has finished.
+std::vector<std::string> listSuitableCauses(const std::vector<lab::IncidentCause>& causes,
+    const lab::CoursePlan& course, const QString& labId, const std::string& avoided = {});
+
+/// Gives `options` a seed if its lab has incidents and it has none: that of its saved run, or a random one with a
+/// suitable cause. That cause differs from the one of `previousNumber`, unless that is 0.
+void assignIncident(lab::SessionOptions& options, const QString& labId, std::uint64_t previousNumber = 0);
+
+/// Returns a sentence such as "You have solved 3 causes, 2 without a hint.", or an empty string for none.
+std::string describeSolvedCauses(const QString& labId);
+
+} // namespace halab::app
