@@ -258,6 +258,9 @@ const char* ansiColourOf(const QString& colorName)
 
 NodeText describeNode(const lab::NodeView& node, const TopologyState& state)
 {
+    if (node.isPlanOnly)
+        return {sanitizeLine(node.name),
+            sanitizeLine(node.state == lab::NodeState::Running ? node.address : node.stateText), {}};
     const auto card = sceneCardOf(node, state);
     return {sanitizeLine(node.name), sceneCardText(card, state.findCard(node.name)), card.state.colorName};
 }

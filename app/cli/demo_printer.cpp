@@ -7,6 +7,7 @@
 #include "common/demo/demo_player.h"
 #include "common/demo/scene_card.h"
 #include "common/lab_time.h"
+#include "common/node_state/story_part.h"
 #include "common/plain_text.h"
 #include "common/terminal.h"
 #include "common/text_wrap.h"
@@ -111,16 +112,9 @@ void DemoFormatter::addChart(const PlayedScene& played, std::vector<std::string>
 
 void DemoFormatter::addStory(const PlayedScene& played, std::vector<std::string>& out)
 {
-    for (const auto& row : played.story.rows) {
-        QStringList entries;
-        for (const auto& block : row.blocks)
-            if (!lab::isTick(block.kind))
-                entries << sanitizeLine(lab::storyText(block, played.snapshot->now));
-        if (!entries.isEmpty())
-            addText(sanitizeLine("│ " + row.node + (row.peer.empty() ? "" : " – " + row.peer) + ':') + u' ' +
-                    entries.join(QStringLiteral(" → ")),
-                plainColour, out);
-    }
+    for (const auto& row : played.story.rows)
+        if (const auto text = describeStoryRow(row, played.snapshot->now); !text.empty())
+            addText(sanitizeLine("│ " + text), plainColour, out);
 }
 
 void DemoFormatter::addFile(const lab::Scene& scene, std::vector<std::string>& out) const

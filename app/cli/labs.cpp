@@ -38,6 +38,8 @@ lab::Course loadCourseWithUserLabs()
         application.emplace(argc, argv);
     const auto machine = makeMachineHost();
     auto course = lab::loadCourse(machine->host().disk(), labsFolder());
+    if (!course.practice.empty())
+        course.chapters.push_back({.title = "Practice", .prerequisites = {}, .exercises = course.practice});
     for (auto& chapter : course.chapters)
         for (auto& summary : chapter.exercises) // `halab run` identifies a lab by its folder name.
             summary.id = QFileInfo(QString::fromStdString(summary.folder)).fileName().toStdString();
@@ -80,8 +82,9 @@ ListedLab describeLab(const lab::Course& course, const lab::ExerciseSummary& sum
     const bool isInCourse = found != course.entries.end();
     const auto entry = isInCourse ? found->second : lab::CourseEntry();
     const auto number = isInCourse ? entry.label() : std::string();
-    const auto progressId =
-        isInCourse ? QString::fromStdString(summary.id) : userLabId(QString::fromStdString(summary.folder));
+    const auto progressId = isInCourse || !isUserLab(QString::fromStdString(summary.folder))
+        ? QString::fromStdString(summary.id)
+        : userLabId(QString::fromStdString(summary.folder));
     return {.row = {.number = number,
                 .name = summary.id,
                 .title = summary.error.empty() ? summary.title

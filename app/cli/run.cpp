@@ -176,7 +176,8 @@ int runLab(const Arguments& arguments)
         "Alertmanager.");
     flags.number("speed", options.speed, lab::speedMin, lab::speedMax,
         "How fast lab time runs on the loopback runtime, 0.1 to 50. Without it, --demo skips idle time.");
-    flags.integer("seed", seed, 0, lab::seedMax, "Seed for random choices. 0: the lab's own seed.");
+    flags.integer("seed", seed, 0, lab::seedMax,
+        "Seed for random choices, and the number of an incident. 0: the lab's own seed.");
     flags.string("timing", options.timing,
         "One of the lab's timings, such as workshop or classroom. Empty: classroom for a lesson on a terminal, "
         "a track or several labs, "

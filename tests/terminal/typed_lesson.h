@@ -23,6 +23,7 @@ public:
         int columns = 80;
         QString progressId = {};
         halab::lab::SavedRun resume = {};
+        std::uint64_t seed = 0;
     };
 
     static std::string courseLab(const std::string& name)
@@ -41,6 +42,7 @@ public:
         const auto opened = m_lesson.open({.labFolder = options.labFolder,
                                               .runtime = "simulated",
                                               .timing = options.timing,
+                                              .seed = options.seed,
                                               .resume = options.resume},
             {});
         if (!opened)

@@ -51,17 +51,16 @@ std::optional<std::string> CommandReader::next(bool blocking)
     return line;
 }
 
-std::string stripCommandComment(const std::string& line)
+namespace {
+
+/// Returns the first position outside quotes for which `matches` is true, or the size of `line`.
+template <class Predicate> std::size_t findUnquoted(const std::string& line, const Predicate& matches)
 {
-    auto command = trimSpace(line);
-    const auto isBlank = [&](std::size_t at) {
-        return at == command.size() || command[at] == ' ' || command[at] == '\t';
-    };
     char quote = 0;
-    for (std::size_t i = 0; i < command.size(); ++i) {
-        const char c = command[i];
-        if (quote == 0 && c == '#' && (i == 0 || (isBlank(i - 1) && isBlank(i + 1))))
-            return trimSpace(command.substr(0, i));
+    for (std::size_t i = 0; i < line.size(); ++i) {
+        const char c = line[i];
+        if (quote == 0 && matches(i))
+            return i;
         if (quote == 0 && (c == '"' || c == '\''))
             quote = c;
         else if (c == quote)
@@ -69,7 +68,30 @@ std::string stripCommandComment(const std::string& line)
         else if (c == '\\')
             ++i;
     }
-    return command;
+    return line.size();
+}
+
+bool isBlankOrEnd(const std::string& line, std::size_t at)
+{
+    return at == line.size() || line[at] == ' ' || line[at] == '\t';
+}
+
+} // namespace
+
+std::string stripCommandComment(const std::string& line)
+{
+    const auto command = trimSpace(line);
+    const auto startsComment = [&](std::size_t i) {
+        return command[i] == '#' && (i == 0 || (isBlankOrEnd(command, i - 1) && isBlankOrEnd(command, i + 1)));
+    };
+    return trimSpace(command.substr(0, findUnquoted(command, startsComment)));
+}
+
+std::size_t findCommandPipe(const std::string& line)
+{
+    return findUnquoted(line, [&](std::size_t i) {
+        return i > 0 && line[i] == '|' && (isBlankOrEnd(line, i - 1) || isBlankOrEnd(line, i + 1));
+    });
 }
 
 std::vector<std::string> splitCommandWords(const std::string& line)

@@ -42,4 +42,8 @@ std::string stripCommandComment(const std::string& line);
 /// Splits `line` at spaces and tabs, except within double quotes. Removes the quotes.
 std::vector<std::string> splitCommandWords(const std::string& line);
 
+/// Returns the position of the first pipe, or the size of `line`. A "|" in quotes or inside a word, as in a regular
+/// expression, is none.
+std::size_t findCommandPipe(const std::string& line);
+
 } // namespace halab::app

@@ -5,6 +5,7 @@
 #include "cli/console/command_reader.h"
 #include "cluster/nodes/faults.h"
 #include "common/closest_word.h"
+#include "common/incident_texts.h"
 #include "exercise/exercise.h"
 
 #include <algorithm>
@@ -136,6 +137,8 @@ std::vector<const ConsoleCommand*> CommandSet::offeredIn(const lab::Exercise& ex
     using Completion = ConsoleCommand::Completion;
     std::vector<const ConsoleCommand*> out;
     for (const auto& command : m_commands) {
+        if (command.revealsCause && exercise.incident)
+            continue;
         const bool lacksTarget = command.nodeNames(exercise).empty() ||
             (command.completion == Completion::Machines && exercise.site.machines.empty()) ||
             (command.completion == Completion::Zones && exercise.site.zones.empty());
@@ -146,15 +149,20 @@ std::vector<const ConsoleCommand*> CommandSet::offeredIn(const lab::Exercise& ex
     return out;
 }
 
-CommandResponse CommandSet::execute(lab::Session& session, const std::string& line, const lab::MoveRules& rules) const
+CommandResponse CommandSet::execute(
+    lab::Session& session, const std::string& line, const lab::MoveRules& rules, bool isPiped) const
 {
     const auto [name, arguments] = splitFirstWord(line);
-    if (const auto* command = find(name))
+    const auto* command = find(name);
+    if (command != nullptr && command->revealsCause && session.exercise().incident)
+        return rejectCommand(closedDuringIncidentText());
+    if (command != nullptr)
         return command->run({.command = *command,
             .session = session,
             .text = arguments,
             .words = splitCommandWords(arguments),
-            .rules = rules});
+            .rules = rules,
+            .isPiped = isPiped});
     return fail(ErrorKind::NotFound, "There is no command “" + name + "”." + suggestWord(name, complete(session, {})));
 }
 

@@ -36,6 +36,7 @@ struct CommandCall {
     std::string text; ///< All arguments as they were typed.
     std::vector<std::string> words; ///< The arguments without their quotes.
     lab::MoveRules rules = {}; ///< The moves that are not refused.
+    bool isPiped = false; ///< True if another program reads the response, which must then be complete.
 
     /// Returns the error that shows the command's syntax.
     tl::unexpected<Error> usageError() const;
@@ -66,6 +67,7 @@ struct ConsoleCommand {
     std::vector<lab::NodeKind> nodeKinds = {}; ///< The nodes that it applies to. If empty, all.
     std::string page = {}; ///< The ID of the window's inspector page on which a student does the same, if any.
     bool actsOnStep = false; ///< True if the student must have seen the current step, as for a hint or an answer.
+    bool revealsCause = false; ///< True if it knows more than real servers tell. An incident does not offer it.
     std::vector<std::string> aliases = {};
     std::function<CommandResponse(const CommandCall&)> run;
 
@@ -83,7 +85,8 @@ public:
     std::vector<const ConsoleCommand*> offeredIn(const lab::Exercise& exercise) const;
 
     /// Runs one line, which must not be empty. An unknown command is an error of the kind NotFound.
-    CommandResponse execute(lab::Session& session, const std::string& line, const lab::MoveRules& rules = {}) const;
+    CommandResponse execute(
+        lab::Session& session, const std::string& line, const lab::MoveRules& rules = {}, bool isPiped = false) const;
     /// Returns the words that can follow `lineStart`, which is empty or ends with a space.
     std::vector<std::string> complete(const lab::Session& session, const std::string& lineStart) const;
 

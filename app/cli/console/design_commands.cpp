@@ -132,6 +132,7 @@ void addDesignCommands(CommandSet& commands)
             .group = ConsoleCommand::Group::Design,
             .scope = scope,
             .completion = completion,
+            .revealsCause = true,
             .run = [run](const CommandCall& call) { return run(call.session, call.text); }});
     };
     add("add", joined(lab::kinds(), "|", &lab::NodeKindInfo::keyword) + "|machine|zone",

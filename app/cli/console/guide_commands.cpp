@@ -54,20 +54,14 @@ CommandResponse runSliderCommand(const CommandCall& call)
             "Type “slider” with one of these values of " + slider.setting + ": " + joined(slider.values, ", ") + ".";
         return call.words.empty() ? CommandResponse(help) : rejectCommand(help);
     }
-    const auto run = lab::VariationRun::open({.labFolder = call.session.exercise().folder,
+    const auto result = lab::VariationRun::runToEnd({.labFolder = call.session.exercise().folder,
         .timing = snapshot.timing,
         .seed = snapshot.seed,
         .index = std::size_t(steps.rend() - step - 1),
         .sliderValueIndex = std::size_t(value - slider.values.begin())});
-    HALAB_TRY(run);
-    for (bool isFinished = false; !isFinished;) {
-        const auto advanced = (*run)->advance();
-        HALAB_TRY(advanced);
-        isFinished = *advanced;
-    }
-    const auto result = (*run)->takeResult();
-    return "In a separate run with " + slider.setting + ' ' + *value + ": " + result.summary +
-        (result.details.empty() ? "" : '\n' + result.details);
+    HALAB_TRY(result);
+    return "In a separate run with " + slider.setting + ' ' + *value + ": " + result->summary +
+        (result->details.empty() ? "" : '\n' + result->details);
 }
 
 } // namespace

@@ -33,7 +33,7 @@ CommandResponse runHintCommand(const CommandCall& call)
     if (!index)
         return "There is no hint yet.";
     (void)call.session.showHint(*index);
-    const auto& hint = guide.steps[std::size_t(guide.currentStep)].hints[*index];
+    const auto hint = call.session.snapshot().guide.steps[std::size_t(guide.currentStep)].hints[*index];
     return "Hint: " + hint.text +
         (hint.cost > 0 ? "\nThis hint has cost " + std::to_string(hint.cost) + " points." : "");
 }

@@ -1,15 +1,9 @@
 #include "cli/console/node_files.h"
 
-#include "base/display_escape.h"
 #include "base/text.h"
-#include "host/vocabulary.h"
+#include "exercise/exercise.h"
 #include "host/world.h"
 #include "lab/evidence/evidence.h"
-#include "lab/runner/runner.h"
-
-#include <QString>
-
-#include <deque>
 
 namespace halab::app {
 
@@ -18,27 +12,6 @@ namespace {
 std::string formatNodeFilePaths(const lab::NodeSpec& node)
 {
     return node.files.empty() ? "none" : joined(node.files, ", ", [](const auto& file) { return file.first; });
-}
-
-CommandResponse showNodeLog(const CommandCall& call)
-{
-    constexpr std::size_t linesMax = 40;
-    const auto& session = call.session;
-    const auto node = call.words.size() == 1 ? call.node() : call.usageError();
-    HALAB_TRY(node);
-    std::deque<std::string> lines;
-    for (const Event& event : session.runner().evidence().events().of(kind::log)) {
-        if (event.node != (*node)->name)
-            continue;
-        auto& line = lines.emplace_back(QString::number(seconds(event.at - session.startedAt()), 'f', 1).toStdString());
-        line += " s";
-        for (const auto& [key, value] : event.fields)
-            if (const auto text = escapeLineForDisplay(event.fieldText(key)); !text.empty())
-                line += key == "level" || key == "component" || key == "msg" ? " " + text : " " + key + "=" + text;
-        if (lines.size() > linesMax)
-            lines.pop_front();
-    }
-    return lines.empty() ? "No log lines yet." : joined(lines, "\n");
 }
 
 CommandResponse showNodeFile(const CommandCall& call)
@@ -120,14 +93,7 @@ void addNodeFileCommands(CommandSet& commands)
 {
     using enum ConsoleCommand::Completion;
     using enum ConsoleCommand::Group;
-    commands.add({.name = "log",
-        .arguments = "NODE",
-        .summary = "Prints the last 40 log lines of a node.",
-        .group = Look,
-        .completion = OneNode,
-        .page = "log",
-        .aliases = {"logs"},
-        .run = showNodeLog});
+
     commands.add({.name = "show",
         .arguments = "NODE [FILE]",
         .summary = "Prints the flags of a node and the names of its files, or one file.",

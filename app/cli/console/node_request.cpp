@@ -35,6 +35,8 @@ Result<http::Response> requestAndWait(lab::Session& session, const std::string& 
     if (response && *response)
         return *response;
     session.cancelRequest(id);
+    if (session.exercise().incident)
+        session.opened(node + "/process"); // as an operator would now ask systemctl
     const auto nodes = session.snapshot().nodes;
     const auto view = std::ranges::find(nodes, node, &lab::NodeView::name);
     const bool isAway = view != nodes.end() && (isProcessDown(*view) || view->state == lab::NodeState::Paused);
@@ -42,14 +44,19 @@ Result<http::Response> requestAndWait(lab::Session& session, const std::string& 
     return rejectCommand(node + " does not answer: " + reason + '.');
 }
 
-Result<json::Value> fetchJson(lab::Session& session, const std::string& node, const std::string& target)
+Result<http::Response> fetchPage(lab::Session& session, const std::string& node, const std::string& target)
 {
-    constexpr std::size_t quotedBytesMax = 200;
     http::Request request;
     const auto queryStart = target.find('?');
     request.path = target.substr(0, queryStart);
     request.query = queryStart == std::string::npos ? std::string() : target.substr(queryStart + 1);
-    const auto response = requestAndWait(session, node, std::move(request));
+    return requestAndWait(session, node, std::move(request));
+}
+
+Result<json::Value> fetchJson(lab::Session& session, const std::string& node, const std::string& target)
+{
+    constexpr std::size_t quotedBytesMax = 200;
+    const auto response = fetchPage(session, node, target);
     HALAB_TRY(response);
     auto body = json::parse(response->body);
     if (!body)

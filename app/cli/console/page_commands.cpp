@@ -52,6 +52,7 @@ struct PageCommand {
     std::vector<lab::NodeKind> nodeKinds;
     const char* emptyText; ///< Follows the node's name.
     PageReader read;
+    bool readsTrace = false;
 };
 
 void addPageCommand(CommandSet& commands, const PageCommand& page)
@@ -63,6 +64,7 @@ void addPageCommand(CommandSet& commands, const PageCommand& page)
         .completion = ConsoleCommand::Completion::OneNode,
         .nodeKinds = page.nodeKinds,
         .page = page.page,
+        .revealsCause = page.readsTrace,
         .run = [page](const CommandCall& call) -> CommandResponse {
             const auto node = call.words.size() > 1 ? call.usageError() : call.node();
             HALAB_TRY(node);
@@ -83,6 +85,16 @@ CommandResponse explainNotifications(const RunHistory& history, lab::Session& se
                                   : redact::redactMessage(joined(explain::writeText(report), "\n"));
 }
 
+CommandResponse fetchNodePage(const CommandCall& call)
+{
+    const auto node = call.words.size() == 2 && call.words[1].starts_with('/') ? call.node() : call.usageError();
+    HALAB_TRY(node);
+    const auto response = fetchPage(call.session, (*node)->name, call.words[1]);
+    HALAB_TRY(response);
+    return (response->status == 200 ? "" : "HTTP " + std::to_string(response->status) + '\n') +
+        redact::redactMessage(response->body);
+}
+
 std::string listNodeAddresses(const lab::Snapshot& snapshot)
 {
     int nameWidth = 0;
@@ -90,7 +102,8 @@ std::string listNodeAddresses(const lab::Snapshot& snapshot)
         nameWidth = std::max(nameWidth, displayWidth(node.name) + 2);
     return joined(snapshot.nodes, "\n", [&](const lab::NodeView& node) {
         const auto address = snapshot.runtime == "simulated" ? node.address : "http://" + node.address + '/';
-        return padText(node.name, nameWidth) + (isProcessDown(node) ? "" : address + "  ") + node.stateText;
+        return padText(node.name, nameWidth) + (isProcessDown(node) ? "" : address + "  ") +
+            (node.isPlanOnly && node.state == lab::NodeState::Running ? "" : node.stateText);
     });
 }
 
@@ -109,17 +122,20 @@ void addPageCommands(CommandSet& commands, const RunHistory& history)
         {"decisions", "groups", "Shows why an Alertmanager has sent a notification, or why not.", {Alertmanager},
             "has not received an alert yet.",
             [&history](
-                lab::Session& session, const Node& node) { return readDecisionsPage(history, session, node.name); }},
+                lab::Session& session, const Node& node) { return readDecisionsPage(history, session, node.name); },
+            true},
         {"sent", "sent", "Shows the notifications that an Alertmanager has sent, newest first.", {Alertmanager},
             "has not sent any notifications yet.",
             [&history, nameOf](lab::Session& session, const Node& node) {
                 return sentCards(history.deliveries(), nameOf(node), session.startedAt());
-            }},
+            },
+            true},
         {"nflog", "nflog", "Shows the notification log of an Alertmanager.", {Alertmanager},
             "has no entries in its notification log.",
             [&history, nameOf](lab::Session& session, const Node& node) {
                 return logCards(history.deliveries(), nameOf(node), session.startedAt());
-            }},
+            },
+            true},
         {"peers", "cluster", "Lists the members that an Alertmanager sees, in the order in which they notify.",
             {Alertmanager}, "is in no cluster.", apiPageReader("/api/v2/status", memberCards)},
         {"targets", "targets", "Lists the targets of a Prometheus, with their last scrape.", {Prometheus},
@@ -135,7 +151,14 @@ void addPageCommands(CommandSet& commands, const RunHistory& history)
         .summary = "Explains the notifications so far, and the cause of each duplicate.",
         .group = ConsoleCommand::Group::Look,
         .nodeKinds = {Alertmanager},
+        .revealsCause = true,
         .run = [&history](const CommandCall& call) { return explainNotifications(history, call.session); }});
+    commands.add({.name = "get",
+        .arguments = "NODE /PATH",
+        .summary = "Prints a page of a node, as curl does. For example: get alertmanager-1 /metrics | grep cluster",
+        .group = ConsoleCommand::Group::Look,
+        .completion = ConsoleCommand::Completion::OneNode,
+        .run = fetchNodePage});
     commands.add({.name = "nodes",
         .summary = "Lists the nodes with their addresses, for curl, amtool or a browser.",
         .group = ConsoleCommand::Group::Look,

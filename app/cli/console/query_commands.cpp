@@ -80,7 +80,7 @@ CommandResponse runQueryCommand(const CommandCall& call)
     if (type == "scalar" || type == "string")
         return escapeLineForDisplay(result.at(1).text());
     std::vector<std::string> lines;
-    for (std::size_t i = 0; i < std::min(result.size(), printedSeriesMax); ++i) {
+    for (std::size_t i = 0; i < (call.isPiped ? result.size() : std::min(result.size(), printedSeriesMax)); ++i) {
         const auto& series = result.at(i);
         lines.push_back(seriesName(series["metric"]) +
             (type == "matrix" ? "\n  " + formatRangeSamples(series["values"], call.session.startedAt())

@@ -1,6 +1,7 @@
 #include "cli/console/shared_commands.h"
 
 #include "cli/console/guide_commands.h"
+#include "cli/console/log_command.h"
 #include "cli/console/node_files.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/lesson_controller.h"
@@ -12,6 +13,7 @@ void addSharedCommands(CommandSet& commands, const RunHistory& history)
     addFaultCommands(commands);
     addPageCommands(commands, history);
     addQueryCommands(commands);
+    addLogCommand(commands);
     addNodeFileCommands(commands);
     addSilenceCommands(commands);
     addGuideCommands(commands);

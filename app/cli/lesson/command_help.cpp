@@ -54,7 +54,8 @@ CommandResponse printHelp(LessonPage& page, const CommandSet& commands, const Co
         if (!usages.empty())
             page.list(padText(title, titleWidth), usages);
     }
-    page.text("`help COMMAND` explains one. `faults` lists all faults. `!COMMAND` runs a shell command.",
+    page.text("`help COMMAND` explains one. `faults` lists all faults. `!COMMAND` runs a shell command, and `| "
+              "COMMAND` passes output to one.",
         LessonPage::Tone::Dim);
     return {};
 }
@@ -81,6 +82,9 @@ std::vector<std::string> describeStepCommands(
         notes.push_back(formatText(I18n::tr("Type `play` for “%1”."), {step.playButtonText}));
     if (!step.charts.empty() && !textNamesAction(text, "chart"))
         notes.push_back(formatText(I18n::tr("`chart` draws: %1"), {joined(step.charts, "; ", &lab::StepChart::title)}));
+    if (guide.incident)
+        notes.push_back(I18n::tr("Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and "
+                                 "`| less` work. `solve` gives up."));
     if (step.moves && !textNamesAction(text, "faults"))
         notes.push_back(I18n::tr("`faults` lists what you can do."));
     if (!lab::findTextActions(text).empty() || step.moves || step.kind.hidesCause)

@@ -9,6 +9,7 @@
 #include "cli/lesson/command_help.h"
 #include "cli/lesson/edit_command.h"
 #include "cli/lesson/terminal_lesson.h"
+#include "common/incident_texts.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/skipping_speed.h"
 
@@ -206,6 +207,8 @@ void TerminalLesson::showHint(std::size_t index)
 CommandResponse TerminalLesson::requestSolution()
 {
     const auto guide = session().snapshot().guide;
+    if (guide.incident)
+        return confirm(giveUpIncidentText(), [this] { m_controller.skipStep(); });
     const int points = guide.steps.at(std::size_t(guide.currentStep)).points;
     return confirm(I18n::tr("The lab does this step for you. This costs %n point, and may replace your edits.|The lab "
                             "does this step for you. This costs %n points, and may replace your edits.",

@@ -4,6 +4,7 @@
 #include "cli/lab_play.h"
 #include "cli/lesson/line_editor.h"
 #include "common/data_folder.h"
+#include "common/progress/incident_choice.h"
 #include "common/progress/saved_runs.h"
 #include "common/terminal.h"
 #include "common/user_labs.h"
@@ -34,7 +35,9 @@ void runLabBriefly(TerminalLesson& lesson, const std::function<bool()>& isDone)
     auto& world = lesson.session().world();
     const bool isSimulated = world.kind() == "simulated";
     const auto currentSpeed = [&] {
-        const bool isFast = isSimulated ? lesson.session().isResuming() : isFastForwarding(world);
+        const bool isFast = isSimulated ? lesson.session().isResuming() ||
+                (lesson.session().exercise().incident && !lesson.session().runner().isReady())
+                                        : isFastForwarding(world);
         return isFast && world.speed() > 0 ? fastForwardSpeed : world.speed();
     };
     const double speed = currentSpeed();
@@ -94,6 +97,7 @@ QString prepareLessonOptions(LessonRequest& request)
     }
     if (options.timing.empty() && !summary.isCluster && hasTiming(classroomTiming))
         options.timing = classroomTiming;
+    assignIncident(options, id);
     return id;
 }
 
@@ -121,11 +125,24 @@ CoursePosition findCoursePosition(const std::string& labFolder)
     return out;
 }
 
+void printIncidentFarewell(
+    LessonPage& page, const lab::IncidentView& incident, const std::string& name, const QString& progressId)
+{
+    if (const auto solved = describeSolvedCauses(progressId); !solved.empty())
+        page.text(solved);
+    if (!incident.exercise.empty())
+        page.text(formatText(I18n::tr("The exercise about this: `halab run %1`"), {incident.exercise}));
+    page.text(formatText(I18n::tr("Another incident: `halab run %1`. This one again: add `--seed=%2`."),
+        {name, std::to_string(incident.number)}));
+}
+
 void printFarewell(TerminalLesson& lesson, const std::string& name, const std::string& next, const QString& progressId)
 {
     auto& page = lesson.page();
     const auto& runner = lesson.session().runner();
-    if (runner.isFinished() && !next.empty())
+    if (const auto incident = runner.view().incident)
+        printIncidentFarewell(page, *incident, name, progressId);
+    else if (runner.isFinished() && !next.empty())
         page.text(formatText(I18n::tr("Next: `halab run %1`"), {next}));
     else if (const auto saved = progressId.isEmpty() ? std::nullopt : SavedRuns::load(progressId))
         page.text(formatText(I18n::tr("Your progress is saved. `halab run %1` continues at step %2."),

@@ -10,6 +10,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace halab::app {
@@ -224,6 +225,17 @@ void LessonPage::gap()
 {
     if (!m_endsWithGap)
         writeRow({});
+}
+
+std::string LessonPage::capture(const std::function<void()>& write)
+{
+    std::string text;
+    auto shown = std::exchange(m_output,
+        {.columns = [] { return std::numeric_limits<int>::max() / 2; },
+            .writeLine = [&text](const std::string& line) { text += line + '\n'; }});
+    write();
+    m_output = std::move(shown);
+    return text;
 }
 
 } // namespace halab::app

@@ -48,6 +48,8 @@ public:
     void rows(const std::vector<std::string>& rows);
     /// Writes an empty row, unless the last row was one.
     void gap();
+    /// Returns what `write` prints, instead of showing it. It has no colours, and responses are not wrapped.
+    std::string capture(const std::function<void()>& write);
 
 private:
     std::string sanitize(std::string_view text) const;

@@ -46,10 +46,12 @@ std::string repairCommandOf(const lab::Obstacle& obstacle)
 
 } // namespace
 
-LessonScreen::LessonScreen(LessonPage& page, const RunHistory& history, CommandNotes commandNotes)
+LessonScreen::LessonScreen(
+    LessonPage& page, const RunHistory& history, CommandNotes commandNotes, std::function<void()> printReplay)
     : m_page(page)
     , m_history(history)
     , m_commandNotes(std::move(commandNotes))
+    , m_printReplay(std::move(printReplay))
 {
 }
 
@@ -226,7 +228,7 @@ void LessonScreen::printStatus(const lab::Snapshot& snapshot)
 {
     printCluster(snapshot);
     for (const auto& node : snapshot.nodes) {
-        if (node.kind != lab::NodeKind::Alertmanager || isProcessDown(node))
+        if (node.kind != lab::NodeKind::Alertmanager || isProcessDown(node) || node.isPlanOnly)
             continue;
         const auto position =
             node.position < 0 ? "" : ", " + formatText(I18n::tr("position %1"), {std::to_string(node.position)});
@@ -295,6 +297,8 @@ void LessonScreen::updateStep(const lab::Snapshot& snapshot)
 
 void LessonScreen::printResult(const lab::GuideView& guide)
 {
+    if (guide.incident)
+        m_printReplay();
     m_page.gap();
     m_page.markdown(guide.finishText);
     m_page.gap();

@@ -25,8 +25,9 @@ public:
     /// Returns the sentences that name a step's commands where its own text does not.
     using CommandNotes = std::function<std::vector<std::string>(const lab::GuideView& guide, int step)>;
 
-    /// `page` and `history` must outlive the screen.
-    LessonScreen(LessonPage& page, const RunHistory& history, CommandNotes commandNotes);
+    /// `page` and `history` must outlive the screen. `printReplay` is called before an incident's debrief.
+    LessonScreen(
+        LessonPage& page, const RunHistory& history, CommandNotes commandNotes, std::function<void()> printReplay);
 
     /// Called for each event that the student may see. It is printed by the next update(), if at all.
     void onEvent(const Event& event);
@@ -81,6 +82,7 @@ private:
     LessonPage& m_page;
     const RunHistory& m_history;
     CommandNotes m_commandNotes;
+    std::function<void()> m_printReplay;
     GuideNavigation m_navigation;
     std::optional<StepPrinter> m_step;
     PrintedRun m_run;

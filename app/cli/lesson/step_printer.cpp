@@ -85,9 +85,10 @@ void StepPrinter::printTask(const lab::Snapshot& snapshot, const std::vector<std
     const auto points = I18n::tr("%n point|%n points", nullptr, step.points);
     m_page.gap();
     m_page.heading(step.title,
-        step.moves ? points
-                   : formatText(I18n::tr("Step %1 of %2, %3"),
-                         {std::to_string(m_index + 1), std::to_string(steps.size()), points}));
+        step.moves || snapshot.guide.incident
+            ? points
+            : formatText(
+                  I18n::tr("Step %1 of %2, %3"), {std::to_string(m_index + 1), std::to_string(steps.size()), points}));
     m_page.gap();
     m_page.markdown(step.text);
     for (const auto& note : commandNotes)

@@ -7,9 +7,13 @@
 #include "cli/console/guide_commands.h"
 #include "cli/console/shared_commands.h"
 #include "cli/lesson/command_help.h"
+#include "cli/lesson/incident_replay.h"
+#include "common/incident_texts.h"
 #include "exercise/exercise.h"
 #include "lab/runner/runner.h"
 #include "redact/messages.h"
+
+#include <QTemporaryFile>
 
 #include <algorithm>
 #include <utility>
@@ -21,6 +25,8 @@ namespace {
 std::string lessonTitle(const lab::Exercise& exercise, const std::string& number)
 {
     const auto& title = exercise.shown(exercise.title);
+    if (exercise.incident)
+        return title + ": " + incidentTitle(exercise.seed);
     if (number.empty())
         return title;
     // The title of a challenge says what it is.
@@ -46,10 +52,12 @@ TerminalLesson::TerminalLesson(Terminal terminal, QString progressId)
     : m_terminal(std::move(terminal))
     , m_progressId(std::move(progressId))
     , m_page(m_terminal.output)
-    , m_screen(m_page, m_history,
+    , m_screen(
+          m_page, m_history,
           [this](const lab::GuideView& guide, int step) {
               return describeStepCommands(m_commands, session().exercise(), guide, step);
-          })
+          },
+          [this] { printIncidentReplay(m_page, session().exercise()); })
     , m_controller(*this)
 {
     addGuideControls();
@@ -140,9 +148,37 @@ CommandResponse TerminalLesson::execute(const std::string& typed)
                          : rejectCommand("The command has ended with " + std::to_string(code) + '.');
     }
     // People copy a command together with the backticks around it.
-    auto line = stripCommandComment(typed.starts_with('`') ? std::string(trimmed(typed, "`")) : typed);
+    const auto line = stripCommandComment(typed.starts_with('`') ? std::string(trimmed(typed, "`")) : typed);
     if (line.empty())
         return {};
+    const auto pipe = findCommandPipe(line);
+    return pipe == line.size() ? executeLabCommand(line, false)
+                               : executePipe(trimSpace(line.substr(0, pipe)), trimSpace(line.substr(pipe + 1)));
+}
+
+CommandResponse TerminalLesson::executePipe(const std::string& line, const std::string& reader)
+{
+    if (reader.empty())
+        return rejectCommand(I18n::tr("Name a program after the pipe, such as `grep error` or `less`."));
+    CommandResponse response;
+    const auto output = m_page.capture([&] {
+        response = executeLabCommand(line, true);
+        if (response && !response->empty())
+            m_page.response(*response);
+    });
+    HALAB_TRY(response);
+    if (m_confirmedAction) // the student must see the question
+        return output;
+    QTemporaryFile input;
+    if (!input.open() || input.write(output.data(), qint64(output.size())) < 0 || !input.flush())
+        return rejectCommand(input.errorString().toStdString());
+    m_terminal.runShell(
+        {QStringLiteral(R"(exec <"$1"; )") + QString::fromStdString(reader), QStringLiteral("sh"), input.fileName()});
+    return {};
+}
+
+CommandResponse TerminalLesson::executeLabCommand(std::string line, bool isPiped)
+{
     const auto guide = session().snapshot().guide;
     const auto* question = findOpenQuestion(guide);
     const auto isChoice = [&](const std::string& choice) { return question->displayText(choice) == line; };
@@ -160,7 +196,7 @@ CommandResponse TerminalLesson::execute(const std::string& typed)
             m_controller.mode() != lab::LabMode::Student)
             return rejectCommand(I18n::tr("The lab is busy. Try again in a moment."));
     }
-    auto response = m_commands.execute(session(), line, guide.moveRules());
+    auto response = m_commands.execute(session(), line, guide.moveRules(), isPiped);
     if (command == nullptr)
         response.error().message += ' ' +
             (question != nullptr && !m_screen.navigation().destination()
@@ -191,6 +227,7 @@ void TerminalLesson::update()
             session().run(m_speed, lab::RunUntil::Nothing);
     }
     const auto snapshot = m_controller.snapshot();
+
     m_screen.update(snapshot);
     if (!snapshot.error.empty())
         m_status = fail(ErrorKind::Internal, snapshot.error);

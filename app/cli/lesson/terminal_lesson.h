@@ -65,6 +65,9 @@ private:
     void onNotice(const std::string& text) override { m_page.text(text); }
 
     CommandResponse execute(const std::string& typed);
+    CommandResponse executeLabCommand(std::string line, bool isPiped);
+    /// Runs the lab's command `line`, and passes its output to the shell command `reader`.
+    CommandResponse executePipe(const std::string& line, const std::string& reader);
     /// Handles Enter on an empty line: leaves a finished step, or ends a pause.
     void proceed();
     bool isPaused() const { return session().world().speed() <= 0; }

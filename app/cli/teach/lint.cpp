@@ -16,6 +16,7 @@
 #include "common/terminal.h"
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
+#include "exercise/incident.h"
 #include "exercise/lab_files.h"
 #include "host/world.h"
 #include "lab/loading/advice.h"
@@ -104,8 +105,10 @@ bool lintLab(const Disk& disk, const std::string& folder)
             advice.message + suffix + " [" + std::string(advice.rule) + "]");
     };
     bool isValid = true;
-    for (const auto& timing : readTimingNames(disk, folder)) {
-        const auto exercise = lab::loadExercise(disk, folder, timing);
+    std::vector<Result<lab::Exercise>> variants;
+    for (const auto& timing : readTimingNames(disk, folder))
+        std::ranges::move(lab::loadEachCause(disk, folder, timing), std::back_inserter(variants));
+    for (const auto& exercise : variants) {
         if (!exercise) {
             std::ranges::for_each(splitAt(formatLoadErrors(exercise.error(), file), '\n'), printOnce);
             isValid = false;
@@ -120,7 +123,12 @@ bool lintLab(const Disk& disk, const std::string& folder)
         }
         if (exercise->isCluster())
             printOnce(file + ": a cluster without steps; halab check finds high-availability problems in it");
-        for (const auto& advice : lab::adviceFor(*exercise))
+        if (const auto& incident = exercise->incident)
+            printOnce(folder + "/causes/" + incident->cause.id + ".yaml: --seed=" + std::to_string(incident->number) +
+                " selects this cause");
+        for (const auto& advice : exercise->incident ? std::vector<lab::LabAdvice>()
+                                                     : lab::adviceFor(*exercise)) // an incident's flaws are intended
+
             printAdvice(advice, "warning", " (timing " + exercise->timing + ")");
         for (const auto& advice : lab::readabilityAdviceFor(*exercise))
             printAdvice(advice, "hint", "");

@@ -1,0 +1,118 @@
+// Tests an incident at the prompt, the pipes and filters that it needs, and the progress that it leaves.
+
+#include "base/text.h"
+#include "common/progress/incident_choice.h"
+#include "support/incidents.h"
+#include "support/registry.h"
+#include "terminal/typed_lesson.h"
+
+#include <QProcess>
+#include <QSettings>
+#include <QTemporaryDir>
+
+using namespace std::chrono_literals;
+
+class OnCallPromptTest : public QObject {
+    Q_OBJECT
+
+    using TypedLesson = halab::test::TypedLesson;
+
+    static TypedLesson::Options incident(const std::string& cause, const QString& progressId = {})
+    {
+        return {.labFolder = halab::test::onCallFolder(),
+            .progressId = progressId,
+            .seed = halab::test::incidentWith(cause)};
+    }
+
+    QTemporaryDir m_settings;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        for (const auto format : {QSettings::NativeFormat, QSettings::IniFormat})
+            QSettings::setPath(format, QSettings::UserScope, m_settings.path());
+    }
+
+    static void keepsTheCauseUntilTheDebrief()
+    {
+        TypedLesson lesson(incident("gossip-blocked", "solving"));
+        for (const char* command :
+            {"why", "decisions alertmanager-1", "sent alertmanager-1", "nflog alertmanager-1", "export debian x"})
+            QVERIFY2(lesson.type(command).contains("stays closed"), command);
+        for (const char* command : {"status", "events 1000", "events on", "nodes", "task", "try"})
+            lesson.type(command);
+        QVERIFY(lesson.type("play", 30s).contains("rang more than once"));
+        QVERIFY2(!lesson.textSince().contains(QRegularExpression("firewall|blocked|peer|member|position|duplicate|✕")),
+            lesson.transcriptEnd().constData());
+
+        lesson.type("hint");
+        QVERIFY(lesson.type("yes").contains("The rules are not the cause"));
+        lesson.type("heal alertmanager-1 alertmanager-2");
+        const auto debrief = lesson.type("play", 30s);
+        for (const char* text :
+            {"What happened 2 notifications", "A firewall blocked", "alertmanager_cluster_members < 2", "95 of 100"})
+            QVERIFY2(debrief.contains(text), lesson.transcriptEnd().constData());
+        QCOMPARE(halab::app::LabProgress::load("solving").solvedCauses, (QMap<QString, int>{{"gossip-blocked", 1}}));
+    }
+
+    static void givingUpSolvesNothing()
+    {
+        TypedLesson lesson(incident("dead-alertmanager", "giving-up"));
+        QVERIFY(!lesson.type("status").contains("not running"));
+        QVERIFY(lesson.type("alerts " + lesson.session().exercise().values.at("alertmanager-2"))
+                    .contains("the process is not running"));
+        lesson.type("solve");
+        QVERIFY(lesson.type("yes").contains("had crashed"));
+        QVERIFY(halab::app::LabProgress::load("giving-up").solvedCauses.isEmpty());
+    }
+
+    static void filtersAndPipesOutput()
+    {
+        TypedLesson lesson(incident("rule-fails"));
+        QByteArray output;
+        lesson.shell = [&](const QStringList& arguments) {
+            QProcess shell;
+            shell.start("sh", QStringList{"-c"} + arguments);
+            shell.waitForFinished();
+            output = shell.readAll();
+            return shell.exitCode();
+        };
+        QVERIFY(lesson.type("log prometheus-1 WARN").contains("more like this"));
+        QVERIFY(!lesson.type("log prometheus-1 !warn").contains("warn"));
+        QCOMPARE(lesson.type("log prometheus-1 warn nonsense"), "No log line matches.");
+        QCOMPARE(lesson.type("log prometheus-1 | grep warn | wc -l"), "");
+        QVERIFY(output.toInt() > 10);
+        lesson.type("get alertmanager-1 /metrics | grep '^alertmanager_cluster_members'");
+        QCOMPARE(output, "alertmanager_cluster_members 2\n");
+        QCOMPARE(lesson.type(R"(query prometheus-1 count(up{job=~"a | b|monitoring"}))"), "{} 4");
+        QVERIFY(lesson.type("log nobody | less").contains("There is no node"));
+        QVERIFY(lesson.type("nodes |").contains("Name a program"));
+    }
+
+    static void prefersUnsolvedCausesOfFinishedChapters()
+    {
+        const std::vector<halab::lab::IncidentCause> causes{{"a", "one"}, {"b", "two"}, {"c", "three"}};
+        const halab::lab::CoursePlan course{
+            .chapters = {{"first", "", {"one", "two"}}, {"second", "", {"three"}}}, .tracks = {}};
+        const auto suitable = [&](const std::string& avoided = {}) {
+            return QString::fromStdString(
+                halab::joined(halab::app::listSuitableCauses(causes, course, "choosing", avoided), ""));
+        };
+        const auto finish = [](const char* lab, const QMap<QString, int>& solved = {}) {
+            halab::app::LabProgress{.score = 100, .finished = true, .step = {}, .solvedCauses = solved}.save(lab);
+        };
+        finish("one");
+        QCOMPARE(suitable(), "abc");
+        finish("two");
+        QCOMPARE(suitable(), "ab");
+        QCOMPARE(suitable("a"), "b");
+        finish("choosing", {{"a", 1}});
+        QCOMPARE(suitable(), "b");
+        finish("choosing", {{"a", 3}, {"b", 0}});
+        QCOMPARE(suitable(), "c");
+        QCOMPARE(halab::app::LabProgress::load("choosing").solvedCauses.value("a"), 1);
+    }
+};
+
+HALAB_TEST(OnCallPromptTest, "on_call")
+#include "on_call_test.moc"
