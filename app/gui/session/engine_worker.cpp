@@ -164,7 +164,7 @@ void EngineWorker::publish()
     publishEvents();
     auto snapshot = m_pilot.snapshot();
     snapshot.eventsDropped = m_eventsDropped;
-    m_time->setFastForward(snapshot.guide.isCatchingUp());
+    m_time->setFastForward(snapshot.guide.isCatchingUp() || (snapshot.guide.incident && !snapshot.guide.ready));
     const bool isIdle = !std::exchange(m_hasNews, false) && showsOnlySeconds(snapshot);
     m_apartMs = int(std::min(snapshot.links.size(), snapshotSpacingMsMax));
     m_publisher->start(std::max(m_apartMs, isIdle ? idlePublishIntervalMs : publishIntervalMs));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "common/incident_texts.h"
 #include "exercise/snapshot.h"
 #include "lab/session.h"
 
@@ -62,6 +63,15 @@ public:
     }
     virtual lab::SnapshotPtr snapshot() const { return {}; }
     virtual bool isPaused() const { return false; }
+    bool hasOpenIncident() const { return snapshot() && snapshot()->guide.hasOpenIncident(); }
+    /// Call this before opening a tool that would find the cause of an incident. Returns true, and tells the user, if
+    /// the tool must stay closed.
+    bool refuseDuringIncident()
+    {
+        if (hasOpenIncident())
+            Q_EMIT refused(QString::fromStdString(closedDuringIncidentText()));
+        return hasOpenIncident();
+    }
 
 Q_SIGNALS:
     void snapshotChanged(const halab::lab::SnapshotPtr& snapshot);

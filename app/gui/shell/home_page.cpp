@@ -1,6 +1,7 @@
 #include "gui/shell/home_page.h"
 
 #include "base/i18n.h"
+#include "common/progress/incident_choice.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -139,6 +140,11 @@ void HomePage::refresh()
         m_progress << LabProgress::load(lab.id);
     updateNextCard();
     updateProgress();
+    const auto practice = m_course.practice.value(0);
+    const auto solved = sanitizeLine(describeSolvedCauses(practice.id));
+    m_practiceCard->setTexts(
+        practice.title, solved.isEmpty() ? tr("Find and repair a fault without a guide.") : solved);
+    m_practiceCard->setVisible(!practice.id.isEmpty());
     m_trackCard->setTrack(m_filter->track(), m_labs);
     applyFilters();
 }

@@ -99,6 +99,7 @@ private:
     QScrollArea* m_scroll = nullptr;
     WrapLabel* m_courseErrorLabel = nullptr;
     NextExerciseCard* m_nextCard = nullptr;
+    ActionCard* m_practiceCard = nullptr;
     QList<ActionCard*> m_useCards; ///< Design, Export and Present.
     QBoxLayout* m_usesLayout = nullptr;
     QBoxLayout* m_cardsLayout = nullptr; ///< Holds m_nextCard and m_usesLayout, side by side or stacked.

@@ -61,8 +61,8 @@ HomePage::HomePage(QWidget* parent)
     makeUseCards(content);
     m_cardsLayout = new QHBoxLayout;
     m_cardsLayout->setSpacing(12);
-    m_cardsLayout->addWidget(m_nextCard, 2);
-    m_cardsLayout->addLayout(m_usesLayout, 3);
+    m_cardsLayout->addWidget(m_nextCard, 3);
+    m_cardsLayout->addLayout(m_usesLayout, 7);
     body->addLayout(m_cardsLayout);
     m_courseHeader = makeCourseHeader(content);
     body->addWidget(m_courseHeader);
@@ -101,8 +101,12 @@ void HomePage::makeUseCards(QWidget* parent)
         return card;
     };
 
+    m_practiceCard = addCard({}, {});
+    connect(m_practiceCard->addButton("takeIncident", tr("Take an incident")), &QPushButton::clicked, this,
+        [this] { Q_EMIT openRequested(m_course.practice.value(0).id, timing()); });
+
     auto* design = addCard(tr("Design a cluster"), tr("Draw it or open your files, and test it against failures."));
-    m_usesLayout->setStretchFactor(design, 6); // it has two buttons
+    m_usesLayout->setStretchFactor(design, 7); // it has two buttons
     auto* build = design->addButton("buildCluster", tr("Build cluster…"));
     build->setToolTip(platformKeys(tr("Ctrl+N")));
     connect(build, &QPushButton::clicked, this, &HomePage::buildClusterRequested);

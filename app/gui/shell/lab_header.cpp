@@ -148,6 +148,8 @@ void LabHeader::setSteps(StepBar* steps)
     updateVisibility();
 }
 
+void LabHeader::setIncidentButton(QWidget* button) { row()->insertWidget(row()->indexOf(m_pause), button); }
+
 void LabHeader::setCommandBar(DesignCommandBar* bar)
 {
     m_commandBar = bar;
@@ -201,7 +203,7 @@ void LabHeader::fillMoreMenu()
     menu->addAction(tr("Present"), this, &LabHeader::presentRequested)->setIcon(presentIcon(color));
     menu->addAction(tr("Light or dark"), this, &LabHeader::themeToggleRequested)
         ->setIcon(symbolIcon(Symbol::Theme, color));
-    if (m_isExercise && m_details->isHidden()) {
+    if (m_isExercise && m_details->isHidden() && !m_hasOpenIncident) {
         auto* details = menu->addAction(tr("Details"), this, &LabHeader::detailsRequested);
         details->setCheckable(true);
         details->setChecked(m_details->isChecked());
@@ -243,6 +245,8 @@ void LabHeader::resetRunState()
 void LabHeader::showSnapshot(const lab::Snapshot& snapshot)
 {
     m_hasBegun = true;
+    if (const bool isOpen = snapshot.guide.hasOpenIncident(); std::exchange(m_hasOpenIncident, isOpen) != isOpen)
+        updateVisibility();
     m_worlds->showRuntime(snapshot.runtime);
     if (const auto second = std::chrono::floor<std::chrono::seconds>(snapshot.now);
         std::exchange(m_clockToolTipTime, second) != second)
@@ -346,16 +350,16 @@ void LabHeader::updateVisibility()
     for (auto* button : {m_export, m_reset})
         button->setVisible(m_isExercise && m_details->isChecked() && width >= allControlsWidthMin);
     // Details must not change this button, because that would move Pause.
-    m_present->setVisible(!m_isSmall && (m_isExercise || width >= allControlsWidthMin));
+    m_present->setVisible(!m_isSmall && !m_hasOpenIncident && (m_isExercise || width >= allControlsWidthMin));
     m_present->setToolButtonStyle(
         m_isExercise && width >= allControlsWidthMin ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     m_worldBadge->setVisible(!m_isSmall && m_isExercise);
     if (m_commandBar)
         m_commandBar->setRoom(
             (width - (isNarrow(*parentWidget()) ? titleAndTimeWidth / 2 : titleAndTimeWidth)) * Theme::letter());
-    m_details->setVisible(m_isExercise && !isNarrow(*parentWidget()));
+    m_details->setVisible(m_isExercise && !m_hasOpenIncident && !isNarrow(*parentWidget()));
     if (m_steps)
-        m_steps->setVisible(m_isExercise);
+        m_steps->setVisible(m_isExercise && !m_hasOpenIncident);
     if (m_isExercise)
         m_positionLabel->hide();
 }

@@ -48,6 +48,8 @@ public:
     /// Sets the state of the Details button. Only an exercise has the button; a cluster always shows the details.
     void setHasDetails(bool hasDetails, bool isExercise);
     void setSteps(StepBar* steps);
+    /// Places a button that is visible only in a lab with incidents.
+    void setIncidentButton(QWidget* button);
     /// Sets the actions that show or hide each kind of link. The "More" menu has them while "Details" is switched on.
     void setLayers(const QList<QAction*>& actions) { m_layerActions = actions; }
     /// Places the commands of a user's own cluster, which take the place of the rarer controls.
@@ -92,7 +94,7 @@ private:
     /// cluster is open.
     QString m_timing, m_summary;
     Time m_clockToolTipTime = zeroTime; ///< Lab time for which the clock's tooltip was last updated.
-    bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isExercise = true;
+    bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isExercise = true, m_hasOpenIncident = false;
     QList<QAction*> m_layerActions;
     DesignCommandBar* m_commandBar = nullptr;
 

@@ -21,6 +21,7 @@
 #include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/failure_page.h"
+#include "gui/shell/incident_controls.h"
 #include "gui/shell/lab_status.h"
 #include "gui/shell/layer_actions.h"
 #include "gui/shell/menus/node_commands.h"
@@ -98,6 +99,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     connectGuide();
     connectParts();
     connectStory();
+    connectIncidents();
     controller.setWaitsForReader(true);
     connect(&Theme::instance(), &Theme::changed, this, &LabPage::updateLayout);
     updateLayout();
@@ -172,7 +174,7 @@ void LabPage::connectGuide()
             bottomPane()->showPage(QStringLiteral("node"));
     });
     connect(m_guide, &GuidePanel::forkRequested, this, [this](int index) {
-        if (!hasDetails())
+        if (!hasDetails() || (m_snapshot && m_snapshot->guide.incident))
             m_variations->playFork(index);
         else if (m_snapshot)
             m_branching->tryFork(index, m_snapshot->guide);
@@ -289,6 +291,17 @@ void LabPage::connectStory()
     connect(m_story, &StepStoryPanel::nodeSelected, this, &LabPage::select);
 }
 
+void LabPage::connectIncidents()
+{
+    m_incident = new IncidentControls(m_controller, *this);
+    m_header->setIncidentButton(m_incident);
+    connect(m_incident, &IncidentControls::ended, this, &LabPage::incidentEnded);
+    connect(m_incident, &IncidentControls::openRequested, this, [this](const lab::SessionOptions& options) {
+        prepareForNewRun();
+        m_controller.open(options);
+    });
+}
+
 void LabPage::begin(const LabInfo& lab, int count)
 {
     m_lab = lab;
@@ -297,6 +310,8 @@ void LabPage::begin(const LabInfo& lab, int count)
         m_coursePosition.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
     else if (share::isFromLink(m_controller.options()))
         m_coursePosition.chapter = tr("From a link");
+    else if (lab.origin == LabInfo::Origin::Practice)
+        m_coursePosition.chapter = tr("Practice");
     m_hasStartedOver = m_isPresented = false;
     m_cluster->deactivate();
     showDetails(loadDetailsSetting()); // opening a detail page may have enabled them temporarily
@@ -334,6 +349,8 @@ void LabPage::resetRunState()
     m_announcer->clear();
     m_status->begin();
     m_header->resetRunState();
+    m_incident->clear();
+    updateLayout();
 }
 
 void LabPage::confirmRestart()
@@ -411,7 +428,10 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     if (!m_snapshot)
         events()->setStart(snapshot->startedAt);
+    const bool hadOpenIncident = hasOpenIncident();
     m_snapshot = snapshot;
+    if (hasOpenIncident() != hadOpenIncident)
+        updateLayout();
     m_branching->updateRunEnd(snapshot);
     rewind()->showSnapshot(snapshot);
     m_header->showSnapshot(*snapshot);
@@ -421,6 +441,7 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
         m_guide->show(snapshot->guide);
         m_story->showSnapshot(snapshot);
         saveProgress(*snapshot);
+        m_incident->showGuide(snapshot->guide, m_lab.id);
     }
     m_status->showSnapshot(*snapshot);
     if (!snapshot->error.empty() && m_run->showsTopologyOrTable())
@@ -502,7 +523,7 @@ void LabPage::showChart(const QString& node, const QString& expression)
             {.range = text(lab::StepChart::queryRange), .end = {}, .step = text(lab::StepChart::queryStep)});
 }
 
-bool LabPage::hasDetails() const { return m_hasDetails || m_cluster->isCluster(); }
+bool LabPage::hasDetails() const { return (m_hasDetails && !hasOpenIncident()) || m_cluster->isCluster(); }
 
 void LabPage::setDetails(bool on)
 {
@@ -541,8 +562,9 @@ void LabPage::updateLayout()
     const bool isCluster = m_cluster->isCluster();
     m_header->setHasDetails(hasDetails(), !isCluster);
     m_header->updateLayout();
-    m_run->legend()->setVisibleIfFits(!isCluster);
-    bottomPane()->setPageVisibility(QStringLiteral("story"), isCluster ? Hidden : Always);
+    m_run->setHasOpenIncident(hasOpenIncident());
+    m_run->legend()->setVisibleIfFits(!isCluster && !hasOpenIncident());
+    bottomPane()->setPageVisibility(QStringLiteral("story"), isCluster || hasOpenIncident() ? Hidden : Always);
     bottomPane()->setHasDetails(hasDetails());
 }
 

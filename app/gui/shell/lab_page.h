@@ -20,6 +20,7 @@ class BranchController;
 class ClusterTools;
 class FailurePage;
 class GuidePanel;
+class IncidentControls;
 class LabController;
 class LabStatus;
 class MessageBar;
@@ -100,6 +101,7 @@ Q_SIGNALS:
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
     /// Emitted when the page switches between showing an exercise and showing a user's own cluster.
     void modeChanged();
+    void incidentEnded();
 
 protected:
     bool focusNextPrevChild(bool next) override;
@@ -112,6 +114,8 @@ private:
     void connectParts();
     void connectEditing();
     void connectStory();
+    void connectIncidents();
+    bool hasOpenIncident() const { return m_snapshot && m_snapshot->guide.hasOpenIncident(); }
     void prepareForNewRun();
     void restartCluster(lab::SessionOptions options);
     void resetRunState();
@@ -149,6 +153,7 @@ private:
     Announcer* m_announcer;
     std::unique_ptr<PaneNavigator> m_keys;
     NodeCommands* m_nodeCommands = nullptr;
+    IncidentControls* m_incident = nullptr;
 };
 
 } // namespace halab::app

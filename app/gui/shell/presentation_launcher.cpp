@@ -62,6 +62,8 @@ void PresentationLauncher::presentCurrentPage()
     }
     if (!m_pages.isInLab() || !m_controller.isOpen())
         return showMessageBox(m_pages.window(), tr("First open the exercise that you want to present."));
+    if (m_controller.refuseDuringIncident())
+        return;
     if (m_talkLabFolder.isEmpty()) // the user has declined to open its first lab
         m_talk.reset();
     openStage();
@@ -169,6 +171,8 @@ void PresentationLauncher::saveTrackSlides(const QString& trackId)
 
 void PresentationLauncher::saveSlides()
 {
+    if (m_controller.refuseDuringIncident())
+        return;
     lab::SessionOptions options;
     if (m_pages.currentWidget() == m_pages.home()) {
         const auto selection = m_pages.home()->selection();

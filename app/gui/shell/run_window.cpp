@@ -59,6 +59,8 @@ int runWindow(const Arguments& arguments)
     flags.number("speed", speed, lab::speedMin, lab::speedMax, "Speed of lab time, 0.1 to 50.");
     flags.choice("theme", theme, {"system", "light", "dark", "projector"}, "Colours of the window.");
     flags.string("class", classAddress, "Join the class at this address or with this code.");
+    long long seed = 0;
+    flags.integer("seed", seed, 0, lab::seedMax, "Seed for random choices in LAB, and the number of an incident.");
     bool presents = false;
     flags.boolean("present", presents,
         "Present LAB on the whole screen. A track, such as half-day, or several labs make one talk.");
@@ -150,16 +152,17 @@ int runWindow(const Arguments& arguments)
     } else if (!labs.empty()) {
         const auto lab = QString::fromStdString(labs.front());
         const auto folder = findLab(labs.front());
+        const LabOpener::OpenOptions overrides{
+            .timing = QString::fromStdString(timing), .speed = speed, .seed = std::uint64_t(seed)};
         if (labs.size() > 1 || (!folder && pathExists(labs.front()))) {
             QStringList paths;
             for (const auto& path : labs)
                 paths << QFileInfo(QString::fromStdString(path)).absoluteFilePath();
             window.fileOpener().open(paths);
         } else if (folder && !isBuiltInLab(*folder))
-            window.openFolder(QString::fromStdString(*folder), QString::fromStdString(timing), speed);
+            window.labOpener().openFolder(QString::fromStdString(*folder), overrides);
         else
-            window.openLab(folder ? QFileInfo(QString::fromStdString(*folder)).fileName() : lab,
-                QString::fromStdString(timing), speed);
+            window.labOpener().open(folder ? QFileInfo(QString::fromStdString(*folder)).fileName() : lab, overrides);
     }
     if (addressBar) {
         const auto* navigation = new Navigation(

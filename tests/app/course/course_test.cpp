@@ -9,6 +9,7 @@
 #include "gui/shell/home_page.h"
 #include "gui/teach/classroom/plan/plan_dialog.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QAccessible>
 #include <QComboBox>
@@ -290,8 +291,7 @@ private Q_SLOTS:
         saveFinishedProgress(QStringLiteral("page-twice"), 90);
         LabWindow lab({1440, 1400});
         Student student(lab.window());
-        QCOMPARE(listedExerciseIds(lab).split(u' ').size(),
-            QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size());
+        QCOMPARE(listedExerciseIds(lab).split(u' ').size(), halab::test::guidedLabs().size());
         lab.pictures(QStringLiteral("course-real"));
         lab.window().resize(1024, 640);
         student.click(student.find(QStringLiteral("tab:way-half-day")));

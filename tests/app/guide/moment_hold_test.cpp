@@ -7,6 +7,7 @@
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
+#include "support/sweep.h"
 
 #include <QDir>
 
@@ -78,7 +79,7 @@ private Q_SLOTS:
     void eachFinishedStepIsHeld_data()
     {
         QTest::addColumn<QString>("name");
-        for (const auto& name : QDir(test::LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        for (const auto& name : halab::test::guidedLabs())
             if (name == "silence-sync" || name == "drained-together" ||
                 qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
                 QTest::newRow(qPrintable(name)) << name;

@@ -17,6 +17,7 @@
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
+#include "support/sweep.h"
 
 #include <QPushButton>
 
@@ -75,7 +76,7 @@ private Q_SLOTS:
         if (names.isEmpty())
             names << QStringLiteral("silence-sync");
         else if (isOverviewOnly)
-            names = QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+            names = halab::test::guidedLabs();
         for (const auto& name : std::as_const(names))
             QTest::newRow(qPrintable(name)) << isOverviewOnly;
     }

@@ -227,8 +227,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<int>("seed"); // of the mistakes; 0 for none
-        for (const auto& name :
-            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        for (const auto& name : halab::test::guidedLabs()) {
             if (test::isSwept(name))
                 QTest::newRow(qPrintable(name)) << name << 0;
             const bool isAlwaysTried =

@@ -35,7 +35,7 @@ class DemoTest : public QObject {
         return {.labFolder = folder.toStdString(), .runtime = "simulated", .timing = isOfCourse ? "classroom" : ""};
     }
     static QString folderOf(const QString& name) { return test::LabWindow::labs() + u'/' + name; }
-    static QStringList labNames() { return QDir(test::LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot); }
+    static QStringList labNames() { return halab::test::guidedLabs(); }
 
     static Result<QList<SceneFrame>> recordFrames(const QString& folder)
     {

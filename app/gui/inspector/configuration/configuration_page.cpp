@@ -383,6 +383,9 @@ ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState&
         return {isManifest ? tr("Not applied yet.") : tr("Not loaded yet. Reload %1 to apply your changes.").arg(name)};
     if (nodeState.isLoading)
         return {tr("%1 is loading it…").arg(name)};
+    if (m_controller.hasOpenIncident()) // a file does not tell whether its server has loaded it
+        return {tr("As on the server's disk. Last loaded at %1.")
+                    .arg(labTime(std::max(nodeState.loadedAt, m_labStartedAt), m_labStartedAt))};
     return {nodeState.loadedAt == zeroTime ? tr("In use.")
                                            : tr("In use since %1.").arg(labTime(nodeState.loadedAt, m_labStartedAt))};
 }

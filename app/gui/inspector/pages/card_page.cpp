@@ -58,6 +58,9 @@ void CardPage::showCards(const InspectionTarget& inspected, QList<Card> cards, c
         for (auto& card : cards)
             card.actions.removeIf(
                 [](const CardAction& action) { return action.id != u"copy" && !action.id.startsWith(whyAction); });
+    if (inspected.snapshot->guide.hasOpenIncident())
+        for (auto& card : cards)
+            card.actions.removeIf([](const CardAction& action) { return action.id.startsWith(whyAction); });
     m_cards->show(cards, substituteNodeName(emptyText, inspected.node));
 }
 

@@ -1,13 +1,12 @@
 #include "gui/inspector/pages/log_page.h"
 
 #include "common/lab_time.h"
-#include "gui/kit/theme/theme.h"
+#include "common/line_filter.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "host/vocabulary.h"
 
 #include <QPlainTextEdit>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -33,21 +32,9 @@ QString formatLogLine(const Event& event, Time start)
 } // namespace
 
 LogPage::LogPage(LabAccess&, QWidget* parent)
-    : InspectorPage(parent)
-    , m_text(new QPlainTextEdit(this))
+    : FilteredTextPage(tr("Log"), parent)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_text);
-    m_text->setReadOnly(true);
-    m_text->setFrameShape(QFrame::NoFrame);
-    m_text->setAccessibleName(tr("Log"));
-    m_text->setMaximumBlockCount(int(linesMax));
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_text->setTabChangesFocus(true);
-    const auto applyTheme = [this] { m_text->setFont(Theme::mono(0.95)); };
-    connect(&Theme::instance(), &Theme::changed, this, applyTheme);
-    applyTheme();
+    textView()->setMaximumBlockCount(int(linesMax));
 }
 
 void LogPage::addEvents(const lab::EventBatch& events)
@@ -64,13 +51,14 @@ void LogPage::addEvents(const lab::EventBatch& events)
 
 void LogPage::clear()
 {
+    FilteredTextPage::clear();
     m_lines.clear();
     m_lastShownId = 0;
 }
 
 void LogPage::open(const InspectionTarget&)
 {
-    m_text->clear();
+    textView()->clear();
     m_lastShownId = 0;
     m_followsTail = true;
 }
@@ -79,8 +67,10 @@ void LogPage::open(const InspectionTarget&)
 /// scroll position and selection.
 void LogPage::show(const InspectionTarget& inspected)
 {
-    auto* bar = m_text->verticalScrollBar();
-    const int scrollPosition = bar->value(), width = m_text->viewport()->width();
+    if (std::exchange(m_shownFilter, filter()) != filter())
+        open(inspected);
+    auto* bar = textView()->verticalScrollBar();
+    const int scrollPosition = bar->value(), width = textView()->viewport()->width();
     const bool widthChanged = std::exchange(m_lastWidth, width) != width; // Rewrapping moves the scroll bar.
     if (!widthChanged)
         m_followsTail = scrollPosition >= bar->maximum() - 2;
@@ -95,16 +85,16 @@ void LogPage::show(const InspectionTarget& inspected)
     for (const auto& line : nodeLines)
         if (isInRange(line) && (!canAppend || line.id > m_lastShownId))
             lines << formatLogLine(line, inspected.snapshot->startedAt);
-    m_lastShownId = last;
+    lines.removeIf([this](const QString& line) { return !matchesLineFilter(line, m_shownFilter); });
+    m_lastShownId = canAppend || !lines.isEmpty() ? last : 0; // no line is appended to a message
     if (canAppend) {
         for (const auto& line : std::as_const(lines))
-            m_text->appendPlainText(line);
-    } else if (const auto text = !lines.isEmpty() ? lines.join(u'\n')
-                   : inspected.past               ? tr("There are no log lines from that time.")
-                                                  : tr("No log lines yet.");
-               m_text->toPlainText() != text) {
-        m_text->setPlainText(text);
-        bar->setValue(scrollPosition);
+            textView()->appendPlainText(line);
+    } else {
+        showText(!lines.isEmpty() ? lines.join(u'\n')
+                : last != 0       ? noMatchText()
+                : inspected.past  ? tr("There are no log lines from that time.")
+                                  : tr("No log lines yet."));
     }
     if (m_followsTail && (widthChanged || !lines.isEmpty()))
         bar->setValue(bar->maximum());

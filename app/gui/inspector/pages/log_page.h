@@ -1,19 +1,17 @@
 #pragma once
 
-#include "gui/session/inspector_page.h"
+#include "gui/inspector/pages/filtered_text_page.h"
 
 #include <QMap>
 
 #include <deque>
-
-class QPlainTextEdit;
 
 namespace halab::app {
 
 class LabAccess;
 
 /// The inspector page with a node's log output.
-class LogPage : public InspectorPage {
+class LogPage : public FilteredTextPage {
     Q_OBJECT
 
 public:
@@ -29,7 +27,7 @@ public:
 
 private:
     QMap<QString, std::deque<Event>> m_lines; ///< Log events by node name.
-    QPlainTextEdit* m_text;
+    QString m_shownFilter;
     EventId m_lastShownId = 0; ///< The event ID of the last line shown; 0 if none.
     int m_lastWidth = 0; ///< The viewport width at the last update.
     bool m_followsTail = true; ///< The view is scrolled to the end and follows new lines.

@@ -216,12 +216,14 @@ void InspectorPanel::showSubject()
     const auto* node = nodeView();
     const bool isGuest = node && node->isGuest;
     const bool isWatched = m_snapshot && !readOnlyReason(*m_snapshot).isEmpty();
-    const auto excluded =
-        isWatched ? InspectorPageEntry::Availability::LabOnly : InspectorPageEntry::Availability::WatchedOnly;
+    using enum InspectorPageEntry::Context;
+    const auto context = isWatched                          ? InWatchedCluster
+        : m_snapshot && m_snapshot->guide.hasOpenIncident() ? InOpenIncident
+                                                            : InLab;
     QList<TabStrip::Tab> tabs;
     if (m_snapshot && !isGuest)
         for (const auto& entry : inspectorPages())
-            if (pageAppliesTo(entry, subject()) && entry.availability != excluded && !(entry.isEditor && showsApp()))
+            if (pageAppliesTo(entry, subject()) && (entry.contexts & context) != 0 && !(entry.isEditor && showsApp()))
                 tabs << TabStrip::Tab{entry.id, entry.title, entry.description};
     {
         const QSignalBlocker blocker(m_tabs);
@@ -283,10 +285,10 @@ void InspectorPanel::showPage(const QString& id)
 
 void InspectorPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
-    const bool isFirst = !m_snapshot;
+    const bool hasOtherPages = !m_snapshot || m_snapshot->guide.hasOpenIncident() != snapshot->guide.hasOpenIncident();
     const bool wasApp = showsApp();
     m_snapshot = snapshot;
-    if (isFirst || (nodeView() && showsApp() != wasApp))
+    if (hasOtherPages || (nodeView() && showsApp() != wasApp))
         return showSubject();
     if (m_past)
         return;

@@ -12,6 +12,7 @@
 #include "gui/inspector/pages/decisions_page.h"
 #include "gui/inspector/pages/loaded_config_page.h"
 #include "gui/inspector/pages/log_page.h"
+#include "gui/inspector/pages/metrics_page.h"
 #include "gui/inspector/pages/silences_page.h"
 #include "gui/inspector/query/query_page.h"
 #include "host/vocabulary.h"
@@ -59,6 +60,7 @@ std::vector<InspectorSubject> toSubjects(const std::vector<lab::NodeKind>& kinds
 std::vector<InspectorPageEntry> buildPageTable()
 {
     using enum lab::NodeKind;
+    using enum InspectorPageEntry::Context;
     return {
         {.id = QStringLiteral("groups"),
             .title = PageText::tr("Decisions"),
@@ -66,7 +68,8 @@ std::vector<InspectorPageEntry> buildPageTable()
                 PageText::tr("What happened to each group of alerts, and why a notification was sent or not"),
             .subjects = {Alertmanager},
             .eventPrefixes = {"group.", kind::decision, kind::notifyWait},
-            .factory = makePage<DecisionsPage>},
+            .factory = makePage<DecisionsPage>,
+            .contexts = InLab | InWatchedCluster},
         {.id = QStringLiteral("sent"),
             .title = PageText::tr("Sent"),
             .description = PageText::tr("The notifications that it has sent"),
@@ -76,7 +79,8 @@ std::vector<InspectorPageEntry> buildPageTable()
                 [](const InspectionTarget& inspected) {
                     return sentCards(inspected.deliveries, inspected.node, inspected.snapshot->startedAt);
                 },
-                PageText::tr("%1 has not sent any notifications yet."))},
+                PageText::tr("%1 has not sent any notifications yet.")),
+            .contexts = InLab | InWatchedCluster},
         {.id = QStringLiteral("targets"),
             .title = PageText::tr("Targets"),
             .description = PageText::tr("Its targets, and the result of the last scrape"),
@@ -129,7 +133,8 @@ std::vector<InspectorPageEntry> buildPageTable()
                     return logCards(inspected.deliveries, inspected.node, inspected.snapshot->startedAt);
                 },
                 PageText::tr("No entries yet. After each notification, the sender adds an entry and shares it with its "
-                             "peers."))},
+                             "peers.")),
+            .contexts = InLab | InWatchedCluster},
         {.id = QStringLiteral("notifications"),
             .title = PageText::tr("Arrived"),
             .description = PageText::tr("The notifications that have arrived here"),
@@ -154,14 +159,21 @@ std::vector<InspectorPageEntry> buildPageTable()
             .heightEm = 37,
             .isEditor = true,
             .liveOnlyMessage = PageText::tr("This page shows only the current files. Go back to live first."),
-            .availability = InspectorPageEntry::Availability::LabOnly},
+            .contexts = InLab | InOpenIncident},
         {.id = QStringLiteral("loaded"),
             .title = PageText::tr("Configuration"),
             .description = PageText::tr("The configuration that it has loaded"),
             .subjects = {Prometheus, Alertmanager},
             .eventPrefixes = {},
             .factory = makePage<LoadedConfigPage>,
-            .availability = InspectorPageEntry::Availability::WatchedOnly},
+            .contexts = InWatchedCluster},
+        {.id = QStringLiteral("metrics"),
+            .title = PageText::tr("Metrics"),
+            .description = PageText::tr("Its own metrics, as it serves them now"),
+            .subjects = {Prometheus, Alertmanager},
+            .eventPrefixes = {},
+            .factory = makePage<MetricsPage>,
+            .contexts = InOpenIncident},
         {.id = QStringLiteral("log"),
             .title = PageText::tr("Log"),
             .description = PageText::tr("The log lines of the program"),
@@ -175,14 +187,15 @@ std::vector<InspectorPageEntry> buildPageTable()
             .eventPrefixes = {},
             .factory = makePage<FiguresPage>,
             .heightEm = 28,
-            .availability = InspectorPageEntry::Availability::LabOnly},
+            .contexts = InLab},
         {.id = QStringLiteral("compare"),
             .title = PageText::tr("Compare"),
             .description = PageText::tr("Two nodes side by side, with their differences marked"),
             .subjects = {clusterSubject},
             .eventPrefixes = {},
             .factory = [](LabAccess&, QWidget* parent) -> InspectorPage* { return new ComparePage(parent); },
-            .heightEm = 21},
+            .heightEm = 21,
+            .contexts = InLab | InWatchedCluster},
     };
 }
 

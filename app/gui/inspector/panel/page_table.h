@@ -49,14 +49,13 @@ struct InspectorPageEntry {
     /// The message that replaces the page while the user views a past time of the run. Empty if the page can show past
     /// data.
     QString liveOnlyMessage = {};
-    enum class Availability {
-        Always,
-        /// Available only in a lab, not for watched external servers. The page makes changes, or needs data that only a
-        /// lab has.
-        LabOnly,
-        WatchedOnly, ///< The page is available only for real, external servers that HA Lab is watching.
+    /// The kinds of run in which a page can be offered.
+    enum Context : unsigned {
+        InLab = 1,
+        InWatchedCluster = 2, ///< Real, external servers. A page must not change them, or need a lab's data.
+        InOpenIncident = 4, ///< A page must show only what a real server offers.
     };
-    Availability availability = Availability::Always;
+    unsigned contexts = InLab | InWatchedCluster | InOpenIncident;
 };
 
 /// Returns all pages in tab order.

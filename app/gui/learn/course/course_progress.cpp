@@ -20,7 +20,7 @@ namespace {
 
 constexpr int progressFormatVersion = 1;
 constexpr char progressMarkerKey[] = "halab_progress";
-constexpr qsizetype labIdCharsMax = 200, stepTitleCharsMax = 200;
+constexpr qsizetype labIdCharsMax = 200, stepTitleCharsMax = 200, solvedCausesMax = 1000;
 
 /// Returns true if `id` is safe to use as part of a settings key.
 bool isValidLabId(const QString& id)
@@ -39,6 +39,10 @@ std::optional<CourseProgress::LabEntry> parseLabEntry(const QJsonValue& value)
             .finished = value["finished"].toBool(),
             .step = sanitizeLine(value["step"].toString()).left(stepTitleCharsMax),
             .finishedAt = QDateTime::fromString(value["finished_at"].toString(), Qt::ISODate).toLocalTime()}};
+    const auto causes = value["causes"].toObject();
+    for (const auto& id : causes.keys().mid(0, solvedCausesMax))
+        if (isValidLabId(id) && causes[id].toInt(-1) >= 0)
+            out.result.solvedCauses[id] = causes[id].toInt();
     auto run = lab::parseSavedRun(QJsonDocument(value["run"].toObject()).toJson(QJsonDocument::Compact).toStdString());
     if (run && !run->steps.empty())
         out.run = std::move(*run);
@@ -71,6 +75,12 @@ std::string toJson(const CourseProgress& progress)
             out.field("step", entry.result.step.toStdString());
         if (entry.result.finishedAt.isValid())
             out.field("finished_at", entry.result.finishedAt.toUTC().toString(Qt::ISODate).toStdString());
+        if (const auto& causes = entry.result.solvedCauses; !causes.isEmpty()) {
+            out.key("causes").beginObject();
+            for (auto cause = causes.begin(); cause != causes.end(); ++cause)
+                out.field(cause.key().toStdString(), cause.value());
+            out.endObject();
+        }
         if (entry.run)
             out.key("run").raw(lab::toJson(*entry.run));
         out.endObject();
@@ -119,10 +129,12 @@ std::optional<CourseProgress::LabEntry> mergeLabProgress(
     const bool isBetter = progressRank(imported.result) > progressRank(local.result);
     const bool isImportedRunStale = local.result.finished && !imported.result.finished; // it predates finishing the lab
     const bool isFurther = progressRank(imported.run) > progressRank(local.run) && !isImportedRunStale;
-    if (!isBetter && !isFurther)
+    auto withCauses = local.result;
+    if (!withCauses.addSolvedCauses(imported.result.solvedCauses) && !isBetter && !isFurther)
         return std::nullopt;
     CourseProgress::LabEntry out{
         .result = isBetter ? imported.result : local.result, .run = isFurther ? imported.run : local.run};
+    out.result.solvedCauses = withCauses.solvedCauses;
     if (out.run)
         out.result.step = (isFurther ? imported : local).result.step;
     // an invalid time sorts first

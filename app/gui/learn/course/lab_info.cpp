@@ -128,6 +128,8 @@ CourseInfo readCourseInfo(const QString& folder)
             chapterInfo.title =
                 course.chapters.size() > 1 ? QObject::tr("More exercises") : QObject::tr("All exercises");
     }
+    for (const auto& summary : course.practice)
+        info.practice.emplace_back(toLabInfo(summary)).origin = LabInfo::Origin::Practice;
     for (const auto& track : course.tracks)
         info.tracks << toTrackInfo(track, info.labs());
     return info;

@@ -16,6 +16,7 @@ struct LabInfo {
     enum class Origin {
         Unlisted, ///< The lab is not among the labs that the start page lists (LabList).
         Course,
+        Practice, ///< installed with the course, but with incidents instead of a number
         Own, ///< from the user's own labs folder
         Class, ///< sent by a teacher
     };
@@ -80,6 +81,7 @@ struct TrackInfo {
 struct CourseInfo {
     QList<ChapterInfo> chapters; ///< The course's chapters. Each chapter has at least one lab.
     QList<TrackInfo> tracks;
+    QList<LabInfo> practice = {}; ///< The labs with incidents. labs() leaves them out.
     QString courseFileError; ///< error in the file that orders the labs; empty if there is none
     QString ownLabsWarning; ///< describes a problem with the user's own labs folder; empty if there is none
 

@@ -149,6 +149,8 @@ QStringList LabList::restrictTo(const QStringList& names, const QString& packedF
             lab->id = QStringLiteral("packed.") + name;
             lab->origin = LabInfo::Origin::Course;
         }
+        if (lab && lab->origin == LabInfo::Origin::Practice)
+            lab->origin = LabInfo::Origin::Course;
         if (!lab || lab->origin != LabInfo::Origin::Course)
             missing << name;
         else if (std::ranges::count(chapter.labs, lab->id, &LabInfo::id) == 0)
@@ -221,7 +223,7 @@ void LabList::rebuildAndNotify()
             // listed first, so that these labs are not buried below the long course
             m_combinedCourse.chapters.prepend(chapter);
     }
-    m_labs = m_combinedCourse.labs();
+    m_labs = m_combinedCourse.labs() + m_combinedCourse.practice;
     Q_EMIT changed();
 }
 

@@ -1,5 +1,6 @@
 #include "gui/learn/guide/finish_card.h"
 
+#include "base/i18n.h"
 #include "common/guide/step_results.h"
 #include "common/progress/found_ways.h"
 #include "gui/kit/platform/browser_texts.h"
@@ -151,7 +152,9 @@ void FinishCard::show(const lab::GuideView& guide)
     m_score->setText(describeScore(guide));
     const auto* challenge = !guide.steps.empty() && guide.steps.front().moves ? &*guide.steps.front().moves : nullptr;
     const bool isWon = challenge && guide.verdict == lab::ExerciseVerdict::Pass;
-    m_heading->setText(isWon ? tr("★ Challenge won!") : tr("What to remember"));
+    m_heading->setText(isWon ? tr("★ Challenge won!")
+            : guide.incident ? sanitizeLine(I18n::tr("What happened"))
+                             : tr("What to remember"));
     m_heading->setVisible(isWon || !guide.finishText.empty());
     setLook(m_heading, "role", isWon ? QStringLiteral("ok") : QString());
     setLook(m_score, "role", guide.verdict == lab::ExerciseVerdict::Pass ? QStringLiteral("ok") : QString());
@@ -165,7 +168,7 @@ void FinishCard::show(const lab::GuideView& guide)
     m_exportButton->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
     showLostPoints(guide);
     showPredictions(guide);
-    showForks(guide.forks);
+    showForks(guide.forks, guide.incident.has_value());
 }
 
 void FinishCard::showEvent(QShowEvent* event)
@@ -203,7 +206,7 @@ void FinishCard::showPredictions(const lab::GuideView& guide)
 }
 
 /// Shows a button for each "what if" variant of the exercise, with its description below.
-void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
+void FinishCard::showForks(const std::vector<lab::ForkView>& forks, bool isReplay)
 {
     std::vector<std::string> titles;
     titles.reserve(forks.size());
@@ -212,16 +215,17 @@ void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
     if (titles == m_forkTitles)
         return;
     m_forkTitles = titles;
-    resetSection(m_forksSection, tr("WHAT IF"));
+    resetSection(m_forksSection, isReplay ? tr("REPLAY") : tr("WHAT IF"));
     for (int i = 0; i < int(forks.size()); ++i) {
         const auto& fork = forks[std::size_t(i)];
         auto* button = new WrappingButton(sanitizeLine(fork.title), m_forksSection);
         button->setObjectName(QStringLiteral("fork:%1").arg(i));
-        button->setToolTip(tr("Play this step again with this change. Your result stays."));
+        if (!isReplay)
+            button->setToolTip(tr("Play this step again with this change. Your result stays."));
         button->installEventFilter(this);
         connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT forkRequested(i); });
         m_forksSection->layout()->addWidget(button);
-        if (fork.description.empty())
+        if (fork.description.empty() || isReplay)
             continue;
         auto* description = new WrapLabel(m_forksSection);
         description->setProperty("role", "muted");

@@ -48,7 +48,7 @@ protected:
 private:
     void showLostPoints(const lab::GuideView& guide);
     void showPredictions(const lab::GuideView& guide);
-    void showForks(const std::vector<lab::ForkView>& forks);
+    void showForks(const std::vector<lab::ForkView>& forks, bool isReplay);
 
     WrapLabel* m_heading = nullptr;
     TermLabel* m_text = nullptr;

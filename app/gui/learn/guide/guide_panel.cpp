@@ -150,6 +150,7 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
         m_cards << card;
     }
     m_finishCard->setExplainedTerms(explained);
+    m_helpButtons->setIncident(guide.incident.has_value());
     Q_EMIT rebuilt();
 }
 
@@ -193,6 +194,8 @@ bool GuidePanel::focusCurrent()
 
 void GuidePanel::askToSolve()
 {
+    if (m_hasOpenIncident)
+        return Q_EMIT giveUpRequested();
     while (m_nextStepButton->isVisible())
         advanceShownStep();
     if (auto* card = currentCard())
@@ -212,6 +215,7 @@ void GuidePanel::show(const lab::GuideView& guide)
         m_cards[i]->show(guide.steps[std::size_t(i)], guide);
     const int previousStep = currentStep();
     m_navigation.onProgress(guideProgressOf(guide));
+    m_hasOpenIncident = guide.hasOpenIncident();
     m_notices->show(guide);
     const bool hadCountdown = !m_finalCountdown->isHidden(), wasFinished = !m_finishCard->isHidden();
     m_finalCountdown->show(guide);

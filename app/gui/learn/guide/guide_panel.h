@@ -62,6 +62,7 @@ Q_SIGNALS:
     void watchTrialRequested(int step, int trial);
     void retryStepRequested(); ///< rewind the lab to the start of the current step
     void solveRequested();
+    void giveUpRequested(); ///< The student wants to end an incident unsolved.
     void playRequested();
     void resetRequested();
     void homeRequested();
@@ -110,6 +111,7 @@ private:
     /// changes.
     QString m_structureKey;
     GuideNavigation m_navigation;
+    bool m_hasOpenIncident = false;
     QList<StepCard*> m_cards;
     StepBar* m_stepBar = nullptr;
     QScrollArea* m_scroll = nullptr;

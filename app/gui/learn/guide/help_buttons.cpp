@@ -32,9 +32,9 @@ HelpButtons::HelpButtons(QWidget* parent)
     m_solveButton = new QToolButton(this);
     m_solveButton->setObjectName(QStringLiteral("solve"));
     m_solveButton->setProperty("kind", "link");
-    m_solveButton->setText(tr("Solve it"));
+
     m_solveButton->setFocusPolicy(Qt::StrongFocus);
-    m_solveButton->setToolTip(tr("Watch the lab do this step for you"));
+    setIncident(false);
     row->addWidget(m_hintButton);
     row->addWidget(m_retryButton);
     row->addWidget(m_solveButton);
@@ -58,6 +58,13 @@ void HelpButtons::show(const lab::StepView& step, bool solving)
     m_step = step;
     m_isSolving = solving;
     updateButtons();
+}
+
+void HelpButtons::setIncident(bool isIncident)
+{
+    m_solveButton->setText(isIncident ? tr("Show me what happened") : tr("Solve it"));
+    m_solveButton->setToolTip(isIncident ? QString() : tr("Watch the lab do this step for you"));
+    m_retryButton->setHidden(isIncident);
 }
 
 void HelpButtons::setSuspended(bool isSuspended)

@@ -21,6 +21,8 @@ public:
     /// Disables the buttons temporarily. A focused button stays enabled to keep the focus, but ignores clicks.
     void setSuspended(bool isSuspended);
     void focusSolve();
+    /// Offers to give up in place of the solution and the retry.
+    void setIncident(bool isIncident);
     /// Returns the first visible and enabled button, or nullptr.
     QWidget* firstControl() const;
 

@@ -255,7 +255,7 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
     if (step.text != m_step.text)
         showText(step.text);
     m_lesson->show(step);
-    m_lesson->showReplayNote(step, guide);
+    m_lesson->showContext(step, guide);
     if (isCurrent) {
         m_playButton->setText(sanitizeLabel(sanitizeLine(step.playButtonText)));
         m_playButton->setVisible(!step.playButtonText.empty());

@@ -43,8 +43,9 @@ StepLesson::StepLesson(int number, QWidget* parent)
     m_replayNote->hide();
 }
 
-void StepLesson::showReplayNote(const lab::StepView& step, const lab::GuideView& guide)
+void StepLesson::showContext(const lab::StepView& step, const lab::GuideView& guide)
 {
+    m_label->setHidden(guide.incident.has_value()); // an incident has no steps to count
     const auto index = std::size_t(m_number - 1);
     const bool followsReplay = index > 0 && index < guide.steps.size() && guide.steps[index - 1].isReplayed;
     m_replayNote->setVisible(followsReplay && step.state == lab::StepState::Current);

@@ -18,7 +18,7 @@ public:
     StepLesson(int number, QWidget* parent);
     void show(const lab::StepView& step);
     /// Tells the student if the lab has replayed the steps before `step`, whose text may refer to what they did there.
-    void showReplayNote(const lab::StepView& step, const lab::GuideView& guide);
+    void showContext(const lab::StepView& step, const lab::GuideView& guide);
 
 Q_SIGNALS:
     void showEventRequested(quint64 event);

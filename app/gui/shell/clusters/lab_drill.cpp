@@ -102,6 +102,8 @@ void LabDrill::show()
         return m_pages.currentWidget() == m_page
             ? void()
             : showMessageBox(m_pages.window(), tr("Open an exercise or a cluster first."));
+    if (m_controller.refuseDuringIncident())
+        return;
     const auto* tools = m_pages.lab()->cluster();
     const auto title = m_pages.lab()->header()->title()->text();
     fetchInput([this, title, isCluster = tools->isCluster()](Result<rootcause::DrillInput> input) {

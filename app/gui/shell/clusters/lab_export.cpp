@@ -54,7 +54,7 @@ Result<deploy::Deployment> withImportedSettings(
 
 void LabExport::show()
 {
-    if (m_pages.isInLab())
+    if (m_pages.isInLab() && !m_controller.refuseDuringIncident())
         m_pages.lab()->cluster()->sidePanel()->resolveForms([this] { confirmDeliveries(); });
 }
 

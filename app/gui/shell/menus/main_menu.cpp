@@ -189,7 +189,10 @@ void MainMenu::fillViewMenu(QMenu& menu)
     menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), this,
         onlyInLab([](LabPage& lab) { lab.showExpression(); }));
     menu.addAction(tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W), this,
-        onlyInLab([this](LabPage&) { m_window.explainer().explain(); }));
+        onlyInLab([this](LabPage&) {
+            if (!m_window.controller().refuseDuringIncident())
+                m_window.explainer().explain();
+        }));
     m_exerciseActions << menu.addAction(tr("Deta&ils"), platformKeys(Qt::Key_F7), this,
         onlyInLab([](LabPage& lab) { lab.setDetails(!lab.hasDetails()); }));
     menu.addAction(tr("Picture or &table"), platformKeys(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable);

@@ -1,6 +1,7 @@
 #include "gui/shell/opening/lab_opener.h"
 
 #include "common/open_cluster.h"
+#include "common/progress/incident_choice.h"
 #include "common/progress/saved_runs.h"
 #include "convert/imported_cluster.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -48,6 +49,15 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
     connect(pages.home(), &HomePage::buildClusterRequested, this, &LabOpener::showClusterPage);
     connect(pages.lab(), &LabPage::backRequested, this, &LabOpener::goHome);
     connect(pages.lab()->guide(), &GuidePanel::nextExerciseRequested, this, &LabOpener::openNext);
+    connect(pages.lab(), &LabPage::incidentEnded, this, [this] {
+        const auto next = nextExercise();
+        const bool teachesCause = next &&
+            next->id.toStdString() == m_controller.snapshot()->guide.incident.value_or(lab::IncidentView()).exercise;
+        m_pages.lab()->guide()->setNextExercise(teachesCause ? next->title : QString());
+        m_pages.lab()->guide()->setTrackEnding(
+            (teachesCause ? tr("The exercise “%1” teaches this.").arg(next->title) + u' ' : QString()) +
+            QString::fromStdString(describeSolvedCauses(m_openLabId)));
+    });
     connect(pages.cluster(), &ClusterPage::backRequested, this, &LabOpener::goHome);
     connect(
         pages.cluster(), &ClusterPage::startRequested, this, [this](const ClusterStart& start) { openCluster(start); });
@@ -113,6 +123,8 @@ void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
     if (overrides.speed > 0)
         options.speed = overrides.speed;
     options.resume = overrides.resume;
+    if (overrides.seed != 0)
+        options.seed = overrides.seed;
     if (!overrides.runtime.empty())
         options.runtime = overrides.runtime;
     const auto machine = makeMachineHost();
@@ -196,6 +208,7 @@ void LabOpener::startSession(const QString& labId, lab::SessionOptions options, 
 {
     if (m_sessionStore)
         m_sessionStore->begin(labId, location, options);
+    assignIncident(options, labId);
     m_controller.open(options);
 }
 
@@ -207,6 +220,9 @@ void LabOpener::show(QWidget* page, const QString& title, const PageLocation& lo
 
 std::optional<LabInfo> LabOpener::nextExercise() const
 {
+    if (const auto snapshot = m_controller.snapshot(); snapshot && snapshot->guide.incident)
+        if (auto teaching = m_list.find(QString::fromStdString(snapshot->guide.incident->exercise)))
+            return teaching;
     QList<LabProgress> progress;
     int openIndex = -1;
     for (const auto& lab : labs()) {

@@ -52,6 +52,7 @@ public:
         QString link = {};
         /// The lab is opened to be presented. It then has the seed of its slides, and is not saved as progress.
         bool isDemo = false;
+        std::uint64_t seed = 0; ///< Also the number of an incident. 0 leaves the choice to the lab.
     };
     void open(const QString& labId, const OpenOptions& overrides);
     /// Opens the lab in `folder`. Asks for the student's consent first if it is an external lab.

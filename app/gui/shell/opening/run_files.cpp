@@ -129,7 +129,7 @@ void RunFiles::choose()
 
 void RunFiles::save()
 {
-    if (m_pages.isInLab())
+    if (m_pages.isInLab() && !m_controller.refuseDuringIncident())
         m_controller.fetchRecording(this, [this](const QByteArray& file) {
             if (!file.isEmpty())
                 saveRecording(file, runningLabTitle(m_controller), m_pages.window());
@@ -144,7 +144,7 @@ void RunFiles::report()
             saveReport(file.readAll(), QFileInfo(m_page->path()).completeBaseName(), m_pages.window());
         else
             showMessageBox(m_pages.window(), sanitizeText(file.errorString()));
-    } else if (m_pages.isInLab()) {
+    } else if (m_pages.isInLab() && !m_controller.refuseDuringIncident()) {
         m_controller.fetchRecording(this, [this](const QByteArray& file) {
             if (!file.isEmpty())
                 saveReport(file, runningLabTitle(m_controller), m_pages.window());

@@ -64,8 +64,11 @@ QStringList NodeModel::linkNotes(const lab::NodeView& node) const
 
 QString NodeModel::text(const lab::NodeView& node, int column) const
 {
-    const bool alertmanager = node.kind == lab::NodeKind::Alertmanager, prometheus = node.kind == lab::NodeKind::Prometheus;
+    const bool alertmanager = node.kind == lab::NodeKind::Alertmanager,
+               prometheus = node.kind == lab::NodeKind::Prometheus;
     const QString none = QStringLiteral("–");
+    if (node.isPlanOnly && column != Name && column != Kind && column != Note)
+        return none;
     switch (column) {
     case Name:
         return sanitizeText(node.name);
@@ -127,7 +130,8 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QStringList names{tr("Node"), tr("Kind"), tr("State"), tr("Position"), tr("Peers"), tr("Alerts"), tr("Silences"), tr("Note")};
+    const QStringList names{
+        tr("Node"), tr("Kind"), tr("State"), tr("Position"), tr("Peers"), tr("Alerts"), tr("Silences"), tr("Note")};
     return names.value(section);
 }
 

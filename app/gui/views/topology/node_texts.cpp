@@ -93,7 +93,7 @@ CardTexts cardTexts(const lab::NodeView& node)
         .pill = sanitizeText(node.badge),
         .pillColorName = QString::fromStdString(node.badgeKind)};
     out.shortPill = shortPillText(node);
-    if (!out.pill.isEmpty() || node.state != lab::NodeState::Running || node.isGuest)
+    if (!out.pill.isEmpty() || node.state != lab::NodeState::Running || node.isGuest || node.isPlanOnly)
         return out;
     if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
         out.pill = CardText::tr("no alerts");

@@ -92,6 +92,7 @@ void RunPanes::showEvidenceTab(const QString& title)
 
 void RunPanes::connectPanes()
 {
+    static constexpr double incidentPageHeightEm = 24; // the pages have the evidence, and the picture has none
     connect(m_rewind->evidence(), &EvidencePane::titleChanged, this, &RunPanes::showEvidenceTab);
     connect(m_rewind, &RewindController::nodeSelected, this, &RunPanes::selectNode);
     connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::selectNode);
@@ -109,7 +110,8 @@ void RunPanes::connectPanes()
     connect(m_inspector, &InspectorPanel::nodeMarksRequested, m_topology, &TopologyView::setMarks);
     connect(m_inspector, &InspectorPanel::pageChanged, this, [this](double heightEm, bool isLiveOnly) {
         m_bottomPane->setPageLiveOnly(QStringLiteral("node"), isLiveOnly);
-        m_bottomPane->setPageHeight(QStringLiteral("node"), heightEm);
+        m_bottomPane->setPageHeight(
+            QStringLiteral("node"), std::max(heightEm, m_hasOpenIncident ? incidentPageHeightEm : 0));
     });
     connect(m_inspector, &InspectorPanel::menuRequested, this, &RunPanes::nodeMenuRequested);
     connect(m_inspector, &InspectorPanel::closeRequested, this, &RunPanes::closeNodePanel);
@@ -188,6 +190,16 @@ void RunPanes::setReadOnly()
     m_rewind->timeLine()->disableBranching();
 }
 
+void RunPanes::setHasOpenIncident(bool isOpen)
+{
+    using enum BottomPane::Visibility;
+    if (std::exchange(m_hasOpenIncident, isOpen) == isOpen)
+        return;
+    for (const auto* id : {"sequence", "events", "runs"})
+        m_bottomPane->setPageVisibility(QLatin1String(id), isOpen ? Hidden : WithDetails);
+    selectNode(m_inspector->node());
+}
+
 void RunPanes::markRunFinished()
 {
     m_isReadOnly = true;
@@ -202,7 +214,8 @@ void RunPanes::showOverview()
     auto tabs = m_bottomPane->visibleTabs();
     tabs.removeIf([](const TabStrip::Tab& tab) { return tab.id == u"node"; });
     m_bottomPane->setMaximized(false);
-    m_bottomPane->tabs()->setCurrent(tabs.value(0).id);
+    if (!tabs.isEmpty())
+        m_bottomPane->tabs()->setCurrent(tabs.value(0).id);
 }
 
 void RunPanes::clear()
@@ -227,7 +240,8 @@ void RunPanes::selectNode(const QString& node)
     m_inspector->setNode(node);
     using enum BottomPane::Visibility;
     m_bottomPane->setPageTitle(QStringLiteral("node"), node.isEmpty() ? tr("Cluster") : sanitizeLabel(node));
-    m_bottomPane->setPageVisibility(QStringLiteral("node"), node.isEmpty() ? WithDetails : Always);
+    m_bottomPane->setPageVisibility(
+        QStringLiteral("node"), node.isEmpty() && !m_hasOpenIncident ? WithDetails : Always);
     m_rewind->sequence()->view()->setSelectedNode(node);
     Q_EMIT nodeSelected(node);
 }

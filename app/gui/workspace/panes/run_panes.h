@@ -38,6 +38,8 @@ public:
     NodeActions* nodeActions() const { return m_actions; }
     /// Removes all actions that could change the nodes.
     void setReadOnly();
+    /// Hides the pages that are drawn from the trace, and keeps the node's pages in their place.
+    void setHasOpenIncident(bool isOpen);
     /// Marks the run as finished. The nodes become read-only, and even the end of the timeline is shown as history
     /// instead of live state.
     void markRunFinished();
@@ -105,7 +107,7 @@ private:
     /// The bottom pane's page that was open before the user clicked a node. The pane returns to this page after an
     /// action on the node, to show the action's effect.
     QString m_pageBeforeClick;
-    bool m_showsTable = false, m_isReadOnly = false;
+    bool m_showsTable = false, m_isReadOnly = false, m_hasOpenIncident = false;
 };
 
 } // namespace halab::app

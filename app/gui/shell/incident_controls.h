@@ -1,0 +1,43 @@
+#pragma once
+
+// What LabPage adds for a lab with incidents: the number and the button for another one in the header, giving up, and
+// the replay at the end.
+
+#include "exercise/guide_view.h"
+#include "lab/session.h"
+
+#include <QToolButton>
+
+namespace halab::app {
+
+class LabController;
+class LabPage;
+
+class IncidentControls : public QToolButton {
+    Q_OBJECT
+
+public:
+    IncidentControls(LabController& controller, LabPage& page);
+
+    /// Call this with each snapshot of the lab whose progress has the key `labId`, after the guide has shown it.
+    void showGuide(const lab::GuideView& guide, const QString& labId);
+    void clear();
+
+Q_SIGNALS:
+    /// Asks to replace the running lab with another incident.
+    void openRequested(const halab::lab::SessionOptions& options);
+    void ended();
+
+private:
+    void askForNumber();
+    /// Opens this incident, or a newly drawn one for 0.
+    void openIncident(std::uint64_t number);
+
+    LabController& m_controller;
+    LabPage& m_page;
+    QString m_labId;
+    std::uint64_t m_number = 0;
+    bool m_hasEnded = false;
+};
+
+} // namespace halab::app
