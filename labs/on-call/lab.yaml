@@ -63,8 +63,9 @@ steps:
     kind: diagnose
     title: “{{shop}} was down, and nobody was paged.”
     text: >-
-      The team {{sales}} heard of the outage from its customers. Find the cause, and repair it. To watch it happen,
-      {{do stop $shop}}. To test your repair, {{do play incident}}.
+      The team {{sales}} heard of the outage from its customers. Find the cause in the files, flags, servers or links,
+      and repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is
+      due within 14 s.
     pane: tall
     evidence: {alert: "shop:8080"}
     try:
@@ -82,6 +83,13 @@ steps:
         notification: &page {receiver: pager, status: firing, match: {instance: "shop:8080"}}
         count: {min: 1, max: 1, window: [0s, 14s]}
         fail: &miscount
+          - when:
+              all:
+                - notification: {receiver: pager, status: resolved}
+                - config: {at: any, flag: cluster.peer-timeout, at_least: 3s}
+            say: >-
+              The pager did not ring exactly once. With a peer timeout above group_wait, a late “resolved” of the
+              previous outage can cause that. Choose at most 2s here.
           - when: {notification: *page}
             say: The pager rang more than once.
           - say: Nobody was paged.
@@ -96,9 +104,14 @@ steps:
               anchor: {kind: node.stopped, at: shop}
               checks: &alone
                 - {id: paged, notification: *page, count: {min: 1, max: 1, window: [0s, 20s]}, fail: *miscount}
+                - id: heartbeat
+                  newest: {kind: notification.received, at: heartbeat, is: {status: firing}}
+                  eventually: {within: 20s}
+                  fail:
+                    - say: The heartbeat no longer arrives.
                 - id: firing
                   notification: &allClear {receiver: pager, status: resolved, match: {instance: "shop:8080"}}
-                  never: {until: 20s}
+                  never: {until: 75s}
                   fail:
                     - say: The pager said “resolved” while {{shop}} was still down.
             - title: An outage with only mon-2
@@ -127,8 +140,8 @@ incidents:
     missing-in-upgrade:
       text: >-
         At that time, both servers on {{mon-1}} were stopped for an upgrade. The pair should have coped with that.
-        Find the cause, and repair it. To watch it happen, {{do stop $shop}}. To test your repair,
-        {{do play incident}}.
+        Find the cause in the files, flags, servers or links, and repair it. To watch the outage, or to test your
+        repair, {{do play incident}}. Times are shortened: a page is due within 14 s.
       outage:
         - stop: prometheus-1
         - stop: alertmanager-1
@@ -140,14 +153,16 @@ incidents:
     twice:
       title: “{{shop}} failed once, and we were paged twice.”
       text: >-
-        The team {{sales}} wants one page for one outage. Find the cause, and repair it. To watch it happen,
-        {{do stop $shop}}. To test your repair, {{do play incident}}.
+        The team {{sales}} wants one page for one outage. Find the cause in the files, flags, servers or links, and
+        repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is
+        due within 14 s.
       outage: *plainOutage
     resolved: &resolved
       title: “The pager said resolved, but {{shop}} was still down.”
       text: >-
-        The team {{sales}} believed it, and went back to sleep. Find the cause, and repair it. To watch it happen,
-        {{do stop $shop}}. To test your repair, {{do play incident}}.
+        The team {{sales}} believed it, and went back to sleep. Find the cause in the files, flags, servers or links,
+        and repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page
+        is due within 14 s.
       outage: [{stop: shop}, {wait: 25s}, {start: shop}]
       checks:
         - *once
@@ -165,14 +180,16 @@ incidents:
       <<: *resolved
       text: >-
         Soon after the page, {{prometheus-1}} was stopped for an upgrade. The pair should have coped with that. Find
-        the cause, and repair it. To watch it happen, {{do stop $shop}}. To test your repair, {{do play incident}}.
+        the cause in the files, flags, servers or links, and repair it. To watch the outage, or to test your repair,
+        {{do play incident}}. Times are shortened: a page is due within 14 s.
       outage: [{stop: shop}, {wait: 9s}, {stop: prometheus-1}, {wait: 16s}, {start: shop}, {start: prometheus-1}]
     silenced:
       title: “We had silenced {{shop}}, and were paged anyway.”
       text: >-
         Before a deployment, the team {{sales}} silences its alert for 12 s on {{alertmanager-1}}. It wants a page
-        only if the deployment takes longer. Find the cause, and repair it. To watch it happen, {{do stop $shop}}. To
-        test your repair, {{do play incident}}.
+        only if the deployment takes longer. Find the cause in the files, flags, servers or links, and repair it. To
+        watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is due within 14
+        s.
       outage:
         - silence.create:
             {at: alertmanager-1, match: {alertname: ShopDown, env: production}, for: 12s, comment: deploying shop}

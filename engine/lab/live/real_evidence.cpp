@@ -24,12 +24,16 @@ NodeView toPlannedNode(const NodeView& node, const Evidence& evidence, bool hasS
     out.kind = node.kind;
     out.state = NodeState::Running;
     out.address = node.address;
-    if (const auto* spec = evidence.exercise().node(node.name))
+    if (const auto* spec = evidence.exercise().node(node.name)) {
         out.stateText = formatText(I18n::tr("port %1"), {std::to_string(spec->webPort)});
+        // A process that is down has no socket, and another form of address would give that away.
+        if (hasSockets && node.webUrl.empty() && spec->publish.contains(spec->webPort))
+            out.address = "127.0.0.1:" + std::to_string(spec->publish.at(spec->webPort));
+    }
     out.ownAddress = node.ownAddress;
     out.addressNote = node.addressNote;
     out.machine = node.machine;
-    out.webUrl = hasSockets ? "http://" + node.address + '/' : ""; // also for a process that is down
+    out.webUrl = hasSockets ? "http://" + out.address + '/' : ""; // also for a process that is down
     out.isGuest = node.isGuest;
     out.isPlanOnly = true;
     const auto& ready = events.of(kind::labReady);
@@ -71,11 +75,16 @@ void reduceToPlan(Snapshot& snapshot, const Evidence& evidence)
     }
     snapshot.links = std::move(links);
     auto& guide = snapshot.guide;
-    guide.narration = guide.playing ? I18n::tr("The servers get a few seconds to settle. Then the outage is repeated.")
-                                    : I18n::tr("This is the plan of the system. It does not show what works.");
+    const auto plan = evidence.exercise().controls == Controls::Terminal
+        ? ""
+        : I18n::tr("This is the plan of the system. It does not show what works.");
+    guide.narration = guide.playing ? I18n::tr("The lab repeats the outage, after a few quiet seconds.") : plan;
     guide.narrationNumber = guide.playing ? 2 : 1;
-    for (auto& step : guide.steps)
+    for (auto& step : guide.steps) {
         step.trialRuns.reset();
+        for (auto& hint : step.hints)
+            hint.due = hint.due && !guide.playing && std::ranges::none_of(step.checks, &CheckView::running);
+    }
 }
 
 } // namespace halab::lab

@@ -15,5 +15,3 @@ proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep 'suppressed_total.* [1-9]'
   prints: 'reason="active_time_interval"'
-warning: >-
-  alertmanager_notifications_suppressed_total{reason="active_time_interval"} > 0

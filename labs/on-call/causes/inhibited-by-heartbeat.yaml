@@ -15,5 +15,3 @@ proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep 'suppressed_total.* [1-9]'
   prints: 'reason="inhibition"'
-warning: >-
-  alertmanager_notifications_suppressed_total{reason="inhibition"} > 0

@@ -15,4 +15,4 @@ proof:
     curl -s 127.0.0.1:9094/metrics | grep 'requests_failed_total.* [1-9]'
   prints: 'integration="webhook"'
 warning: >-
-  alertmanager_notification_requests_failed_total > 0
+  increase(alertmanager_notification_requests_failed_total[10m]) > 0

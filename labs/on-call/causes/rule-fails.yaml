@@ -17,4 +17,4 @@ proof:
     curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"health":"[a-z]*"'
   prints: '"health":"err"'
 warning: >-
-  prometheus_rule_evaluation_failures_total > 0
+  increase(prometheus_rule_evaluation_failures_total[10m]) > 0

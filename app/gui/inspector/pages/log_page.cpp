@@ -44,8 +44,13 @@ void LogPage::addEvents(const lab::EventBatch& events)
             continue;
         auto& lines = m_lines[QString::fromStdString(event.node)];
         lines.push_back(event);
-        if (lines.size() > linesMax)
-            lines.pop_front();
+        if (lines.size() <= linesMax)
+            continue;
+        // Debug lines go first, so that they do not push an old warning out.
+        const auto middle = lines.begin() + linesMax / 2;
+        const auto debug =
+            std::find_if(lines.begin(), middle, [](const Event& line) { return line.fieldText("level") == "debug"; });
+        lines.erase(debug == middle ? lines.begin() : debug);
     }
 }
 
