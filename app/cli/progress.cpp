@@ -218,6 +218,8 @@ void Progress::steps(const lab::GuideView& guide)
                 continue; // in a line of its round
             if (static_cast<int>(i) == guide.currentStep && check.lintFilter)
                 findings(check);
+            for (const auto& question : check.questions)
+                printSkippedReplies(question);
             auto& before = m_checks[check.id];
             const bool newWord = begun && (check.verdict == lab::ExerciseVerdict::Unknown || step.moves) &&
                 check.text != before.second && !check.text.empty();
@@ -238,6 +240,16 @@ void Progress::steps(const lab::GuideView& guide)
                     question.predictionVerdict());
         }
     }
+}
+
+/// Prints the wrong choices that were followed by another choice on the same line.
+void Progress::printSkippedReplies(const lab::GuideQuestionView& question)
+{
+    const auto& replies = question.earlierReplies;
+    const auto count = question.answer.empty() ? 0 : replies.size() + 1;
+    for (auto i = std::exchange(m_replyCounts[question.id], count); i < replies.size(); ++i)
+        if (replies[i].isWrong)
+            terminal::line("  ✖ " + question.displayText(replies[i].choice) + ": " + replies[i].feedback);
 }
 
 void Progress::moves(const lab::StepView& step)

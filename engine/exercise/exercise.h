@@ -107,6 +107,7 @@ struct Feedback {
     std::string say;
     bool isProgress = false; ///< True if `say` reports that the student is on the right way, and only has to wait.
     bool advisesRetry = false; ///< True if `say` tells the student to try the step again.
+    bool namesRetryAction = false; ///< True if it does so with {{do again}}, which each interface words itself.
 };
 
 struct Check {
@@ -236,6 +237,13 @@ struct Variable {
 
 struct Incident;
 
+/// A recording is graded again by the rules of the release that made it.
+enum class GradingRules {
+    Release11, ///< Checks neither reopen nor wait for peers.
+    Release14, ///< The student's actions restart only deadlines without a countdown.
+    Current,
+};
+
 struct Exercise {
     std::string file, folder;
     std::string text; ///< of lab.yaml
@@ -267,9 +275,7 @@ struct Exercise {
     int passPoints = 70;
     std::vector<SourceText> texts; ///< all that a reader sees
     std::vector<SourceText> eventKinds; ///< Each event kind that lab.yaml names, for `halab lint`.
-    /// True when regrading a recording of release 1.1 or earlier. Checks then neither reopen nor wait for peers,
-    /// because the recorded run went on without that.
-    bool usesLegacyGrading = false;
+    GradingRules gradingRules = GradingRules::Current;
     TranslationPtr translation; ///< of these, where somebody reads another language
     std::string translationFault; ///< why it is not there although its file is
     Controls controls = Controls::Window;

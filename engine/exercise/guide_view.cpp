@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "exercise/exercise.h"
 
 #include <cmath>
 
@@ -56,6 +57,22 @@ const CheckView* StepView::mainCheck() const
         if (check.questions.empty() && check.round.empty() && (!found || check.points >= found->points))
             found = &check;
     return found;
+}
+
+bool CheckView::hasDeadline() const { return windowTo > Duration::zero() && windowTo < Temporal::studentWindowMin; }
+
+Duration CheckView::timeLeft() const
+{
+    if (!running || verdict != ExerciseVerdict::Unknown)
+        return {};
+    if (remaining > Duration::zero() || !hasDeadline())
+        return remaining;
+    return std::max(Duration::zero(), windowTo + deadlineExtension - elapsed);
+}
+
+bool CheckView::isAnswerWrong(const GuideQuestionView& question) const
+{
+    return verdict == ExerciseVerdict::Fail || (verdict != ExerciseVerdict::Pass && !question.feedback.empty());
 }
 
 } // namespace halab::lab

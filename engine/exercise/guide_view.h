@@ -3,6 +3,7 @@
 // The part of a Snapshot that the guide displays: steps, checks, questions, hints and the student's score.
 
 #include "base/time.h"
+#include "exercise/lab_command.h"
 #include "exercise/lint_finding.h"
 #include "exercise/move_rules.h"
 #include "exercise/step_display.h"
@@ -44,6 +45,13 @@ struct ChoiceLocationView {
     int line = 0; ///< The setting's 1-based line number, or 0 if the setting no longer exists.
 };
 
+/// The verdict on one choice of a question with several right answers.
+struct ChoiceReply {
+    std::string choice;
+    bool isWrong = false;
+    std::string feedback = {};
+};
+
 struct GuideQuestionView {
     std::string id;
     std::string prompt;
@@ -71,6 +79,9 @@ struct GuideQuestionView {
     std::map<std::string, ChoiceLocationView> choiceLocations = {};
     /// The text to display for each choice. Only choices with an id or a translation have an entry.
     std::map<std::string, std::string> displayTexts = {};
+    std::string firstAnswer = {}; ///< What the student answered before any feedback.
+    /// The verdicts on the choices before `answer`, in order. Used only if `requiresAllCorrect` is true.
+    std::vector<ChoiceReply> earlierReplies = {};
 
     /// Returns the display text of the answer choice `choice`, or `choice` itself if it has no separate text. The
     /// fields `answer` and `actualAnswer` are also valid arguments. To submit an answer, use `choice`, not the display
@@ -120,6 +131,13 @@ struct CheckView {
     /// True if `text` is the lab's feedback on a mistake. The check need not have failed yet.
     bool reportsMistake = false;
     bool advisesRetry = false; ///< True if `text` tells the student to try the step again.
+    Duration deadlineExtension{}; ///< How far the student's actions have postponed `windowTo`.
+
+    /// Returns true if the servers have a limited time. A very long window only waits for the student.
+    bool hasDeadline() const;
+    /// Returns how long the verdict can take at most. Returns 0 if no clock is running.
+    Duration timeLeft() const;
+    bool isAnswerWrong(const GuideQuestionView& question) const;
 };
 
 /// One round of a step that repeats an experiment with a different failure each time.
@@ -246,6 +264,10 @@ struct StepView {
     Time countsFrom = zeroTime;
     /// What the picture holds while the student reads the finished step. nullptr if there is nothing to hold.
     std::shared_ptr<const DecidingMoment> moment = {};
+    /// The student's changes to files and flags in this step, or nullptr. They may contain secrets.
+    std::shared_ptr<const std::vector<LabCommand>> edits = {};
+    bool hasFailedAttempt = false;
+    bool earnsNoPoints = false; ///< True if the lab's solution has replaced a repair that failed in this step.
 
     /// Returns the last of the checks that observe the cluster and are worth the most points, or nullptr.
     const CheckView* mainCheck() const;
@@ -315,6 +337,7 @@ struct GuideView {
     std::uint64_t narrationNumber = 0;
     std::string translationNote; ///< Says who translated the texts, or why they are untranslated. May be empty.
     std::optional<IncidentView> incident = {};
+    std::string resumeNote = {}; ///< Says whose files the nodes have in a resumed run. May be empty.
 
     /// Returns true while the student may see only what real servers offer.
     bool hasOpenIncident() const { return incident && !finished; }

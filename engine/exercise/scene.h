@@ -20,6 +20,7 @@ struct SceneLine {
 
     Kind kind = Kind::Context;
     std::string text;
+    std::string comment = {}; ///< Follows `text`, and names the real default of an interval that the lab has changed.
 
     bool operator==(const SceneLine&) const = default;
 };
@@ -74,6 +75,8 @@ struct Scene {
     std::vector<SceneLine> lines = {}; ///< For SceneSubject::File.
     SceneFocus focus = {};
     std::shared_ptr<const DecidingMoment> moment = {}; ///< nullptr if the scene shows the present.
+    /// When the audience last saw the picture before this moment. Time::max() if it has not seen it yet.
+    Time previousPictureAt = Time::max();
 };
 
 using SceneList = std::shared_ptr<const std::vector<Scene>>;

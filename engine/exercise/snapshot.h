@@ -26,6 +26,9 @@ struct PauseView {
     /// If the lab paused so that the student can see a step before its clock starts, the index of that step. -1 for any
     /// other pause.
     int beforeStep = -1;
+
+    /// Returns true if the lab may go on, because the guide now shows the step that it has waited for.
+    bool endsWhenShowing(int step) const { return beforeStep >= 0 && step >= beforeStep; }
 };
 
 /// The displayed state of a running lab at one moment.

@@ -34,6 +34,8 @@ SavedStep captureSavedStep(const StepView& step)
 {
     SavedStep out{
         .id = step.id, .solved = step.solved, .skipped = step.state == StepState::Skipped, .points = {}, .answers = {}};
+    if (step.edits && !out.solved && !out.skipped)
+        out.edits = *step.edits;
     for (const auto& check : step.checks) {
         out.points[check.id] = check.earned;
         for (const auto& question : check.questions) {
@@ -56,6 +58,11 @@ std::vector<int> shownHintIndexes(const StepView& step)
 
 } // namespace
 
+bool SavedRun::hasEditsInFinishedSteps() const
+{
+    return std::ranges::any_of(steps, [](const SavedStep& step) { return !step.edits.empty(); });
+}
+
 int SavedRun::score() const
 {
     int sum = -hintCost;
@@ -74,6 +81,9 @@ SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std:
     for (const auto& step : guide.steps) {
         if (step.state != StepState::Passed && step.state != StepState::Skipped) {
             out.shownHints = shownHintIndexes(step);
+            out.hasFailedWithEdits = step.earnsNoPoints || (step.hasFailedAttempt && out.hasEditsInFinishedSteps());
+            if (step.edits && !step.moves && !guide.incident) // a challenge or an incident always starts afresh
+                out.openEdits = *step.edits;
             break;
         }
         out.steps.push_back(captureSavedStep(step));
@@ -85,6 +95,8 @@ std::string toJson(const SavedRun& run)
 {
     json::Writer out;
     out.beginObject().field("timing", run.timing).field("hint_cost", run.hintCost);
+    if (run.hasFailedWithEdits)
+        out.field("failed_with_edits", true);
     out.field("seed", static_cast<std::int64_t>(run.seed)).key("steps").beginArray();
     for (const auto& step : run.steps) {
         out.beginObject().field("id", step.id).field("solved", step.solved).field("skipped", step.skipped);
@@ -115,6 +127,7 @@ Result<SavedRun> parseSavedRun(const std::string& text)
     out.timing = (*value)["timing"].text();
     out.seed = static_cast<std::uint64_t>(std::clamp((*value)["seed"].numberOr(0), 0.0, savedSeedMax));
     out.hintCost = static_cast<int>(std::clamp((*value)["hint_cost"].numberOr(0), 0.0, 100.0));
+    out.hasFailedWithEdits = (*value)["failed_with_edits"].boolOr(false);
     const auto& steps = (*value)["steps"];
     for (std::size_t i = 0; i < std::min(steps.size(), savedStepsMax); ++i)
         out.steps.push_back(parseSavedStep(steps.at(i)));

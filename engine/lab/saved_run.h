@@ -20,8 +20,8 @@ struct SavedStep {
     bool solved = false, skipped = false;
     std::map<std::string, int> points; ///< The points earned for each check, keyed by check ID.
     std::map<std::string, std::string> answers; ///< The student's answers, keyed by question ID.
-    /// The student's changes to files and flags, which replace those of the solution in a replay. They are never
-    /// stored, because they may contain secrets.
+    /// The student's changes to files and flags, which replace those of the solution in a replay. toJson() omits
+    /// them, because they may contain secrets. See journal::toPrivateJson().
     std::vector<LabCommand> edits = {};
 };
 
@@ -36,6 +36,12 @@ struct SavedRun {
     /// Indexes of the hints already shown in the current step. The points deducted for these hints are included in
     /// `hintCost`.
     std::vector<int> shownHints = {};
+    std::vector<LabCommand> openEdits = {}; ///< Like SavedStep::edits, for the current step.
+    /// True if the current step has failed with the edits of the finished steps. Without them, it earns no points.
+    bool hasFailedWithEdits = false;
+
+    bool hasEditsInFinishedSteps() const;
+    bool hasEdits() const { return hasEditsInFinishedSteps() || !openEdits.empty(); }
 
     int score() const;
 };

@@ -15,7 +15,13 @@ inline bool performAsStudent(halab::lab::Session& run, const std::vector<halab::
         run, run.runner(), run.world().host("student")->clock(),
         [&](const std::string& text) { return resolveReference(run, text); }, halab::lab::Actor::Student);
     student.begin(actions);
-    return run.world().runUntil([&] { return !student.isBusy(); }, std::chrono::hours{1}) && student.error().empty();
+    return run.world().runUntil(
+               [&] {
+                   student.tick();
+                   return !student.isBusy();
+               },
+               std::chrono::hours{1}) &&
+        student.error().empty();
 }
 
 /// Parses and performs comma-separated actions, such as "{stop: app}, {wait: 5s}".

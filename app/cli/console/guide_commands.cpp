@@ -7,7 +7,9 @@
 #include "base/text.h"
 #include "cli/console/command_reader.h"
 #include "exercise/exercise.h"
+#include "lab/evidence/given_answers.h"
 #include "lab/pilot/variation_run.h"
+#include "lab/runner/runner.h"
 
 #include <algorithm>
 #include <cmath>
@@ -145,6 +147,10 @@ CommandResponse answerQuestion(lab::Session& session, const lab::GuideQuestionVi
         return rejectCommand(
             formatText(I18n::tr("Enter the number of your choice, from %1 to %2."), {lowest, highest}));
     }
+    // Wrong choices go first, because the right ones can end the step.
+    if (const auto* asked = session.exercise().question(question.id); asked && chosen.size() > 1)
+        std::ranges::stable_sort(chosen, {},
+            [&](const std::string& choice) { return lab::isRightAnswer(*asked, choice, session.runner().evidence()); });
     for (const auto& choice : chosen)
         session.answer(question.id, choice);
     return {};

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 
 namespace halab::app {
@@ -177,7 +178,11 @@ void StepPrinter::printAnswerFeedback(const lab::StepView& step, const lab::Chec
             std::to_string(check.wrongAnswers + question.correctChoices.size()) + (isRight ? "right" : "");
         if (question.answer.empty() || std::exchange(m_answers[question.id], state) == state)
             continue;
-        const bool isWrong = !isRight && (!question.feedback.empty() || check.verdict == StepVerdict::Fail);
+        const auto& replies = question.earlierReplies;
+        for (auto i = std::exchange(m_replyCounts[question.id], replies.size() + 1); i < replies.size(); ++i)
+            m_page.text(titleAndText(question.answerText(replies[i].choice), replies[i].feedback),
+                replies[i].isWrong ? Tone::Bad : Tone::Good, replies[i].isWrong ? "  ✖ " : "  ✔ ");
+        const bool isWrong = check.isAnswerWrong(question);
         const auto& text = isRight || question.feedback.empty() ? check.text : question.feedback;
         const auto* mark = step.kind.isPrediction ? "  → " : isWrong ? "  ✖ " : "  ✔ ";
         m_page.text(question.answerText(question.answer),
@@ -213,18 +218,13 @@ void StepPrinter::printFindings(const lab::CheckView& check)
 void StepPrinter::printCountdown(const lab::Snapshot& snapshot, const lab::StepView& step)
 {
     constexpr Duration waitMin = std::chrono::seconds{4};
-    const auto timeLeft = [](const lab::CheckView& check) {
-        const bool hasWindow = check.windowTo < lab::Temporal::studentWindowMin && check.windowTo > check.elapsed;
-        return check.remaining > Duration::zero() ? check.remaining
-            : hasWindow                           ? check.windowTo - check.elapsed
-                                                  : Duration::zero();
-    };
+
     Duration longest{};
     for (const auto& check : step.checks) {
         auto& printed = m_checks[check.id];
         const bool isRunning = check.running && check.verdict == StepVerdict::Unknown && !check.reportsMistake;
         if (isRunning && snapshot.speed > 0 && !std::exchange(printed.hasCountdown, true))
-            longest = std::max(longest, timeLeft(check));
+            longest = std::max(longest, check.timeLeft());
     }
     if (longest >= waitMin)
         m_page.text(
@@ -234,11 +234,11 @@ void StepPrinter::printCountdown(const lab::Snapshot& snapshot, const lab::StepV
 
 void StepPrinter::printRounds(const lab::Snapshot& snapshot, const lab::StepView& step)
 {
-    if (std::exchange(m_trials, step.trials) != step.trials) {
-        for (const auto& [title, finding] : step.trials)
-            m_page.text(titleAndText(title, finding), finding.empty() ? Tone::Good : Tone::Bad,
-                finding.empty() ? "    ✔ " : "    ✖ ");
-    }
+    const auto firstNew = std::ranges::mismatch(step.trials, m_trials).in1;
+    m_trials = step.trials;
+    for (const auto& [title, finding] : std::span(firstNew, step.trials.end()))
+        m_page.text(titleAndText(title, finding), finding.empty() ? Tone::Good : Tone::Bad,
+            finding.empty() ? "    ✔ " : "    ✖ ");
     for (const auto& round : step.rounds) {
         const auto printed = m_rounds.try_emplace(round.name, StepVerdict::Unknown).first;
         if (std::exchange(printed->second, round.verdict) == round.verdict || round.verdict == StepVerdict::Unknown)
@@ -255,12 +255,7 @@ void StepPrinter::printAdvice(const lab::StepView& step)
 {
     if (step.moves && std::exchange(m_moves, step.moves->text) != step.moves->text)
         m_page.text(step.moves->text, Tone::Plain, "  ");
-    const auto namesRetry = [](const lab::CheckView& check) { return check.text.find("`again`") != std::string::npos; };
-    // A lab of an earlier release names the window's button.
-    const auto advice =
-        step.retryInstructions.empty() && step.advisesRetry && std::ranges::none_of(step.checks, namesRetry)
-        ? I18n::tr("`again` restarts this step.")
-        : step.retryInstructions;
+    const auto& advice = step.retryInstructions;
     if (std::exchange(m_retryInstructions, advice) != advice && !advice.empty())
         m_page.text(advice, Tone::Bold, "  ");
     const auto isDue = [](const lab::HintView& hint) { return hint.due && !hint.shown; };

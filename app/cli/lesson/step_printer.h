@@ -53,6 +53,7 @@ private:
     int m_index;
     std::map<std::string, PrintedCheck> m_checks;
     std::map<std::string, std::string> m_answers; ///< The answers that have got feedback, by question.
+    std::map<std::string, std::size_t> m_replyCounts; ///< How many choices have got a reply, by question.
     std::map<std::string, lab::ExerciseVerdict> m_rounds;
     std::vector<lab::TrialView> m_trials;
     std::string m_askedQuestion, m_moves, m_retryInstructions;

@@ -10,6 +10,7 @@
 #include "cli/lesson/incident_replay.h"
 #include "common/incident_texts.h"
 #include "exercise/exercise.h"
+#include "lab/pilot/rehearsal.h"
 #include "lab/runner/runner.h"
 #include "redact/messages.h"
 
@@ -94,17 +95,16 @@ Status TerminalLesson::open(lab::SessionOptions options, const std::string& numb
     if (const auto note = session().runner().view().translationNote; !note.empty())
         m_page.text(note, LessonPage::Tone::Dim);
     if (!options.resume.steps.empty())
-        m_page.text(formatText(I18n::tr("You continue at step %1. Your edits were not stored, so the lab uses its own "
-                                        "solutions for the earlier steps. `startover` begins with step 1."),
+        m_page.text(formatText(I18n::tr("You continue at step %1. `startover` begins with step 1."),
             {std::to_string(options.resume.steps.size() + 1)}));
+    if (const auto note = session().snapshot().guide.resumeNote; !note.empty())
+        m_page.text(note);
     return {};
 }
 
 void TerminalLesson::onEditsWouldBeLost()
 {
-    (void)confirm(I18n::tr("The lab has to replay the finished steps with its own solutions. They replace the files "
-                           "and flags that you changed. You keep your points."),
-        [this] { m_controller.replayFinishedSteps(); });
+    (void)confirm(lab::editsReplacedWarning(), [this] { m_controller.replayFinishedSteps(); });
 }
 
 void TerminalLesson::onRunOpening()
@@ -232,8 +232,7 @@ void TerminalLesson::update()
     if (!snapshot.error.empty())
         m_status = fail(ErrorKind::Internal, snapshot.error);
     // The lab has waited until the student can read this step, or it is to solve one.
-    const bool isStepShown =
-        snapshot.pause.beforeStep >= 0 && m_screen.navigation().shownStep() >= snapshot.pause.beforeStep;
+    const bool isStepShown = snapshot.pause.endsWhenShowing(m_screen.navigation().shownStep());
     if (isPaused() && (isStepShown || (m_controller.mode() == lab::LabMode::Solving && snapshot.pause.beforeStep < 0)))
         session().run(m_speed, lab::RunUntil::Nothing);
     if (!m_progressId.isEmpty() && snapshot.guide.ready && !snapshot.guide.isCluster)

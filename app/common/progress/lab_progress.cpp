@@ -91,9 +91,18 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
 {
     const auto& guide = snapshot.guide;
     LabProgress progress{.score = lab::normalizedScore(guide), .finished = guide.finished, .step = {}};
-    if (guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size()))
-        progress.step = sanitizeText(guide.steps[std::size_t(guide.currentStep)].title);
-    const QString state = labId + progress.step + QString::number(progress.score) + (progress.finished ? u'f' : u'-');
+
+    const auto* step = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
+        ? &guide.steps[std::size_t(guide.currentStep)]
+        : nullptr;
+    if (step)
+        progress.step = sanitizeText(step->title);
+    const RecordedState state{.labId = labId,
+        .step = progress.step,
+        .score = progress.score,
+        .isFinished = progress.finished,
+        .hasFailed = step && step->hasFailedAttempt,
+        .edits = step ? step->edits : nullptr};
     if (guide.isCatchingUp() || std::exchange(m_recordedState, state) == state)
         return false;
     if (!SavedRuns::save(labId, guide, snapshot.timing, snapshot.seed, hasStartedOver))

@@ -2,6 +2,7 @@
 
 // The student's stored progress per lab, which the window and the terminal share.
 
+#include "exercise/lab_command.h"
 #include "exercise/snapshot.h"
 
 #include <QDateTime>
@@ -43,12 +44,21 @@ struct LabProgress {
 /// Stores the progress of one running lesson: its score, its finished steps, and the way in which a challenge was won.
 class ProgressRecorder {
 public:
-    /// Writes to the settings if the step or the score has changed since the last call. `hasStartedOver` lets this run
+    /// Writes if the step, its edits or the score have changed since the last call. `hasStartedOver` lets this run
     /// replace a saved run that got further. Returns true if it wrote.
     bool record(const QString& labId, const lab::Snapshot& snapshot, bool hasStartedOver);
 
 private:
-    QString m_recordedState;
+    struct RecordedState {
+        QString labId, step;
+        int score = 0;
+        bool isFinished = false, hasFailed = false;
+        std::shared_ptr<const std::vector<lab::LabCommand>> edits;
+
+        bool operator==(const RecordedState&) const = default;
+    };
+
+    RecordedState m_recordedState;
 };
 
 } // namespace halab::app

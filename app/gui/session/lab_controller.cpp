@@ -43,9 +43,7 @@ Duration remainingWait(const lab::GuideView& guide)
     for (const auto& check : guide.steps[std::size_t(guide.currentStep)].checks) {
         if (check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake)
             return {};
-        if (check.running && check.verdict != lab::ExerciseVerdict::Pass &&
-            check.windowTo < lab::Temporal::studentWindowMin)
-            longest = std::max({longest, check.remaining, check.windowTo - check.elapsed});
+        longest = std::max(longest, check.timeLeft());
     }
     return longest;
 }
@@ -436,7 +434,7 @@ void LabController::setWaitsForReader(bool on)
 void LabController::onStepShown(int step)
 {
     m_furthestShownStep = std::max(m_furthestShownStep, step);
-    if (waitsBeforeStep() && step >= m_pause.beforeStep)
+    if (waitsBeforeStep() && m_pause.endsWhenShowing(step))
         callLater(this, [this] { stopWaitingBeforeStep(); });
 }
 

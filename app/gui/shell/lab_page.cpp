@@ -43,6 +43,7 @@
 #include "gui/workspace/runs/runs_page.h"
 #include "gui/workspace/runs/variations.h"
 #include "gui/workspace/runs/worlds.h"
+#include "lab/pilot/rehearsal.h"
 #include "lab/prepared_run.h"
 #include "share/link_lab.h"
 
@@ -194,9 +195,7 @@ void LabPage::connectGuide()
     connect(m_guide, &GuidePanel::undoRequested, &m_controller, &LabController::undoMove);
     connect(m_guide, &GuidePanel::retryStepRequested, &m_controller, &LabController::tryStepAgain);
     connect(&m_controller, &LabController::retryWouldDiscardEdits, this, [this] {
-        askConfirmation(this, tr("Try this step again?"),
-            tr("The lab has to replay the finished steps with its own solutions. They replace the files and flags "
-               "that you changed. You keep your points."),
+        askConfirmation(this, tr("Try this step again?"), QString::fromStdString(lab::editsReplacedWarning()),
             tr("Replay the steps"), [this] { m_controller.replayFinishedSteps(); });
     });
     connect(m_guide, &GuidePanel::solveRequested, &m_controller, &LabController::solveStep);

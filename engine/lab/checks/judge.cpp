@@ -118,13 +118,15 @@ void Judge::reset()
     m_lastAnswerAt = answer;
 }
 
-void Judge::restartDeadline(Time now)
+void Judge::restartDeadline(const Evidence& evidence)
 {
-    if (m_check->temporal.kind != Temporal::Kind::Eventually || m_check->temporal.to < Temporal::studentWindowMin)
+    const bool awaitsState = evidence.exercise().gradingRules == GradingRules::Current &&
+        !m_check->predicate->asOccurrence() && !m_check->guard && m_check->round.empty();
+    if (m_check->temporal.kind != Temporal::Kind::Eventually || (m_check->temporal.to < Temporal::studentWindowMin && !awaitsState))
         return;
     if (m_verdict == ExerciseVerdict::Fail)
         reset();
-    m_lastActionAt = now;
+    m_lastActionAt = evidence.now();
 }
 
 void Judge::reopenIfFalse(Evidence& evidence)
@@ -275,8 +277,7 @@ void Judge::countAnswers(const Question& question, const Now& now)
 
 void Judge::eventually(const Now& now)
 {
-    const auto restartedAfter = std::max(m_lastActionAt, now.anchor.at) - now.anchor.at;
-    const auto latest = restartedAfter + m_check->temporal.to + m_check->temporal.tolerance;
+    const auto latest = deadlineExtension() + m_check->temporal.to + m_check->temporal.tolerance;
     const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
     m_facts.insert(found.templateValues.begin(), found.templateValues.end());
     if (found.truth == Truth::True) { // otherwise found.at is zeroTime, and the subtraction would overflow
@@ -327,7 +328,7 @@ void Judge::count(const Now& now)
     const auto events = m_check->predicate->asOccurrence()->matchingEvents(now.scope, now.evidence);
     auto inWindow = events;
     std::erase_if(inWindow, [&](const Event* event) { return event->at - now.anchor.at > to; });
-    const auto deadlines = now.evidence.exercise().usesLegacyGrading
+    const auto deadlines = now.evidence.exercise().gradingRules == GradingRules::Release11
         ? std::map<std::string, Time>()
         : findPeerDeadlines(inWindow, now.evidence);
     m_peersDecidedAt = now.anchor.at;
@@ -471,6 +472,8 @@ void Judge::say(const EvidenceScope& scope, Evidence& evidence)
         if (applies) {
             m_wasExplained = entry.when && isLasting() && m_verdict == ExerciseVerdict::Fail;
             m_text = {fillText(entry.say, m_facts, evidence), entry.advisesRetry};
+            if (entry.advisesRetry && !entry.namesRetryAction && evidence.exercise().controls == Controls::Terminal)
+                m_text.text = withRetryAdvice(m_text.text, evidence);
             m_reportsProgress = entry.isProgress;
             return;
         }

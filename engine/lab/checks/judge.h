@@ -44,8 +44,11 @@ public:
     void update(const Anchor& anchor, EventId seenSince, Evidence& evidence);
     /// A new attempt. Points that were earned stay.
     void reset();
-    /// Called when the student acts. A window that only waits for the student starts again, even if it has expired.
-    void restartDeadline(Time now);
+    /// Called when the student acts. The deadline for a state starts again, even if it has expired. A short deadline
+    /// for an event does not, because it measures how quickly the servers react to the step's anchor.
+    void restartDeadline(const Evidence& evidence);
+    /// Returns how long after the anchor the deadline last started again.
+    Duration deadlineExtension() const { return m_anchor.set ? std::max(m_lastActionAt, m_anchor.at) - m_anchor.at : Duration(); }
     /// Resets a passed check whose condition no longer holds, and takes its points back.
     void reopenIfFalse(Evidence& evidence);
     /// Returns true if text() comes from the program instead of the lab.

@@ -16,19 +16,24 @@ template <class Io> void fields(Io& io, LinkFaults& link)
     io("duplication", link.duplication);
 }
 
+template <class Io> void fields(Io& io, LabCommand& command)
+{
+    io("fault", command.fault);
+    io("node", command.node);
+    io("other", command.otherNode);
+    io("link", command.link);
+    io("skew", command.duration);
+    io("file", command.file);
+    io("path", command.path);
+    io("text", command.text);
+    io("flags", command.flags);
+    io("place", command.machineOrZone);
+    io("number", command.number);
+}
+
 template <class Io> void fields(Io& io, CommandInput& input)
 {
-    io("fault", input.command.fault);
-    io("node", input.command.node);
-    io("other", input.command.otherNode);
-    io("link", input.command.link);
-    io("skew", input.command.duration);
-    io("file", input.command.file);
-    io("path", input.command.path);
-    io("text", input.command.text);
-    io("flags", input.command.flags);
-    io("place", input.command.machineOrZone);
-    io("number", input.command.number);
+    fields(io, input.command);
     io("by", input.by);
 }
 
@@ -114,6 +119,7 @@ template <class Io> void fields(Io& io, SavedStep& step)
     io("skipped", step.skipped);
     io("points", step.points);
     io("answers", step.answers);
+    io("edits", step.edits);
 }
 
 template <class Io> void fields(Io& io, SavedRun& run)
@@ -123,6 +129,8 @@ template <class Io> void fields(Io& io, SavedRun& run)
     io("steps", run.steps);
     io("hint_cost", run.hintCost);
     io("hints", run.shownHints);
+    io("open_edits", run.openEdits);
+    io("failed_with_edits", run.hasFailedWithEdits);
 }
 
 template <class Io> void fields(Io& io, JournalPosition& place)

@@ -44,7 +44,7 @@ template <class T> bool isDefaultValue(const T& value)
     else if constexpr (std::is_same_v<T, http::Headers>)
         return value.all().empty();
     else if constexpr (std::is_same_v<T, SavedRun>)
-        return value.steps.empty() && value.shownHints.empty();
+        return value.steps.empty() && value.shownHints.empty() && value.openEdits.empty();
     else
         return value == T{};
 }
@@ -363,6 +363,15 @@ Result<Journal> parseJournal(std::string_view json)
     if (!error.text.empty())
         return fail(ErrorKind::InvalidInput, error.text);
     return out;
+}
+
+std::string toPrivateJson(const SavedRun& run) { return toJson(Journal{.resume = run}); }
+
+SavedRun withPrivateEdits(SavedRun run, std::string_view privateJson)
+{
+    auto stored = parseJournal(privateJson).value_or(Journal()).resume;
+    stored.shownHints = run.shownHints; // a free hint does not make it another run
+    return toJson(stored) == toJson(run) ? std::move(stored) : std::move(run);
 }
 
 } // namespace halab::lab::journal

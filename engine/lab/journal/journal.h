@@ -129,4 +129,9 @@ std::string toJson(const Journal& journal);
 /// the run.
 Result<Journal> parseJournal(std::string_view json);
 
+/// Serializes `run` with the student's edits, as a journal without entries. Only the student may read the result.
+std::string toPrivateJson(const SavedRun& run);
+/// Returns `run` with the edits from toPrivateJson(). Returns it unchanged if they are damaged or from another run.
+SavedRun withPrivateEdits(SavedRun run, std::string_view privateJson);
+
 } // namespace halab::lab::journal

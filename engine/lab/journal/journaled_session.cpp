@@ -1,6 +1,8 @@
 #include "lab/journal/journaled_session.h"
 
+#include "cluster/nodes/faults.h"
 #include "exercise/exercise.h"
+#include "exercise/snapshot.h"
 #include "host/steps.h"
 #include "host/vocabulary.h"
 #include "lab/runner/runner.h"
@@ -33,6 +35,10 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
           .entries = {},
           .editsDesign = m_session->exercise().isCluster() && !options.usesLegacyEditing}
 {
+    m_journal.resume.openEdits.clear(); // the LessonController repeats them as inputs
+    for (const auto& step : options.resume.steps)
+        for (const auto& edit : step.edits)
+            addEdit(step.id, edit);
     m_subscription =
         m_session->world().trace().subscribe([this](const Event& event) { onStepStarted(event); }, kind::stepStarted);
 }
@@ -74,7 +80,30 @@ JournaledSession::InputScope JournaledSession::recordInput(JournalInput input)
 Status JournaledSession::perform(const LabCommand& command, Actor by)
 {
     const auto scope = recordInput(CommandInput{.command = command, .by = by});
-    return m_session->perform(command, by);
+    const auto* step = runner().step(); // the command may end it
+    HALAB_TRY(m_session->perform(command, by));
+    if (step && by == Actor::Student && changesConfiguration(command))
+        addEdit(step->id, command);
+    return {};
+}
+
+void JournaledSession::addEdit(const std::string& stepId, const LabCommand& edit)
+{
+    auto& shared = m_editsByStep[stepId];
+    auto edits = shared ? *shared : std::vector<LabCommand>();
+    if (!edit.file.empty() && edit.path.empty()) // it replaces the whole file
+        std::erase_if(edits, [&](const LabCommand& old) { return old.node == edit.node && old.file == edit.file; });
+    edits.push_back(edit);
+    shared = std::make_shared<const std::vector<LabCommand>>(std::move(edits));
+}
+
+Snapshot JournaledSession::snapshot()
+{
+    auto out = m_session->snapshot();
+    for (auto& step : out.guide.steps)
+        if (const auto edits = m_editsByStep.find(step.id); edits != m_editsByStep.end())
+            step.edits = edits->second;
+    return out;
 }
 
 std::uint64_t JournaledSession::request(const std::string& node, http::Request request, Duration timeout, Answer answer)

@@ -37,7 +37,7 @@ public:
     World& world() override { return m_session->world(); }
     bool isSecret(const Event& event) const override { return m_session->isSecret(event); }
     Time startedAt() const override { return m_session->startedAt(); }
-    Snapshot snapshot() override { return m_session->snapshot(); }
+    Snapshot snapshot() override; ///< Also fills StepView::edits.
     void run(double speed, RunUntil until) override { m_session->run(speed, until); }
     void setLabPauses(bool on) override { m_session->setLabPauses(on); }
     void setWaitsForReader(bool on) override { m_session->setWaitsForReader(on); }
@@ -99,10 +99,12 @@ private:
     /// Appends `input` to the journal. Keep the result alive while executing the input.
     [[nodiscard]] InputScope recordInput(JournalInput input);
     void onStepStarted(const Event& event);
+    void addEdit(const std::string& stepId, const LabCommand& edit);
 
     std::unique_ptr<Session> m_session;
     Journal m_journal;
     StepStart m_stepStart;
+    std::map<std::string, std::shared_ptr<const std::vector<LabCommand>>> m_editsByStep;
     int m_subscription = 0;
     /// The number of journal inputs, such as user commands, that are currently executing. While it is positive, new
     /// events are attributed to an input rather than to a simulation step.

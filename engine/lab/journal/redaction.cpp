@@ -9,9 +9,8 @@ namespace halab::lab::journal {
 
 namespace {
 
-void redactInput(CommandInput& input, redact::Redactor& redactor)
+void redactCommand(LabCommand& command, redact::Redactor& redactor)
 {
-    auto& command = input.command;
     const auto name = command.node + ":" + command.file;
     command.text = command.path.empty() ? redactor.redactFile(name, command.text)
                                         : redactor.redactValue(name, command.path, command.text);
@@ -19,6 +18,8 @@ void redactInput(CommandInput& input, redact::Redactor& redactor)
         for (auto& value : values)
             value = redactor.redactValue(command.node, flag, value);
 }
+
+void redactInput(CommandInput& input, redact::Redactor& redactor) { redactCommand(input.command, redactor); }
 
 void redactInput(HttpRequestInput& input, redact::Redactor& redactor)
 {
@@ -64,9 +65,12 @@ void redactJournal(Journal& journal, redact::Redactor& redactor)
 {
     for (auto& entry : journal.entries)
         std::visit([&](auto& input) { redactInput(input, redactor); }, entry.input);
-    for (auto& step : journal.resume.steps)
+    for (auto& step : journal.resume.steps) {
+        for (auto& edit : step.edits)
+            redactCommand(edit, redactor);
         for (auto& [question, answer] : step.answers)
             answer = redactor.redactValue(question, {}, answer);
+    }
 }
 
 } // namespace halab::lab::journal

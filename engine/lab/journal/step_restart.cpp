@@ -94,19 +94,6 @@ std::optional<std::size_t> findLastMove(const std::vector<JournalEntry>& entries
     return out;
 }
 
-/// Adds the student's changes to files and flags to the finished steps of `saved`.
-void addOwnEdits(const Journal& journal, SavedRun& saved)
-{
-    for (std::size_t step = 0; step < saved.steps.size(); ++step) {
-        auto& edits = saved.steps[step].edits;
-        if (step < journal.resume.steps.size())
-            edits = journal.resume.steps[step].edits;
-        for (const auto& entry : journal.entries)
-            if (entry.exerciseStep == static_cast<int>(step) && editOf(entry))
-                edits.push_back(*editOf(entry));
-    }
-}
-
 /// Runs the simulation until the lab has replayed the solutions of all steps that the student had already finished.
 Status runUntilResumed(JournaledSession& run, const ReplayProgressCallback& onProgress)
 {
@@ -151,8 +138,13 @@ Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode m
     out.journal.entries.clear();
     if (!run.isResuming()) // while resuming, the existing saved run is still current
         out.journal.resume = captureSavedRun(run.snapshot().guide, journal.timing, journal.seed);
-    if (mode == StepRestartMode::FromOwnEdits)
-        addOwnEdits(journal, out.journal.resume);
+    auto& resume = out.journal.resume;
+    resume.openEdits.clear();
+    if (mode == StepRestartMode::FromSolutions) {
+        resume.hasFailedWithEdits = resume.hasFailedWithEdits || resume.hasEditsInFinishedSteps();
+        for (auto& step : resume.steps)
+            step.edits.clear();
+    }
     return out;
 }
 

@@ -13,10 +13,10 @@ namespace halab::lab::journal {
 /// How the state at the start of a step is restored.
 enum class StepRestartMode {
     /// Restores the start of the step by replaying the run's recorded inputs (its journal) exactly. A lab that runs in
-    /// real time uses FromSolutions instead.
+    /// real time uses FromOwnEdits instead.
     ExactReplay,
     FromSolutions, ///< Reaches the start of the step by running the lab's built-in solutions for all earlier steps.
-    FromOwnEdits, ///< Like FromSolutions, but with the student's changes to files and flags. For real-time runs only.
+    FromOwnEdits, ///< Like FromSolutions, but with the student's changes to files and flags.
     UndoLastMove, ///< Restarts a challenge and repeats all of the student's moves except the last.
 };
 

@@ -1,6 +1,5 @@
-#include "lab/loading/loading.h"
-
 #include "lab/action_wording.h"
+#include "lab/loading/loading.h"
 
 #include <algorithm>
 #include <charconv>
@@ -100,8 +99,8 @@ void feedback(const yaml::Node& list, std::vector<Feedback>& out, Reading& readi
         fields.text("say", entry.say);
         fields.boolean("progress", entry.isProgress);
         // Labs of earlier releases name the button instead of the action. `say` is not translated yet.
-        entry.advisesRetry = std::ranges::count(findTextActions(entry.say), "again", &TextAction::verb) > 0 ||
-            entry.say.find("Try this step again") != std::string::npos;
+        entry.namesRetryAction = std::ranges::count(findTextActions(entry.say), "again", &TextAction::verb) > 0;
+        entry.advisesRetry = entry.namesRetryAction || entry.say.find("Try this step again") != std::string::npos;
         fields.boolean("retry", entry.advisesRetry);
         fields.finish();
     }
@@ -117,7 +116,8 @@ void hint(const yaml::Node& node, Step& step, Reading& reading)
     std::string shown;
     hint.showsLine = fields.choice("shows", shown, {"line"});
     if (const auto* after = fields.optional("after")) {
-        if (after->kind == yaml::Node::Kind::Scalar && (after->scalar.ends_with(" attempts") || after->scalar.ends_with(" attempt"))) {
+        if (after->kind == yaml::Node::Kind::Scalar &&
+            (after->scalar.ends_with(" attempts") || after->scalar.ends_with(" attempt"))) {
             const auto& text = after->scalar;
             std::from_chars(text.data(), text.data() + text.size(), hint.afterAttempts);
             if (hint.afterAttempts < 1)
@@ -155,8 +155,8 @@ void readEvidence(const yaml::Node& step, MapReader& fields, Step& out, Reading&
 {
     if (const auto* value = step.find("evidence"); value && !value->members.empty()) {
         MapReader subject(*fields.optional("evidence"), "the evidence", reading);
-        for (const auto& [key, evidence] : {std::pair{"log", StepEvidence::Log}, {"alert", StepEvidence::Alert},
-                 {"silence", StepEvidence::Silence}})
+        for (const auto& [key, evidence] :
+            {std::pair{"log", StepEvidence::Log}, {"alert", StepEvidence::Alert}, {"silence", StepEvidence::Silence}})
             if (subject.string(key, out.evidenceSubject))
                 out.evidence = evidence;
         subject.finish();
@@ -354,7 +354,9 @@ std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& readin
     out.phone = out.phone || out.heartbeat;
     for (const auto& name : names)
         reading.complain(*fields.optional("picture"),
-            "“picture” cannot show “" + name + "”; it can show: samples, log, silences, phone, heartbeat, keys, disk, joins, reminders, expiry, releases, labels");
+            "“picture” cannot show “" + name +
+                "”; it can show: samples, log, silences, phone, heartbeat, keys, disk, joins, reminders, expiry, "
+                "releases, labels");
     return out;
 }
 

@@ -74,7 +74,11 @@ void Autopilot::fillGuideView(GuideView& guide) const
         if (step >= 0)
             guide.steps.at(static_cast<std::size_t>(step)).trialRuns = trials;
     guide.stepsToResume = m_resumer.remainingSteps();
+    guide.resumeNote = m_resumer.note();
     guide.playing = m_playSolver.isBusy();
+    for (auto& step : guide.steps)
+        if (guide.playing && !step.rounds.empty())
+            step.retryInstructions.clear(); // the rounds cannot start over until they have ended
     guide.solveError = solveError();
     if (m_playedStep && m_playedStep == m_runner.step() && !m_playSolver.error().empty())
         guide.warnings.push_back(formatText(I18n::tr("The last “%1” ended early: %2. Undo that, and try again."),

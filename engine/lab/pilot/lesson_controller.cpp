@@ -1,5 +1,6 @@
 #include "lab/pilot/lesson_controller.h"
 
+#include "cluster/nodes/faults.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/rehearsal.h"
 #include "lab/runner/runner.h"
@@ -62,6 +63,7 @@ void LessonController::open(const SessionOptions& options)
 {
     close();
     startRun(options);
+    repeatOpenEdits();
 }
 
 void LessonController::adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options)
@@ -69,6 +71,18 @@ void LessonController::adopt(std::unique_ptr<journal::JournaledSession> run, con
     close();
     m_options = options;
     m_run = std::move(run);
+    repeatOpenEdits();
+}
+
+/// Writes the edits of a saved run's unfinished step to the nodes, once that step has begun.
+void LessonController::repeatOpenEdits()
+{
+    std::vector<journal::JournalEntry> inputs;
+    for (const auto& edit : m_options.resume.openEdits)
+        if (changesConfiguration(edit))
+            inputs.push_back({.position = {}, .input = journal::CommandInput{.command = edit}});
+    if (m_run && !inputs.empty())
+        m_inputRepeater = std::make_unique<InputRepeater>(*m_run, std::move(inputs));
 }
 
 void LessonController::replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
@@ -165,8 +179,12 @@ void LessonController::retryStep()
     m_modeOverride.reset();
     if (!shouldContinue)
         return;
+    const bool isReplacedByReplay =
+        beginning == journal::StepRestartMode::FromOwnEdits && m_options.runtime == "simulated";
     if (beginning != journal::StepRestartMode::FromSolutions)
-        m_pendingRestart = PendingRestart{.beginning = beginning, .edits = journal::currentRepairEdits(*m_run)};
+        m_pendingRestart = PendingRestart{.beginning = beginning,
+            .notice = isReplacedByReplay ? stepsReplayedNotice() : std::string(),
+            .edits = journal::currentRepairEdits(*m_run)};
     else if (m_run->runner().currentStep() >= 0 && hasEarlierEdits(*m_run))
         m_listener.onEditsWouldBeLost();
     else

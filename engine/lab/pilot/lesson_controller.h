@@ -116,6 +116,7 @@ private:
     };
 
     void endRun();
+    void repeatOpenEdits();
     void startRun(const SessionOptions& options, const FastForward& play = {});
     Status fastForward(const FastForward& play);
     void restartRun(const PendingRestart& pending);

@@ -36,7 +36,20 @@ bool solutionPasses(journal::JournaledSession& run, const journal::ReplayProgres
     return false;
 }
 
-/// Replays the finished steps of a real-time run with the student's edits in a simulation. Returns true if the current
+bool passesAfterExactReplay(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
+{
+    const auto plan = journal::planStepRestart(run);
+    const auto until = plan ? plan->until : std::nullopt;
+    if (!until)
+        return false;
+    if (run.runner().currentStep() == 0) // no earlier step can interfere
+        return true;
+    const auto firstHalf = [&](double progress) { return !onProgress || onProgress(progress / 2); };
+    const auto hiddenRun = journal::replay(plan->journal, *until, {.labFolder = run.exercise().folder}, firstHalf);
+    return hiddenRun && solutionPasses(**hiddenRun, onProgress);
+}
+
+/// Replays the finished steps with the student's edits in a simulation. Returns true if the current
 /// step can then be passed.
 bool passesWithOwnEdits(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
 {
@@ -57,18 +70,10 @@ bool passesWithOwnEdits(journal::JournaledSession& run, const journal::ReplayPro
 journal::StepRestartMode choosePassableStart(
     journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
 {
-    if (run.journal().runtime != "simulated" && hasEarlierEdits(run) && passesWithOwnEdits(run, onProgress))
-        return journal::StepRestartMode::FromOwnEdits;
-    const auto restartPlan = journal::planStepRestart(run);
-    if (!restartPlan || !restartPlan->until)
-        return journal::StepRestartMode::FromSolutions;
-    if (run.runner().currentStep() == 0) // no earlier step can interfere
+    if (passesAfterExactReplay(run, onProgress))
         return journal::StepRestartMode::ExactReplay;
-    const auto firstHalf = [&](double progress) { return !onProgress || onProgress(progress / 2); };
-    const auto hiddenRun =
-        journal::replay(restartPlan->journal, *restartPlan->until, {.labFolder = run.exercise().folder}, firstHalf);
-    return hiddenRun && solutionPasses(**hiddenRun, onProgress) ? journal::StepRestartMode::ExactReplay
-                                                                : journal::StepRestartMode::FromSolutions;
+    return hasEarlierEdits(run) && passesWithOwnEdits(run, onProgress) ? journal::StepRestartMode::FromOwnEdits
+                                                                       : journal::StepRestartMode::FromSolutions;
 }
 
 std::string stepsReplayedNotice()
@@ -79,7 +84,7 @@ std::string stepsReplayedNotice()
 
 bool hasEarlierEdits(const journal::JournaledSession& run)
 {
-    if (std::ranges::any_of(run.journal().resume.steps, [](const SavedStep& step) { return !step.edits.empty(); }))
+    if (run.journal().resume.hasEditsInFinishedSteps())
         return true;
     const std::span entries(run.journal().entries);
     return std::ranges::any_of(
@@ -87,6 +92,12 @@ bool hasEarlierEdits(const journal::JournaledSession& run)
             const auto* performed = std::get_if<journal::CommandInput>(&entry.input);
             return performed && changesConfiguration(performed->command);
         });
+}
+
+std::string editsReplacedWarning()
+{
+    return I18n::tr("This step cannot pass with your earlier changes to files and flags. Correct them, or let the lab "
+                    "replace them with its solution. You then keep your points, but this step earns none.");
 }
 
 } // namespace halab::lab

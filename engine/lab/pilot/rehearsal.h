@@ -9,9 +9,8 @@
 namespace halab::lab {
 
 /// Chooses how to restart the current step. Returns ExactReplay if the state at the step's start can be restored and
-/// the step's solution passes from there. Otherwise returns FromSolutions, which redoes the finished steps with the
-/// lab's own solutions. For a real-time run, returns FromOwnEdits if the step passes with the student's earlier
-/// edits. Does not change `run`.
+/// the step's solution passes from there. Otherwise returns FromOwnEdits if the step passes with the student's earlier
+/// edits, and else FromSolutions. Does not change `run`.
 journal::StepRestartMode choosePassableStart(
     journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress = {});
 
@@ -22,5 +21,8 @@ std::string stepsReplayedNotice();
 /// Returns true if the student changed files or flags in the finished steps. Replaying the lab's solutions would
 /// discard these edits.
 bool hasEarlierEdits(const journal::JournaledSession& run);
+
+/// Returns the warning before a restart that discards those edits.
+std::string editsReplacedWarning();
 
 } // namespace halab::lab

@@ -1,7 +1,7 @@
 #pragma once
 
 // Resumes a saved run at the step where the student left: replays the `solve` actions of each finished step with the
-// student's own answers, and restores the points. The session fast-forwards meanwhile.
+// student's answers and edits, and restores the points. The session fast-forwards meanwhile.
 
 #include "exercise/exercise.h"
 #include "lab/saved_run.h"
@@ -23,10 +23,13 @@ public:
     bool isBusy() const { return remainingSteps() > 0; }
     /// Returns true once the student is back at the saved step and its hints are shown again.
     bool isFinished() const { return m_isFinished; }
+    const std::string& note() const { return m_note; } ///< See GuideView::resumeNote.
 
 private:
     void replayStep(const SavedStep& saved);
     void finish();
+    bool replaysOwnEdits(std::size_t step) const;
+    std::string describeFiles(const SavedRun& run) const;
 
     const Exercise& m_exercise;
     Runner& m_runner;
@@ -35,6 +38,8 @@ private:
     std::size_t m_nextStep = 0;
     std::vector<int> m_hints; ///< Indices of the hints to show again after the replay.
     int m_hintCost = 0;
+    std::string m_note;
+    bool m_withholdsPoints = false; ///< See SavedRun::hasFailedWithEdits.
     bool m_isStepStarted = false; ///< True once the replay of the saved exercise step at index m_nextStep has started.
     bool m_isFinished = false;
 };

@@ -18,10 +18,11 @@ constexpr std::array<Word<EvidenceFact::Kind>, 6> factKindNames{{{EvidenceFact::
     {EvidenceFact::Kind::Late, "late"}, {EvidenceFact::Kind::Speed, "speed"}}};
 
 using CommandKind = RunnerCommand::Kind;
-constexpr std::array<Word<CommandKind>, 8> commandKindNames{{{CommandKind::ShowHint, "hint"},
-    {CommandKind::Skip, "skip"}, {CommandKind::Solve, "solve"}, {CommandKind::Replay, "replay"},
-    {CommandKind::EndSolving, "solving ends"}, {CommandKind::RestorePoints, "give back"},
-    {CommandKind::RestoreHintCost, "hint cost"}, {CommandKind::Play, "play"}}};
+constexpr std::array<Word<CommandKind>, 9> commandKindNames{
+    {{CommandKind::ShowHint, "hint"}, {CommandKind::Skip, "skip"}, {CommandKind::Solve, "solve"},
+        {CommandKind::Replay, "replay"}, {CommandKind::EndSolving, "solving ends"},
+        {CommandKind::RestorePoints, "give back"}, {CommandKind::RestoreHintCost, "hint cost"},
+        {CommandKind::Play, "play"}, {CommandKind::WithholdPoints, "no points"}}};
 
 template <class Value, std::size_t Size>
 std::string_view nameOfValue(Value value, const std::array<Word<Value>, Size>& names)
@@ -192,6 +193,7 @@ std::string formatHeader(const RecordedLab& lab)
     fields.flag("headless", lab.headless);
     fields.flag("solve_counts", lab.solveCounts);
     fields.flag("reopens_checks", lab.reopensChecks);
+    fields.flag("restarts_deadlines", lab.restartsDeadlines);
     return finishLine(out);
 }
 
@@ -345,6 +347,7 @@ Result<RecordedLab> readHeader(const json::Value& line)
         .headless = fields.flag("headless"),
         .solveCounts = fields.flag("solve_counts"),
         .reopensChecks = fields.flag("reopens_checks"),
+        .restartsDeadlines = fields.flag("restarts_deadlines"),
         .files = {}};
     const auto seed = parseExactInteger<std::uint64_t>(fields.text("seed"));
     const auto started = parseExactInteger<std::int64_t>(fields.text("started"));

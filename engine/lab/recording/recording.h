@@ -34,7 +34,8 @@ struct RecordedLab {
     /// The session options of the recorded run. If `headless` is true, checks about the GUI are skipped. If
     /// `solveCounts` is true, automatically solved steps still earn points.
     bool headless = false, solveCounts = false;
-    bool reopensChecks = true; ///< False for release 1.1 and earlier; see Exercise::usesLegacyGrading.
+    bool reopensChecks = true; ///< False for release 1.1 and earlier; see GradingRules.
+    bool restartsDeadlines = true; ///< False for release 1.4 and earlier.
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
         files; ///< The lab's file contents, keyed by path relative to the lab folder: "lab.yaml", "../../conf/…".

@@ -49,7 +49,9 @@ Regrader::Regrader(const Recording& recording, Exercise exercise)
     , m_now(recording.lab.startedAt)
 {
     const auto& lab = recording.lab;
-    m_exercise.usesLegacyGrading = !lab.reopensChecks;
+    m_exercise.gradingRules = lab.restartsDeadlines ? GradingRules::Current
+        : lab.reopensChecks                         ? GradingRules::Release14
+                                                    : GradingRules::Release11;
     const RunnerOptions options{
         .runtime = lab.runtime, .headless = lab.headless, .solveCounts = lab.solveCounts, .prepare = [this] {
             return replaySetup();

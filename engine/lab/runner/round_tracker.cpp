@@ -79,7 +79,7 @@ std::vector<RoundView> RoundTracker::view(
             round.points += check.points;
             round.earned += check.earned;
             if (check.verdict == ExerciseVerdict::Fail && round.verdict != ExerciseVerdict::Fail)
-                round.text = check.text;
+                round.text = judges[i].hasGenericText() ? check.title + ": " + check.text : check.text;
             if (check.verdict != ExerciseVerdict::Pass && round.verdict != ExerciseVerdict::Fail)
                 round.verdict = check.verdict;
             if (round.notificationCount < 0 && anchor(name).set &&

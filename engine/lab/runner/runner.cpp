@@ -258,6 +258,7 @@ void Runner::obey(const RunnerCommand& order)
             giveBack(order.number, order.saved);
         return;
     case K::RestoreHintCost: return payForHints(static_cast<int>(order.number));
+    case K::WithholdPoints: return withholdPoints(order.number);
     case K::Play: return beginPlay();
     }
 }
@@ -321,6 +322,13 @@ void Runner::payForHints(int cost)
 {
     tell({.kind = RunnerCommand::Kind::RestoreHintCost, .number = static_cast<std::size_t>(std::max(0, cost))});
     m_hintCost = cost;
+}
+
+void Runner::withholdPoints(std::size_t step)
+{
+    tell({.kind = RunnerCommand::Kind::WithholdPoints, .number = step});
+    if (step < m_steps.size())
+        m_steps[step].earnsNoPoints = true;
 }
 
 void Runner::giveBack(std::size_t step, const SavedStep& saved)

@@ -61,6 +61,7 @@ public:
     /// The step counts as passed, with the points and the commands of that time.
     void giveBack(std::size_t step, const SavedStep& saved);
     void payForHints(int cost);
+    void withholdPoints(std::size_t step);
     /// One of those above, as `heard` was told of it.
     void obey(const RunnerCommand& order);
 
@@ -97,6 +98,7 @@ private:
         const Step* step = nullptr;
         StepState state = StepState::Waiting;
         bool solved = false;
+        bool earnsNoPoints = false;
         StepAttempt attempt;
         EventId seenSince = 0; ///< when it became current
         Time currentSince = zeroTime;

@@ -45,7 +45,7 @@ bool acceptsEarlyAction(const Exercise& exercise)
 {
     const auto& anchor = exercise.steps.front().anchor;
     return anchor && (anchor->kind == kind::silenceCreated || anchor->kind == kind::linkChanged) &&
-        exercise.setup.empty() && !exercise.usesLegacyGrading;
+        exercise.setup.empty() && exercise.gradingRules != GradingRules::Release11;
 }
 
 } // namespace
@@ -62,13 +62,13 @@ void Runner::beginPlay()
 /// - A goal is judged again from now.
 /// - An edit reopens the checks of a repair that it has made false, and any check that needs a drill.
 /// - An edit clears the verdicts of a challenge's finished test. A running test fails and says why.
-/// - Windows that only wait for the student start again.
+/// - Deadlines start again (Judge::restartDeadline()).
 void Runner::applyStudentAction()
 {
     const EventId edit = std::exchange(m_lastEdit, 0);
     const bool isEdited = edit != 0;
     const bool hasActed = std::exchange(m_appliedAction, m_diary.lastCommand()) < m_diary.lastCommand();
-    if (m_current < 0 || m_exercise.usesLegacyGrading || (!hasActed && !isEdited))
+    if (m_current < 0 || m_exercise.gradingRules == GradingRules::Release11 || (!hasActed && !isEdited))
         return;
     auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     auto& attempt = progress.attempt;
@@ -87,7 +87,7 @@ void Runner::applyStudentAction()
         else if (isEdited && progress.step->kind.judgesEdits)
             judge.reopenIfFalse(m_evidence);
         if (!m_moves)
-            judge.restartDeadline(m_evidence.now());
+            judge.restartDeadline(m_evidence);
     }
     if (attempt.isLost() && outcomeOf(attempt.judges()) == StepAttempt::Outcome::Open)
         attempt.restart(StepAttempt::RestartCause::Reopened);

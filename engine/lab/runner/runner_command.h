@@ -21,6 +21,7 @@ struct RunnerCommand {
         RestorePoints,
         RestoreHintCost, ///< Restores the cost of the hints taken in a saved run. `number` is that cost in points.
         Play, ///< The current step's scripted `play` actions start. The step's button triggers them.
+        WithholdPoints, ///< The step with the index `number` earns no points.
     };
 
     Kind kind = Kind::ShowHint;

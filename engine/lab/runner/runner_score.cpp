@@ -75,7 +75,7 @@ int Runner::earned(const Progress& progress, const Judge& judge) const
         return 0;
     if (m_moves && progress.state != StepState::Passed) // a challenge gives no partial credit
         return 0;
-    if (progress.solved && !m_options.solveCounts)
+    if (progress.earnsNoPoints || (progress.solved && !m_options.solveCounts))
         return 0;
     if (!progress.givenBack)
         return judge.points();

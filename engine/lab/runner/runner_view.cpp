@@ -50,8 +50,20 @@ GuideQuestionView questionView(const Question& question, const std::string& name
         out.correctChoices = std::move(answers.right);
         out.wrongChoices = std::move(answers.wrong);
     }
-    if (const auto wrong = question.wrongChoiceFeedback.find(out.answer); wrong != question.wrongChoiceFeedback.end())
-        out.feedback = fillText(wrong->second, {}, evidence);
+    const auto feedbackOn = [&](const std::string& choice) {
+        const auto wrong = question.wrongChoiceFeedback.find(choice);
+        return wrong == question.wrongChoiceFeedback.end() ? std::string() : fillText(wrong->second, {}, evidence);
+    };
+    out.feedback = feedbackOn(out.answer);
+    for (const auto& event : evidence.events().of(kind::answerGiven)) {
+        if (event.fieldText("id") != question.id)
+            continue;
+        const auto choice = event.fieldText("value");
+        if (out.firstAnswer.empty())
+            out.firstAnswer = choice;
+        if (question.requiresAllCorrect && &event != given)
+            out.earlierReplies.push_back({choice, !isRightAnswer(question, choice, evidence), feedbackOn(choice)});
+    }
     return out;
 }
 
@@ -102,10 +114,11 @@ CheckView checkView(const Judge& judge, const PredictionOutcomes& truths, Eviden
     out.windowFrom = check.temporal.from;
     out.windowTo = check.temporal.to;
     out.running = judge.isRunning();
+    out.deadlineExtension = judge.deadlineExtension();
     if (judge.isSettled())
         out.progress = 1;
     else if (judge.isRunning() && check.temporal.to > Duration::zero())
-        out.progress = std::min(1.0, seconds(evidence.now() - judge.anchor().at) / seconds(check.temporal.to));
+        out.progress = std::min(1.0, seconds(evidence.now() - judge.anchor().at - out.deadlineExtension) / seconds(check.temporal.to));
     else
         out.progress = judge.progress();
     out.round = check.round;
@@ -180,6 +193,8 @@ StepView Runner::stepView(std::size_t index) const
     out.trials = progress.trials;
     out.state = progress.state;
     out.solved = progress.solved;
+    out.earnsNoPoints = progress.earnsNoPoints;
+    out.hasFailedAttempt = progress.attempt.failureCount() > 0;
     out.isReplayed = progress.givenBack.has_value();
     out.earned = earned(progress);
     out.mistakes = m_diary.mistakes(index);

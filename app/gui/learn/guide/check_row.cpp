@@ -32,21 +32,17 @@ bool hasMeaningfulElapsedTime(const lab::CheckView& check)
 QString checkTimeSentence(const lab::CheckView& check)
 {
     if (check.verdict == lab::ExerciseVerdict::Pass) {
-        const bool isNoteworthy = check.elapsed >= std::chrono::seconds{1} &&
-            check.windowTo < lab::Temporal::studentWindowMin &&
+        const bool isNoteworthy = check.elapsed >= std::chrono::seconds{1} && check.hasDeadline() &&
             check.elapsed < check.windowTo; // otherwise the window just expired without an event
         if (!hasMeaningfulElapsedTime(check) || (!isNoteworthy && check.latencyParts.empty()))
             return {};
         return CheckRow::tr("after %1").arg(distanceText(check.elapsed));
     }
-    if (!check.running || check.verdict == lab::ExerciseVerdict::Fail)
+    if (check.timeLeft() == Duration::zero())
         return {};
-    const auto ceilSeconds = [](Duration time) { return std::ceil(seconds(time)); };
-    if (check.remaining > Duration::zero())
-        return CheckRow::tr("Result in %1 s.").arg(ceilSeconds(check.remaining));
-    return check.windowTo > check.elapsed && check.windowTo < lab::Temporal::studentWindowMin
-        ? CheckRow::tr("At most %1 s more.").arg(ceilSeconds(check.windowTo - check.elapsed))
-        : QString();
+    const auto text =
+        check.remaining > Duration::zero() ? CheckRow::tr("Result in %1 s.") : CheckRow::tr("At most %1 s more.");
+    return text.arg(std::ceil(seconds(check.timeLeft())));
 }
 
 /// Returns the text below the check's title: its message, or else a sentence about its timing. A countdown beside a
@@ -104,8 +100,9 @@ void CheckRow::show(const lab::CheckView& check)
     using lab::ExerciseVerdict;
     const bool passed = check.verdict == ExerciseVerdict::Pass, failed = check.verdict == ExerciseVerdict::Fail;
     const bool isWrong = failed || check.reportsMistake, isRunning = check.running && !passed && !isWrong;
-    const bool hasWindow = check.windowTo > Duration::zero() && check.windowTo < lab::Temporal::studentWindowMin;
-    const bool showsProgress = isRunning && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0));
+
+    const bool showsProgress =
+        isRunning && (check.hasDeadline() || (check.windowTo == Duration::zero() && check.progress > 0));
     // A check that only waits for the student gets no hourglass.
     const bool waitsForServers = showsProgress || (isRunning && check.remaining > Duration::zero());
     m_mark->set(passed        ? CardRow::Mark::Done

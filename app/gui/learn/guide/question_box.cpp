@@ -263,8 +263,7 @@ void QuestionBox::show(const std::vector<lab::CheckView>& checks)
 void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const lab::GuideQuestionView& question)
 {
     using Mark = ChoiceButton::Mark;
-    const bool isRight = check.verdict == lab::ExerciseVerdict::Pass,
-               isWrong = !question.feedback.empty() || check.verdict == lab::ExerciseVerdict::Fail;
+    const bool isRight = check.verdict == lab::ExerciseVerdict::Pass, isWrong = check.isAnswerWrong(question);
     const auto contains = [](const std::vector<std::string>& list, const std::string& item) {
         return std::ranges::find(list, item) != list.end();
     };

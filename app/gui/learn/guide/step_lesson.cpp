@@ -38,8 +38,7 @@ StepLesson::StepLesson(int number, QWidget* parent)
     m_replayNote->setObjectName(QStringLiteral("replayNote"));
     m_replayNote->setProperty("role", "muted");
     m_replayNote->setContentsMargins(0, 4, 0, 0);
-    m_replayNote->setText(
-        tr("The lab replayed your finished steps. Silences, names and times can differ from those that you saw."));
+
     m_replayNote->hide();
 }
 
@@ -48,7 +47,12 @@ void StepLesson::showContext(const lab::StepView& step, const lab::GuideView& gu
     m_label->setHidden(guide.incident.has_value()); // an incident has no steps to count
     const auto index = std::size_t(m_number - 1);
     const bool followsReplay = index > 0 && index < guide.steps.size() && guide.steps[index - 1].isReplayed;
-    m_replayNote->setVisible(followsReplay && step.state == lab::StepState::Current);
+    const auto replayed =
+        tr("The lab replayed your finished steps. Silences, names and times can differ from those that you saw.");
+    const auto note = QString::fromStdString(guide.resumeNote);
+    m_replayNote->setText(followsReplay ? QString(replayed + u' ' + note).trimmed() : note);
+    m_replayNote->setVisible(
+        (followsReplay || (index == 0 && !note.isEmpty())) && step.state == lab::StepState::Current);
 }
 
 QString StepLesson::labelText(const lab::StepView& step) const

@@ -14,6 +14,7 @@
 #include "gui/shell/window_pages.h"
 #include "gui/workspace/runs/branch_controller.h"
 #include "host/world.h"
+#include "lab/journal/journal.h"
 #include "lab/loading/lab_bundle.h"
 
 #include <QTimer>
@@ -29,7 +30,8 @@ namespace {
 constexpr int autosaveIntervalMs = 2000;
 
 // Field names of the stored records. A missing field, as in a record of another version, reads as empty.
-constexpr QLatin1String runField{"run"}, isFinishedField{"isFinished"}; // exercise record
+constexpr QLatin1String runField{"run"}, privateRunField{"privateRun"},
+    isFinishedField{"isFinished"}; // exercise record
 constexpr QLatin1String idField{"id"}, filesField{"files"}; // record of the dropped lab
 constexpr QLatin1String editsField = ClusterCapture::editsField, isUnsavedField = ClusterCapture::isUnsavedField;
 
@@ -50,7 +52,8 @@ QString serializeRun(const lab::SavedRun& saved) { return QString::fromStdString
 
 lab::SavedRun savedRunIn(const QCborMap& record)
 {
-    return lab::parseSavedRun(record.value(runField).toString().toStdString()).value_or(lab::SavedRun());
+    const auto run = lab::parseSavedRun(record.value(runField).toString().toStdString()).value_or(lab::SavedRun());
+    return lab::journal::withPrivateEdits(run, record.value(privateRunField).toString().toStdString());
 }
 
 /// Returns the options for resuming a lab from the progress stored in this browser tab. If the tab has no finished
@@ -115,7 +118,7 @@ void TabSessionStore::begin(const QString& labId, const PageLocation& location, 
     m_hasLabFiles = location.page != PageLocation::ownLab || storeOwnLab(labId, options.labFolder);
     const auto storedRecord = readTabRecord(m_key);
     const auto run = savedRunIn(storedRecord);
-    const bool hasEdits = !storedRecord.value(editsField).toMap().isEmpty();
+    const bool hasEdits = run.hasEdits() || !storedRecord.value(editsField).toMap().isEmpty();
     const bool isSameStep = run.timing == options.timing && run.steps.size() == options.resume.steps.size();
     const bool resumes = isCluster
         ? isReopened
@@ -163,7 +166,10 @@ bool TabSessionStore::save()
     const auto& guide = snapshot->guide;
     record.insert(isFinishedField, guide.finished);
     if (guide.ready && !guide.finished) {
-        record.insert(runField, serializeRun(lab::captureSavedRun(guide, snapshot->timing, snapshot->seed)));
+        auto run = lab::captureSavedRun(guide, snapshot->timing, snapshot->seed);
+        run.openEdits.clear(); // the editor restores them, together with text that has not been applied
+        record.insert(runField, serializeRun(run));
+        record.insert(privateRunField, QString::fromStdString(lab::journal::toPrivateJson(run)));
         record.insert(editsField, page->inspector()->configurationPage()->saveEdits());
     }
     return store(record);
