@@ -174,14 +174,14 @@ texts:
   - en: Each alert arrived once, and another alert reported each failure.
     de: Jeder Alarm kam einmal an, und ein weiterer Alarm meldete jeden Ausfall.
   - en: |-
-      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
+      The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
 
       {{do play trial}}, and just watch. At normal speed, it takes {{trial}}.
     de: |-
-      Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.
+      Der Probelauf startet beide Prometheus-Server neu und hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.
 
       - In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.
       - In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.
@@ -287,3 +287,5 @@ texts:
     de: Beide Wege enden beim selben Webhook.
   - en: A third Alertmanager would not help. You need a second receiver, or a heartbeat over the same path.
     de: Ein dritter Alertmanager würde nicht helfen. Du brauchst einen zweiten Empfänger oder einen Heartbeat über denselben Weg.
+  - en: "alertmanager-1 stopped"
+    de: "alertmanager-1 gestoppt"

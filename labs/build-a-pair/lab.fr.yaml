@@ -174,14 +174,14 @@ texts:
   - en: Each alert arrived once, and another alert reported each failure.
     fr: Chaque alerte est arrivée une fois, et une autre alerte a signalé chaque panne.
   - en: |-
-      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
+      The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
 
       {{do play trial}}, and just watch. At normal speed, it takes {{trial}}.
     fr: |-
-      L'essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.
+      L'essai redémarre les deux serveurs Prometheus et a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.
 
       - Dans quatre tours, un programme manque. Une seule notification doit arriver.
       - Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.
@@ -287,3 +287,5 @@ texts:
     fr: Les deux chemins mènent au même webhook.
   - en: A third Alertmanager would not help. You need a second receiver, or a heartbeat over the same path.
     fr: Un troisième Alertmanager n’aiderait pas. Il faut un second destinataire, ou un signal de vie sur le même chemin.
+  - en: "alertmanager-1 stopped"
+    fr: "alertmanager-1 arrêté"

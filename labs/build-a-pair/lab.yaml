@@ -275,7 +275,7 @@ steps:
   - id: trial
     title: Test the pair
     text: |-
-      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
+      The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
@@ -288,7 +288,15 @@ steps:
       title: Start the trial
       anchor: {kind: node.stopped, at: app}
       each:
-        - alertmanager-1
+        - name: alertmanager-1
+          title: alertmanager-1 stopped
+          # Prometheus resends resolved alerts for 15 minutes, so those of an earlier trial would notify in this one.
+          begin:
+            - restart: prometheus-1
+            - restart: prometheus-2
+            - wait: {workshop: 90s, classroom: 12s}
+            - stop: alertmanager-1
+          end: [{start: alertmanager-1}]
         - prometheus-1
         - alertmanager-2
         - prometheus-2

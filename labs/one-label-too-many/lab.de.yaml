@@ -221,8 +221,6 @@ texts:
     de: Der Alarm behält seine anderen Labels
   - en: Routes and silences can still use job and severity.
     de: Routen und Silences können job und severity weiter nutzen.
-  - en: Your rule also drops job or severity. Drop only replica, and reload both servers.
-    de: Deine Regel entfernt auch job oder severity. Entferne nur replica, und lade beide Server neu.
   - en: Both servers have the same external labels, so the store mixes up their samples. Give each its own value again.
     de: Beide Server haben dieselben externen Labels, also vermischt der Speicher ihre Messwerte. Gib jedem wieder seinen eigenen Wert.
   - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
@@ -287,3 +285,5 @@ texts:
     de: Der Store hat weiterhin eine Serie für jedes Replikat.
   - en: The rule changes only alerts. Deleting the external label looks simpler, but both servers would then write into the same series.
     de: Die Regel ändert nur Alarme. Das externe Label zu löschen wirkt einfacher, aber dann schrieben beide Server in dieselbe Serie.
+  - en: "Your rule also drops instance, job or severity. Drop only replica, and reload both servers."
+    de: "Deine Regel entfernt auch instance, job oder severity. Entferne nur replica und lade beide Server neu."

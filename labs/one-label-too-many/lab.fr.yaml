@@ -221,8 +221,6 @@ texts:
     fr: L'alerte garde ses autres labels
   - en: Routes and silences can still use job and severity.
     fr: Les routes et les silences peuvent encore utiliser job et severity.
-  - en: Your rule also drops job or severity. Drop only replica, and reload both servers.
-    fr: Votre règle retire aussi job ou severity. Retirez seulement replica, et rechargez les deux serveurs.
   - en: Both servers have the same external labels, so the store mixes up their samples. Give each its own value again.
     fr: Les deux serveurs ont les mêmes labels externes, le stockage mélange donc leurs échantillons. Redonnez à chacun sa propre valeur.
   - en: The alert no longer names the app, because your rule also drops instance. Drop only replica, and reload both servers. Then start the app, and stop it once its alerts have ended.
@@ -287,3 +285,5 @@ texts:
     fr: Le stockage a toujours une série pour chaque réplique.
   - en: The rule changes only alerts. Deleting the external label looks simpler, but both servers would then write into the same series.
     fr: La règle ne change que les alertes. Supprimer le label externe paraît plus simple, mais les deux serveurs écriraient alors dans la même série.
+  - en: "Your rule also drops instance, job or severity. Drop only replica, and reload both servers."
+    fr: "Votre règle supprime aussi instance, job ou severity. Ne supprimez que replica, puis rechargez les deux serveurs."

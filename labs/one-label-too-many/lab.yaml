@@ -13,8 +13,8 @@ picture: [phone]
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
 # The two servers notice a failure up to one evaluation apart. group_wait is longer, so that in “What if” both
-# alerts share a notification. The peer timeout is longer still: after the repair, resolved alerts keep a group alive
-# in alertmanager-2, which can flush when the next alert arrives. With equal waits, both would then send at once.
+# alerts share a notification. group_interval and the peer timeout are short, so that a group of resolved alerts ends
+# while the next alert is pending. Otherwise alertmanager-2 could send a stale “resolved”, as in the lab ghost.
 timings:
   workshop:
     values: {group_wait: 30 s}
@@ -24,9 +24,9 @@ timings:
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s, global.evaluation_interval: 1s}
       /etc/prometheus/rules.yml: {"groups.0.rules.0.for": 2s}
-      /etc/alertmanager/config.yml: {route.group_wait: 3s, route.group_interval: 5s}
+      /etc/alertmanager/config.yml: {route.group_wait: 3s, route.group_interval: 1500ms}
     args:
-      alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 3500ms}
+      alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 1s}
       prometheus: {rules.alert.resend-delay: 2s}
 
 # This flaw is the lesson.
@@ -344,7 +344,22 @@ steps:
       - id: survives
         title: A copy of your cluster survives failures
         points: 0
-        drill: {failures: [kill], promises: [notified, in-time, once]}
+        drill:
+          promises: [notified, in-time, once]
+          trials:
+            - kill: prometheus-1
+            - kill: prometheus-2
+            - kill: alertmanager-1
+            - kill: alertmanager-2
+            - title: The alert keeps its other labels
+              do: [{stop: app}]
+              anchor: {kind: alert.received}
+              checks:
+                - id: labels
+                  am.alert: {at: any, match: &labels {alertname: AppDown, job: app, instance: "app:8080", severity: page}}
+                  eventually: {within: 5s}
+                  fail:
+                    - say: Your rule also drops instance, job or severity. Drop only replica, and reload both servers.
         pass: Each alert arrived once, whichever server was killed.
     hints:
       - {after: 45s, say: "One line is enough: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Write it below `alerting`, indented like `alertmanagers`."}
@@ -371,8 +386,6 @@ steps:
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:
-      # Prometheus keeps resending the resolved alert. If it fires again while alertmanager-2 waits with that old
-      # state, a stale “resolved” can follow, as in the lab ghost. In simulation, this wait avoids that moment.
       - wait: {workshop: 30s, classroom: 1500ms}
       - stop: {node: app}
       - run_until: {check: c6}
@@ -412,13 +425,13 @@ steps:
       - id: labelled
         title: The alert keeps its other labels
         points: 0
-        am.alert: {at: any, match: {alertname: AppDown, job: app, severity: page}}
+        am.alert: {at: any, match: *labels}
         eventually: {within: 30m}
         guard: true
         pass: Routes and silences can still use job and severity.
         fail:
           - when: {am.alert: {at: any, match: {alertname: AppDown}}}
-            say: Your rule also drops job or severity. Drop only replica, and reload both servers.
+            say: Your rule also drops instance, job or severity. Drop only replica, and reload both servers.
     demo:
       scenes:
         - id: plan

@@ -343,14 +343,20 @@ steps:
           - any:
               - newest: {kind: alert.received, at: alertmanager-1, is: {from: prometheus-1}, not_followed_by: config.reloaded}
               - all:
-                  - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
+                  - &lists1
+                    any:
+                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
+                      - metric: {at: prometheus-1, name: 'prometheus_notifications_sent_total{alertmanager="http://alertmanager-1:9093/api/v2/alerts"}', op: ">=", value: 0}
                   - any:
                       - node: {name: alertmanager-1, state: away}
                       - prom.query: &noAlert {at: prometheus-1, expr: 'count(ALERTS{alertstate="firing"}) or count(up) * 0', op: "==", value: 0}
           - any:
               - newest: {kind: alert.received, at: alertmanager-2, is: {from: prometheus-1}, not_followed_by: config.reloaded}
               - all:
-                  - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
+                  - &lists2
+                    any:
+                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
+                      - metric: {at: prometheus-1, name: 'prometheus_notifications_sent_total{alertmanager="http://alertmanager-2:9093/api/v2/alerts"}', op: ">=", value: 0}
                   - any:
                       - node: {name: alertmanager-2, state: away}
                       - prom.query: *noAlert
@@ -382,10 +388,7 @@ steps:
           - when:
               all:
                 - event: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
-                - not:
-                    all:
-                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
-                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
+                - not: {all: [*lists1, *lists2]}
             say: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then {{do reload prometheus-1}}.
           - when:
               any:

@@ -111,8 +111,6 @@ texts:
     de: Behebe jetzt die Ursache, damit beide Server die App wieder sehen. Stoppe keinen Server und schalte den Alarm nicht stumm.
   - en: Both servers see the app
     de: Beide Server sehen die App
-  - en: Both servers agree after {{elapsed}}.
-    de: Beide Server sind sich nach {{elapsed}} einig.
   - en: prometheus-2 is stopped, so you have only one server left. Start it, and restore its link to the app.
     de: prometheus-2 ist gestoppt, du hast also nur noch einen Server. Starte ihn und stelle seine Verbindung zur App wieder her.
   - en: The servers do not agree yet. Both links to the app have to work.
@@ -150,7 +148,7 @@ texts:
   - en: |-
       Both servers send the same alert with the same labels, and Alertmanager believes the latest report.
 
-      These are typical causes:
+      It flaps only if both have fired. The server that recovers then resends “resolved” for 15 minutes. These are typical causes:
 
       - One server is in another network.
       - The certificate of one server has expired.
@@ -158,7 +156,7 @@ texts:
     de: |-
       Beide Server senden denselben Alarm mit denselben Labels, und der Alertmanager glaubt der neuesten Meldung.
 
-      Typische Ursachen sind:
+      Er flattert nur, wenn beide gefeuert haben. Der Server, der sich erholt, sendet dann 15 Minuten lang „resolved“. Typische Ursachen sind:
 
       - Ein Server steht in einem anderen Netz.
       - Das Zertifikat eines Servers ist abgelaufen.
@@ -201,3 +199,5 @@ texts:
     de: Ein Alarm wechselt ständig zwischen „firing“ und „resolved“, obwohl sich sonst nichts ändert.
   - en: Each line is what one server sees of the app. With `"health":"up"` on one and `"health":"down"` on the other, they send opposite reports.
     de: Jede Zeile zeigt, was ein Server von der App sieht. Mit `"health":"up"` auf dem einen und `"health":"down"` auf dem anderen senden sie gegensätzliche Meldungen.
+  - en: "Both servers agree again."
+    de: "Beide Server sind sich wieder einig."

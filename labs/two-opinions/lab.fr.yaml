@@ -111,8 +111,6 @@ texts:
     fr: Corrigez maintenant la cause, pour que les deux serveurs revoient l'app. N'arrêtez aucun serveur et ne mettez pas l'alerte sous silence.
   - en: Both servers see the app
     fr: Les deux serveurs voient l'app
-  - en: Both servers agree after {{elapsed}}.
-    fr: Les deux serveurs sont d'accord après {{elapsed}}.
   - en: prometheus-2 is stopped, so you have only one server left. Start it, and restore its link to the app.
     fr: prometheus-2 est arrêté, il ne vous reste qu'un serveur. Démarrez-le et rétablissez sa liaison vers l'app.
   - en: The servers do not agree yet. Both links to the app have to work.
@@ -150,7 +148,7 @@ texts:
   - en: |-
       Both servers send the same alert with the same labels, and Alertmanager believes the latest report.
 
-      These are typical causes:
+      It flaps only if both have fired. The server that recovers then resends “resolved” for 15 minutes. These are typical causes:
 
       - One server is in another network.
       - The certificate of one server has expired.
@@ -158,7 +156,7 @@ texts:
     fr: |-
       Les deux serveurs envoient la même alerte avec les mêmes labels, et Alertmanager croit le dernier message.
 
-      Voici des causes typiques :
+      Elle n’oscille que si les deux l’ont déclenchée. Le serveur rétabli renvoie alors « resolved » pendant 15 minutes. Voici des causes typiques :
 
       - Un serveur est dans un autre réseau.
       - Le certificat d'un serveur a expiré.
@@ -201,3 +199,5 @@ texts:
     fr: Une alerte passe sans cesse de « firing » à « resolved », alors que rien d'autre ne change.
   - en: Each line is what one server sees of the app. With `"health":"up"` on one and `"health":"down"` on the other, they send opposite reports.
     fr: Chaque ligne montre ce qu'un serveur voit de l'app. Avec `"health":"up"` sur l'un et `"health":"down"` sur l'autre, ils envoient des rapports opposés.
+  - en: "Both servers agree again."
+    fr: "Les deux serveurs sont de nouveau d’accord."

@@ -303,7 +303,7 @@ steps:
         prom.target: {at: [prometheus-1, prometheus-2], instance: "app:8080", health: up}
         eventually: {within: {workshop: 30s, classroom: 4s}}
         tolerance: 2s
-        pass: Both servers agree after {{elapsed}}.
+        pass: Both servers agree again.
         fail:
           - when: {node: {name: prometheus-2, state: stopped}}
             say: prometheus-2 is stopped, so you have only one server left. Start it, and restore its link to the app.
@@ -364,7 +364,7 @@ finish:
   text: |-
     Both servers send the same alert with the same labels, and Alertmanager believes the latest report.
 
-    These are typical causes:
+    It flaps only if both have fired. The server that recovers then resends “resolved” for 15 minutes. These are typical causes:
 
     - One server is in another network.
     - The certificate of one server has expired.

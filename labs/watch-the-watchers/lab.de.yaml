@@ -265,8 +265,6 @@ texts:
     de: Beide Alertmanager laden dieselbe neue Datei
   - en: ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes.
     de: ConfigsDiffer war aktiv, obwohl beide Dateien gleich waren. Zähle die verschiedenen Hashes, nicht ihre Änderungen.
-  - en: prometheus-2 loses both addresses
-    de: prometheus-2 verliert beide Adressen
   - en: A Prometheus loses one address
     de: Ein Prometheus verliert eine Adresse
   - en: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.
@@ -325,3 +323,7 @@ texts:
     de: Alertmanager, die jeder Server kennt
   - en: Both servers have the same four rules.
     de: Beide Server haben dieselben vier Regeln.
+  - en: "ClusterTooSmall did not fire. It has to watch both Alertmanagers."
+    de: "ClusterTooSmall hat nicht gefeuert. Die Regel muss beide Alertmanager beobachten."
+  - en: "prometheus-1 loses both addresses"
+    de: "prometheus-1 verliert beide Adressen"

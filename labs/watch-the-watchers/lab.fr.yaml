@@ -265,8 +265,6 @@ texts:
     fr: Les deux Alertmanagers chargent le même nouveau fichier
   - en: ConfigsDiffer was active although both files were equal. Count the different hashes, not their changes.
     fr: ConfigsDiffer était active alors que les deux fichiers étaient identiques. Comptez les hachages différents, pas leurs changements.
-  - en: prometheus-2 loses both addresses
-    fr: prometheus-2 perd les deux adresses
   - en: A Prometheus loses one address
     fr: Un Prometheus perd une adresse
   - en: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.
@@ -325,3 +323,7 @@ texts:
     fr: Alertmanagers connus de chaque serveur
   - en: Both servers have the same four rules.
     fr: Les deux serveurs ont les quatre mêmes règles.
+  - en: "ClusterTooSmall did not fire. It has to watch both Alertmanagers."
+    fr: "ClusterTooSmall ne s’est pas déclenchée. Elle doit surveiller les deux Alertmanagers."
+  - en: "prometheus-1 loses both addresses"
+    fr: "prometheus-1 perd les deux adresses"

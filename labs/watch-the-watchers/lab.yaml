@@ -171,6 +171,20 @@ steps:
                     - when: {prom.alert: {at: prometheus-1, match: {alertname: ProgramDown}, state: firing}}
                       say: ProgramDown fired, but did not name the program that is down. Keep the label “instance”.
                     - say: ProgramDown did not fire. It has to cover the Alertmanagers, too.
+                - &small1
+                  id: small
+                  prom.alert: {at: prometheus-1, match: {alertname: ClusterTooSmall}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: ClusterTooSmall did not fire. It has to watch both Alertmanagers.}]
+            - title: alertmanager-2 is killed
+              do: [{kill: alertmanager-2}]
+              anchor: {kind: node.stopped, at: alertmanager-2}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-1, match: {alertname: ProgramDown, instance: "alertmanager-2:9093"}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: "ProgramDown did not fire. It has to cover the Alertmanagers, too."}]
+                - *small1
             - cut: [alertmanager-1, alertmanager-2]
             - title: alertmanager-2 alone loads a new file
               do:
@@ -208,11 +222,11 @@ steps:
                   prom.alert: {at: prometheus-1, match: {alertname: TooFewAddresses}, state: firing}
                   eventually: {within: 6m}
                   fail: [{say: TooFewAddresses must keep firing while a Prometheus knows only one Alertmanager.}]
-            - title: prometheus-2 loses both addresses
+            - title: prometheus-1 loses both addresses
               do:
-                - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, value: "{}"}
-                - reload: prometheus-2
-              anchor: {kind: config.reloaded, at: prometheus-2}
+                - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, value: "{}"}
+                - reload: prometheus-1
+              anchor: {kind: config.reloaded, at: prometheus-1}
               checks:
                 - id: fires
                   prom.alert: {at: prometheus-1, match: {alertname: TooFewAddresses}, state: firing}
@@ -279,6 +293,20 @@ steps:
                     - when: {prom.alert: {at: prometheus-2, match: {alertname: ProgramDown}, state: firing}}
                       say: ProgramDown fired, but did not name the program that is down. Keep the label “instance”.
                     - say: ProgramDown did not fire. It has to cover the Alertmanagers, too.
+                - &small2
+                  id: small
+                  prom.alert: {at: prometheus-2, match: {alertname: ClusterTooSmall}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: ClusterTooSmall did not fire. It has to watch both Alertmanagers.}]
+            - title: alertmanager-1 is killed
+              do: [{kill: alertmanager-1}]
+              anchor: {kind: node.stopped, at: alertmanager-1}
+              checks:
+                - id: fires
+                  prom.alert: {at: prometheus-2, match: {alertname: ProgramDown, instance: "alertmanager-1:9093"}, state: firing}
+                  eventually: {within: 6m}
+                  fail: [{say: "ProgramDown did not fire. It has to cover the Alertmanagers, too."}]
+                - *small2
             - title: A Prometheus loses one address
               do:
                 - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-one-address.yml}

@@ -27,6 +27,7 @@ const std::vector<SolutionFlaw> flaws{
     {"tell-every-one/repair", "alertmanager-2:9093", {"alertmanager-2:9094", "alertmanager-1:9093"}},
     {"tell-every-one/repair", "alerting:", {"alerting:\n  alert_relabel_configs: [{action: drop}]"}},
     {"one-label-too-many/repair", "labeldrop", {"labelkeep", "keep", "drop"}},
+    {"one-label-too-many/repair", "regex: replica", {"regex: replica|instance", "regex: replica|job"}},
     {"one-label-too-many/repair", "replica: a", {"replica: b"}},
     {"ill-pager/repair", "^5s$", {"24h", "10m"}},
     {"ill-pager/repair", "^5s$", {"1ms", "2s"}},
@@ -36,6 +37,13 @@ const std::vector<SolutionFlaw> flaws{
     {"watch-the-watchers/write", "members < 2", {"members > 2", "members < 1"}},
     {"watch-the-watchers/write", "discovered < 2", {"discovered == 1"}},
     {"watch-the-watchers/write", "discovered < 2", {"discovered < 1"}},
+    // These rules cover only one member.
+    {"watch-the-watchers/write", "members < 2", {R"(members{instance="alertmanager-1:9093"} < 2)"}},
+    {"watch-the-watchers/write", "members < 2", {R"(members{instance="alertmanager-2:9093"} < 2)"}},
+    {"watch-the-watchers/write", "} == 0", {R"(, instance!="alertmanager-2:9093"} == 0)"}},
+    {"watch-the-watchers/write", "discovered < 2", {R"(discovered{instance="prometheus-2:9090"} < 2)"}},
+    {"watch-the-watchers/both", "members < 2", {R"(members{instance="alertmanager-1:9093"} < 2)"}},
+
     {"watch-the-watchers/both", "discovered < 2", {"discovered < 1"}},
     {"watch-the-watchers/both", "== 0", {"< 0", "== 0\n    for: 30d"}},
     {"rolling-upgrade/upgrade-1", "^12s$", {"24h", "12m"}},
