@@ -75,8 +75,6 @@ texts:
     de: Beide Alertmanager benutzen dieselbe Festplatte
   - en: There is no Prometheus in this exercise. {{do status}}. Which node is linked to alertmanager-1?
     de: In dieser Übung gibt es keinen Prometheus. {{do status}}. Mit welchem Knoten ist alertmanager-1 verbunden?
-  - en: Each Alertmanager has its own disk. {{do events}}. What did alertmanager-2 send?
-    de: Jeder Alertmanager hat eine eigene Festplatte. {{do events}}. Was hat alertmanager-2 geschickt?
   - en: Yes. An Alertmanager sends every new or changed silence to its peers by gossip.
     de: Ja. Ein Alertmanager schickt jede neue oder geänderte Silence per Gossip an seine Peers.
   - en: Expire it on alertmanager-1
@@ -99,8 +97,6 @@ texts:
     de: 'Du hast eine andere Silence beendet. Beende die für alertname="InstanceDown", die du auf alertmanager-2 angelegt hast.'
   - en: No silence is left for InstanceDown
     de: Keine Silence für InstanceDown bleibt übrig
-  - en: Both Alertmanagers had ended the silence after {{elapsed}}. It stays in the list for five days.
-    de: Nach {{elapsed}} war die Silence auf beiden Alertmanagern beendet. Sie bleibt noch fünf Tage in der Liste.
   - en: The silence that you created on alertmanager-2 is still active.
     de: Die Silence, die du auf alertmanager-2 angelegt hast, ist noch aktiv.
   - en: Another silence for InstanceDown is still active. Expire it, too.
@@ -205,3 +201,9 @@ texts:
     de: Diesmal wird der Webhook benachrichtigt.
   - en: The silence has ended here, too. People assume that gossip also copies alerts, but alertmanager-1 never received this one.
     de: Die Silence ist auch hier beendet. Viele glauben, dass Gossip auch Alarme kopiert, aber diesen hat alertmanager-1 nie bekommen.
+  - en: "Both Alertmanagers have ended the silence. It stays in the list for five days."
+    de: "Die Silence ist auf beiden Alertmanagern beendet. Sie bleibt noch fünf Tage in der Liste."
+  - en: "Each Alertmanager has its own disk. Remember the packet of the first step. Who sent it?"
+    de: "Jeder Alertmanager hat seine eigene Platte. Denk an das Paket aus dem ersten Schritt. Wer hat es gesendet?"
+  - en: "alertmanager-1 has decided on a test alert"
+    de: "alertmanager-1 hat über einen Testalarm entschieden"

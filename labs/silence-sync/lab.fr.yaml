@@ -75,8 +75,6 @@ texts:
     fr: Les deux Alertmanagers utilisent le même disque
   - en: There is no Prometheus in this exercise. {{do status}}. Which node is linked to alertmanager-1?
     fr: Il n'y a pas de Prometheus dans cet exercice. {{do status}}. À quel nœud alertmanager-1 est-il relié ?
-  - en: Each Alertmanager has its own disk. {{do events}}. What did alertmanager-2 send?
-    fr: Chaque Alertmanager a son propre disque. {{do events}}. Qu'a envoyé alertmanager-2 ?
   - en: Yes. An Alertmanager sends every new or changed silence to its peers by gossip.
     fr: Oui. Un Alertmanager envoie par gossip à ses pairs chaque silence nouveau ou modifié.
   - en: Expire it on alertmanager-1
@@ -99,8 +97,6 @@ texts:
     fr: 'Vous avez terminé un autre silence. Terminez celui pour alertname="InstanceDown" que vous avez créé sur alertmanager-2.'
   - en: No silence is left for InstanceDown
     fr: Il ne reste aucun silence pour InstanceDown
-  - en: Both Alertmanagers had ended the silence after {{elapsed}}. It stays in the list for five days.
-    fr: Le silence était terminé sur les deux Alertmanagers après {{elapsed}}. Il reste cinq jours dans la liste.
   - en: The silence that you created on alertmanager-2 is still active.
     fr: Le silence que vous avez créé sur alertmanager-2 est encore actif.
   - en: Another silence for InstanceDown is still active. Expire it, too.
@@ -205,3 +201,9 @@ texts:
     fr: Cette fois, le webhook est notifié.
   - en: The silence has ended here, too. People assume that gossip also copies alerts, but alertmanager-1 never received this one.
     fr: Le silence est terminé ici aussi. On suppose souvent que le gossip copie aussi les alertes, mais alertmanager-1 n’a jamais reçu celle-ci.
+  - en: "Both Alertmanagers have ended the silence. It stays in the list for five days."
+    fr: "Le silence est terminé sur les deux Alertmanagers. Il reste cinq jours dans la liste."
+  - en: "Each Alertmanager has its own disk. Remember the packet of the first step. Who sent it?"
+    fr: "Chaque Alertmanager a son propre disque. Rappelez-vous le paquet de la première étape. Qui l’a envoyé ?"
+  - en: "alertmanager-1 has decided on a test alert"
+    fr: "alertmanager-1 a traité une alerte de test"

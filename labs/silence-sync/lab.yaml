@@ -172,6 +172,11 @@ steps:
         points: 5
         ui: {opened: alertmanager-1/silences}
         headless: skip
+      - id: tested
+        title: alertmanager-1 has decided on a test alert
+        points: 0
+        decision: {at: alertmanager-1}
+        headless: skip # scripts of earlier releases only answer the question
       - id: c4
         title: How it got there
         points: 10
@@ -185,7 +190,7 @@ steps:
           is: gossip
           wrong:
             prometheus: There is no Prometheus in this exercise. {{do status}}. Which node is linked to alertmanager-1?
-            disk: Each Alertmanager has its own disk. {{do events}}. What did alertmanager-2 send?
+            disk: Each Alertmanager has its own disk. Remember the packet of the first step. Who sent it?
           was: {gossip between the Alertmanagers: gossip, Prometheus sent it: prometheus, a disk that both share: disk}
         pass: Yes. An Alertmanager sends every new or changed silence to its peers by gossip.
     hints:
@@ -248,7 +253,7 @@ steps:
           - not: {am.silence: {at: any, match: {alertname: InstanceDown}, state: active}}
           - am.equal: {nodes: [alertmanager-1, alertmanager-2], store: silences}
         eventually: {within: 5s}
-        pass: Both Alertmanagers had ended the silence after {{elapsed}}. It stays in the list for five days.
+        pass: Both Alertmanagers have ended the silence. It stays in the list for five days.
         fail:
           - when: {not: {am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: expired, origin: alertmanager-2}}}
             say: The silence that you created on alertmanager-2 is still active.

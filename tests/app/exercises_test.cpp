@@ -44,6 +44,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return student.find<QPushButton>(QStringLiteral("expire")) != nullptr; }),
             "the silence is not shown");
         picture(QStringLiteral("silence-2-on-the-first"));
+        student.click(student.find(QStringLiteral("play")));
         student.click(student.find(QStringLiteral("choice:gossip")));
         QVERIFY2(student.reaches(QStringLiteral("expire")), student.story());
         student.click(student.find<QPushButton>(QStringLiteral("expire")));
@@ -74,6 +75,8 @@ private Q_SLOTS:
             [&] { student.key(Qt::Key_Space); });
         QVERIFY2(student.reaches(QStringLiteral("look")), student.story());
 
+        QVERIFY(student.tabToName(QStringLiteral("play")));
+        student.key(Qt::Key_Space);
         // A blank chooses.
         choose(student, QStringLiteral("gossip"));
         student.key(Qt::Key_Space);

@@ -89,6 +89,7 @@ private Q_SLOTS:
         m_terminal->enter("silences alertmanager-1");
         WAIT_FOR("[active]");
         choose("alertmanager-2 sent it");
+        m_terminal->enter("play");
         finishStep("Step 3 of 4");
         m_terminal->enter("expire alertmanager-1");
         finishStep("Step 4 of 4");

@@ -106,8 +106,11 @@ private Q_SLOTS:
     {
         openApp("?lab=silence-sync");
         QVERIFY(m_page->waitForWidget("STEP 1"));
-        m_page->clickInOrder({"alertmanager-2", "Silences", "New silence", "Create", "Continue", "Next step"});
-        m_page->clickInOrder({"alertmanager-1", "Silences",
+        m_page->clickInOrder({"alertmanager-2", "Silences", "New silence", "Create"});
+        QVERIFY(m_page->waitForWidget("alertmanager-2 has sent a gossip packet"));
+        m_page->saveScreenshot("web_silence_on_its_way");
+        m_page->clickInOrder({"Continue", "Next step"});
+        m_page->clickInOrder({"alertmanager-1", "Silences", "Send a test alert",
             "How did alertmanager-1 get the silence? alertmanager-2 sent it", "Next step"});
         m_page->clickInOrder({"Expire silence", "Next step", "Send a test alert", "Show the result"});
         QVERIFY(m_page->waitForWidget("Passed: 100 of 100 points"));

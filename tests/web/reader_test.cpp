@@ -58,6 +58,7 @@ private Q_SLOTS:
         QVERIFY(waitForNode("StaticText", "by ear <i>alone</i>"));
         QVERIFY(waitForNode("radiogroup", "How did alertmanager-1 get the silence?"));
         verifyControlsHaveNames();
+        activate("button", "Send a test alert");
         activate("radio", "alertmanager-2 sent it");
         for (const char* name : {"Next step", "Expire silence", "Next step", "Send a test alert", "Show the result"})
             activate("button", name);

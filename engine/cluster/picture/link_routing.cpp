@@ -31,13 +31,17 @@ std::vector<Box> obstaclesIn(const DiagramLayout& layout, std::size_t column)
 /// space above the top card is free.
 double nearestFreeY(const DiagramLayout& layout, std::size_t column, double preferredY)
 {
-    const auto boxes = obstaclesIn(layout, column);
+    auto boxes = obstaclesIn(layout, column);
+    if (column == triangleApexColumn) // its only card has room around it
+        for (auto& box : boxes)
+            box = box.expanded(2 * linkClearance);
     double best = std::numeric_limits<double>::infinity();
     const auto consider = [&](double y) {
         const auto covers = [y](const Box& box) {
             return y > box.y - linkClearance && y < box.bottom() + linkClearance;
         };
-        if (std::abs(y - preferredY) < std::abs(best - preferredY) && std::ranges::none_of(boxes, covers))
+        constexpr double tie = 0.01; // on a tie, the link passes above, away from the gossip link of a level pair
+        if (std::abs(y - preferredY) + tie < std::abs(best - preferredY) && std::ranges::none_of(boxes, covers))
             best = y;
     };
     consider(preferredY);

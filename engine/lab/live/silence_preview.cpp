@@ -64,6 +64,9 @@ void showChecksPassedBy(const Event& created, const Step& step, Evidence& eviden
         if (shown == view.checks.end() || shown->verdict == ExerciseVerdict::Pass ||
             check.temporal.kind != Temporal::Kind::Eventually)
             continue;
+        const auto isOtherNode = [&](const std::string& node) { return node != created.node; };
+        if (std::ranges::any_of(check.predicate->referencedNodes(), isOtherNode))
+            continue; // the picture still shows the silence on its way
         const auto result = check.predicate->evaluate({.since = created.id, .notBefore = created.at}, evidence);
         if (result.truth != Truth::True)
             continue;

@@ -114,6 +114,7 @@ private Q_SLOTS:
         QVERIFY(reader.press(QStringLiteral("alertmanager-1"), QAccessible::ListItem));
         QVERIFY(reader.press(QStringLiteral("How did alertmanager-1 get the silence? "
                                             "alertmanager-2 sent it directly")));
+        QVERIFY(reader.press(QStringLiteral("Send a test alert")));
         QVERIFY2(reader.waitForAnnouncement(QStringLiteral("Step 3 of 4")), transcript());
 
         QVERIFY(reader.press(expireButtonName(lab)));

@@ -178,10 +178,10 @@ CardWidget::CardWidget(QWidget* parent)
     m_actions = new QHBoxLayout(m_actionsBox);
     m_actions->setContentsMargins(0, 0, 0, 0);
     // The actions and the conclusion come before the details, because a low pane shows only the top of a card.
-    m_summary = new QHBoxLayout;
+    m_head = head;
+    m_summary = new QVBoxLayout;
     m_summary->setSpacing(8);
-    m_summary->addWidget(m_subtitle, 1);
-    m_summary->addWidget(m_actionsBox, 0, Qt::AlignTop | Qt::AlignRight);
+    m_summary->addWidget(m_subtitle);
     column->addLayout(head);
     column->addLayout(m_summary);
     column->addWidget(m_noteBox);
@@ -217,10 +217,11 @@ void CardWidget::show(const Card& card)
 void CardWidget::showRows(const QList<CardRow>& rows)
 {
     const auto sameShape = [](const CardRow& a, const CardRow& b) {
-        return (a.mark == CardRow::Mark::None) == (b.mark == CardRow::Mark::None) && a.right.isEmpty() == b.right.isEmpty()
-            && (a.fraction < 0) == (b.fraction < 0);
+        return (a.mark == CardRow::Mark::None) == (b.mark == CardRow::Mark::None) &&
+            a.right.isEmpty() == b.right.isEmpty() && (a.fraction < 0) == (b.fraction < 0);
     };
-    if (rows.size() != m_rowWidgets.size() || !std::equal(rows.begin(), rows.end(), m_card.rows.begin(), m_card.rows.end(), sameShape)) {
+    if (rows.size() != m_rowWidgets.size() ||
+        !std::equal(rows.begin(), rows.end(), m_card.rows.begin(), m_card.rows.end(), sameShape)) {
         clearLayout(m_rows);
         m_rowWidgets.clear();
         m_rowLine = 0;
@@ -240,7 +241,8 @@ void CardWidget::addRow(const CardRow& row)
         m_rows->addWidget(widgets.mark, m_rowLine, 0, Qt::AlignTop);
     }
     widgets.text = wrappingLabel(m_rowsBox);
-    m_rows->addWidget(widgets.text, m_rowLine, marked ? 1 : 0, 1, (marked ? 1 : 2) + (row.right.isEmpty() ? 1 : 0), Qt::AlignTop);
+    m_rows->addWidget(
+        widgets.text, m_rowLine, marked ? 1 : 0, 1, (marked ? 1 : 2) + (row.right.isEmpty() ? 1 : 0), Qt::AlignTop);
     if (!row.right.isEmpty()) {
         widgets.right = new QLabel(m_rowsBox);
         widgets.right->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -265,12 +267,16 @@ void CardWidget::fillRow(const Row& widgets, const CardRow& row)
     if (const auto text = addBreakHints(sanitizeLine(row.text)); widgets.text->text() != text)
         widgets.text->setText(text);
     widgets.text->setFont(Theme::font(1.0, row.mark == Mark::Current ? QFont::DemiBold : QFont::Normal));
-    setLook(widgets.text, "role", row.mark == Mark::Todo || row.mark == Mark::None ? QStringLiteral("muted") : QString());
+    setLook(
+        widgets.text, "role", row.mark == Mark::Todo || row.mark == Mark::None ? QStringLiteral("muted") : QString());
     if (widgets.right) {
         widgets.right->setText(sanitizeText(row.right));
         widgets.right->setToolTip(sanitizeText(row.tip));
         widgets.right->setFont(Theme::font(1.0, row.mark == Mark::Current ? QFont::DemiBold : QFont::Normal));
-        setLook(widgets.right, "role", row.mark == Mark::Current ? QStringLiteral("pending") : row.mark == Mark::None ? QString() : QStringLiteral("muted"));
+        setLook(widgets.right, "role",
+            row.mark == Mark::Current    ? QStringLiteral("pending")
+                : row.mark == Mark::None ? QString()
+                                         : QStringLiteral("muted"));
     }
     if (widgets.bar)
         widgets.bar->set(row.fraction, QStringLiteral("pending"));
@@ -279,8 +285,10 @@ void CardWidget::fillRow(const Row& widgets, const CardRow& row)
 void CardWidget::showActions(const QList<CardAction>& actions)
 {
     clearLayout(m_actions);
-    // Several buttons would leave the subtitle only a narrow column.
-    m_summary->setDirection(actions.size() > 1 ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    // Several buttons would leave the title only a narrow column.
+    m_head->removeWidget(m_actionsBox);
+    m_summary->removeWidget(m_actionsBox);
+    (actions.size() > 1 ? m_summary : m_head)->addWidget(m_actionsBox, 0, Qt::AlignTop | Qt::AlignRight);
     for (const auto& action : actions) {
         auto* button = new QPushButton(action.label, m_actionsBox);
         button->setObjectName(action.id);

@@ -5,6 +5,7 @@
 #include <QFrame>
 #include <QList>
 
+class QBoxLayout;
 class QGridLayout;
 class QHBoxLayout;
 class QLabel;
@@ -83,7 +84,8 @@ private:
     QGridLayout* m_rows = nullptr;
     QList<Row> m_rowWidgets;
     int m_rowLine = 0; ///< the next free line of the grid
-    QHBoxLayout* m_summary = nullptr; ///< the subtitle and the actions
+    QBoxLayout* m_head = nullptr; ///< the title, the chip and a single action
+    QBoxLayout* m_summary = nullptr; ///< the subtitle and several actions
     QWidget* m_actionsBox = nullptr;
     QHBoxLayout* m_actions = nullptr;
 };

@@ -23,9 +23,10 @@ std::optional<LinkNote> nameOfPeerLink(const TopologyView& topology, lab::LinkLa
     const auto& plan = topology.plan();
     const auto found = std::ranges::find_if(plan.links, [&](const lab::LinkView& link) {
         const auto &from = *plan.cardOf(link.from), &to = *plan.cardOf(link.to);
+        const bool isApex = plan.columnOf(from) != plan.columnOf(to) && from.members > 2;
         const bool isDrawn = layer != lab::LinkLayer::Gossip || (!link.areNotPeers && from.members > 1);
-        return link.layer == layer && from.kind == to.kind && plan.columnOf(from) == plan.columnOf(to) && isDrawn &&
-            !link.cut && !link.degraded && !isProcessDown(from) && !isProcessDown(to);
+        return link.layer == layer && from.kind == to.kind && isDrawn && !isApex && !link.cut && !link.degraded &&
+            !isProcessDown(from) && !isProcessDown(to);
     });
     if (found == plan.links.end() || !plan.frames.empty())
         return std::nullopt;
@@ -63,7 +64,10 @@ std::vector<PlacedLinkNote> placeLinkNotes(const TopologyView& topology, std::ve
             if (note.kind != LinkNote::Kind::Name)
                 box.adjust(0, 0, 2.5 * em, 0.5 * em);
             box.moveCenter(middle);
-            if (note.kind == LinkNote::Kind::Name)
+            const bool isLevel = std::abs(route.front().y - route.back().y) < em;
+            if (note.kind == LinkNote::Kind::Name && isLevel)
+                box.moveTop(middle.y() + 1.1 * em); // below a passing message
+            else if (note.kind == LinkNote::Kind::Name)
                 box.moveLeft(middle.x() + 1.3 * em);
             const auto covers = [&](const QRectF& other) { return other.intersects(box); };
             if (!bounds.contains(box) || std::ranges::any_of(occupied, covers))
