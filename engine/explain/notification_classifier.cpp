@@ -54,6 +54,8 @@ std::optional<ClassifiedNotification> NotificationClassifier::onEvent(const Even
         onTargetEvent(event);
     else if (eventKind == kind::nodeStopped || eventKind == kind::nodeKilled)
         onServerStopped(event.node);
+    else if (eventKind == kind::nodeStarted)
+        onHostRecovered(event.node);
     if (listsReloadSurvivors(event))
         for (auto& [fingerprint, alert] : m_alerts)
             if (!survivesReload(event, fingerprint))
@@ -189,12 +191,23 @@ void NotificationClassifier::onTargetEvent(const Event& event)
         m_failingScrapers[instance].insert(event.node);
     else
         m_failingScrapers[instance].erase(event.node);
+    if (event.kind == kind::targetUp)
+        onHostRecovered(instance.substr(0, instance.rfind(':')));
+}
+
+/// The alerts about `host` that a stopped server has left behind may really be over now.
+void NotificationClassifier::onHostRecovered(const std::string& host)
+{
+    for (auto& [fingerprint, alert] : m_alerts)
+        if (alert.instance.starts_with(host + ':'))
+            alert.hasLostServer = false;
 }
 
 void NotificationClassifier::onServerStopped(const std::string& server)
 {
     for (auto& [fingerprint, alert] : m_alerts)
-        alert.activeOn.erase(server);
+        if (alert.activeOn.erase(server) > 0)
+            alert.hasLostServer = true;
     for (auto& [instance, servers] : m_failingScrapers)
         servers.erase(server);
 }
@@ -207,6 +220,7 @@ void NotificationClassifier::onAlertEvent(const Event& event)
     auto& alert = m_alerts[fingerprint];
     alert.name = event.fieldText("alertname");
     alert.instance = event.fieldText("instance");
+    alert.hasLostServer = false;
     if (event.kind == kind::alertPending || event.kind == kind::alertFiring)
         alert.activeOn.insert(event.node);
     else
@@ -231,7 +245,7 @@ bool NotificationClassifier::isStillActive(const Event& notification) const
     for (const auto& [fingerprint, alert] : m_alerts) {
         if (!isListed(names, alert.name) || !isListed(instances, alert.instance))
             continue;
-        if (!alert.isUnresolved || alert.activeOn.empty())
+        if (!alert.isUnresolved || (alert.activeOn.empty() && !alert.hasLostServer))
             return false;
         hasMatch = true;
     }

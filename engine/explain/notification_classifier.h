@@ -60,6 +60,8 @@ private:
         bool isUnresolved = false; ///< True if the alert has fired and no Prometheus has resolved it since.
         /// The Prometheus servers on which the alert is pending or firing.
         std::set<std::string> activeOn = {};
+        /// True if a server has stopped while it held the alert, and nothing has shown a recovery since.
+        bool hasLostServer = false;
     };
     /// The state of a group on one Alertmanager.
     struct Group {
@@ -74,9 +76,10 @@ private:
     void onGroupEvent(const Event& event);
     void onAlertEvent(const Event& event);
     void onTargetEvent(const Event& event);
+    void onHostRecovered(const std::string& host);
     void onServerStopped(const std::string& server);
     Group groupOf(const std::string& sender, std::size_t group) const;
-    /// Returns true if the alerts of a "resolved" notification are in fact still active on a Prometheus.
+    /// Returns true if the alerts of a "resolved" notification are in fact still active, or have only expired.
     bool isStillActive(const Event& notification) const;
     static void applySenderReason(Entry& entry, bool isReminder);
 

@@ -82,6 +82,7 @@ steps:
         pass: Right. The store makes one series of all samples that have the same labels, whichever server sends them.
 
   - id: quarrel
+    evidence: {log: store} # the cards would print the answer
     page: log
     title: Find the error
     text: |-

@@ -466,6 +466,7 @@ steps:
     solve:
       - resume: {node: alertmanager-1}
       - run_until: {check: z3b}
+    moment: {on: {kind: notification.received, from: alertmanager-1}}
     # In the real program two threads race: one flushes, and one reads the gossip that has waited in the socket. Its log
     # does not tell of a notification that was not sent, so that is known only after a peer timeout.
     checks:

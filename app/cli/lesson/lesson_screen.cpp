@@ -137,7 +137,7 @@ void LessonScreen::printNotifications(const lab::Snapshot& snapshot)
 {
     using enum PhoneNotification::Kind;
     const bool isReading = m_navigation.destination() || findOpenQuestion(snapshot.guide) != nullptr;
-    const auto state = m_history.states().forAudience(snapshot, snapshot.guide.currentStep);
+    const auto state = m_history.states().forPrompt(snapshot, snapshot.guide.currentStep);
     for (const auto& node : snapshot.nodes) {
         const auto* card = state.findCard(node.name);
         if (card == nullptr || !card->phone)
@@ -214,7 +214,7 @@ void LessonScreen::printPause(const lab::Snapshot& snapshot)
 
 std::vector<std::string> LessonScreen::drawShownCluster(const lab::Snapshot& snapshot) const
 {
-    return drawCluster(snapshot, m_history.states().forAudience(snapshot, m_navigation.shownStep()), m_page.columns(),
+    return drawCluster(snapshot, m_history.states().forPrompt(snapshot, m_navigation.shownStep()), m_page.columns(),
         m_page.hasColour());
 }
 

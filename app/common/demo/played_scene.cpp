@@ -29,22 +29,32 @@ std::vector<CardToken> selectSceneTokens(const std::vector<CardToken>& tokens, c
                 out.push_back(token);
         }
     }
+    const auto firing = std::ranges::find_if(tokens, &CardToken::isFiring);
+    if (out.size() == 1 && out.front().isResolved && firing != tokens.end())
+        out.push_back(*firing); // the card must not look all clear
+
     return out;
 }
 
 AlertDetail chooseAlertDetail(const lab::Scene& scene, const TopologyState& state)
 {
-    if (!scene.focus.alerts.empty())
-        return scene.focus.alerts.size() > 1 ? AlertDetail::TwoAlerts : AlertDetail::Instance;
-    if (scene.kind == lab::Scene::Kind::Event)
-        return AlertDetail::Instance;
-    const auto hasRelatedAlerts = [](const auto& entry) {
-        const auto& tokens = entry.second;
-        return tokens.size() > 1 &&
-            (tokens[0].phase == model::AlertPhase::Inhibited) != (tokens[1].phase == model::AlertPhase::Inhibited);
+    using enum model::AlertPhase;
+    const auto needsBoth = [&](const auto& entry) {
+        if (entry.second.size() < 2)
+            return false;
+        const auto &first = entry.second[0], &second = entry.second[1];
+        const bool hidesFiringAlert = !first.isFiring && second.isFiring;
+        const auto differIn = [&](model::AlertPhase phase) {
+            return (first.phase == phase) != (second.phase == phase);
+        };
+        return hidesFiringAlert ||
+            (scene.kind != lab::Scene::Kind::Event && (differIn(Inhibited) || differIn(Pending)));
     };
     const bool hasRoom = scene.kind != lab::Scene::Kind::Question;
-    return hasRoom && std::ranges::any_of(state.tokens, hasRelatedAlerts) ? AlertDetail::TwoAlerts : AlertDetail::Name;
+    if (scene.focus.alerts.size() > 1 || (hasRoom && std::ranges::any_of(state.tokens, needsBoth)))
+        return AlertDetail::TwoAlerts;
+    return scene.focus.alerts.empty() && scene.kind != lab::Scene::Kind::Event ? AlertDetail::Name
+                                                                               : AlertDetail::Instance;
 }
 
 } // namespace
@@ -56,7 +66,7 @@ PlayedScene makePlayedScene(
     out.snapshot = snapshotOfScene(out.scene, present);
     const auto& snapshot = *out.snapshot;
     const auto& focus = out.scene.focus;
-    out.state = history.forAudience(snapshot, out.scene.step);
+    out.state = history.forAudience(snapshot, out.scene.step, out.scene.previousPictureAt);
     if (!focus.alerts.empty())
         for (auto& [node, tokens] : out.state.tokens)
             tokens = selectSceneTokens(tokens, focus.alerts);

@@ -69,7 +69,10 @@ private:
 
     CardToken describeWait(const QString& countdown, const QString& brief) const
     {
-        auto out = plain(m_alert.phase == PeerWait ? tr("checks its log") : tr("flushes the group"), "pending", brief);
+        // A frozen process does not act when its wait ends.
+        const bool isOverdue = !isZero(m_alert.wait.end) && m_moment > m_alert.wait.end + std::chrono::seconds{1};
+        const auto next = m_alert.phase == PeerWait ? tr("checks its log") : tr("flushes the group");
+        auto out = plain(isOverdue ? tr("flush overdue") : next, "pending", brief);
         addCountdown(out, m_alert.wait, countdown);
         return out;
     }
@@ -129,8 +132,9 @@ private:
             ? tr("expired after %1").arg(spanText(seconds(expiry.end - expiry.start)))
             : end;
         token.status = cause + QStringLiteral(" · ") + (isDone ? tr("sends nothing more") : token.status);
-        token.briefStatus = m_alert.phase == Sent || m_alert.phase == SentBeforePeer ? tr("sent “resolved”") : end;
-        token.colorName = QStringLiteral("ok");
+        const bool isSent = m_alert.phase == Sent || m_alert.phase == SentBeforePeer;
+        token.briefStatus = isSent && !m_alert.hasExpired ? tr("sent “resolved”") : end;
+        token.colorName = m_alert.hasExpired ? QStringLiteral("pending") : QStringLiteral("ok");
     }
 
     void describeStaleCopy(CardToken& token) const
@@ -149,16 +153,24 @@ struct TitledAlert {
     const model::HeldAlert* status;
 };
 
-/// Returns the title of `alert`. If another one has the same title, shows the label that tells them apart.
-QString distinctTitleOf(const TitledAlert& alert, const std::vector<TitledAlert>& all)
+/// Returns the name of a label that tells `alert` from another one with the same title, or an empty string.
+std::string findDistinctLabel(const TitledAlert& alert, const std::vector<TitledAlert>& all)
+{
+    for (const auto& other : all)
+        for (const auto& [name, value] : other.title == alert.title ? alert.status->labels : model::Labels())
+            if (other.status->labels.get(name) != value)
+                return std::string(name);
+    return {};
+}
+
+void setTokenTitle(CardToken& token, const TitledAlert& alert, const std::vector<TitledAlert>& all)
 {
     const auto& labels = alert.status->labels;
-    for (const auto& other : all)
-        for (const auto& [name, value] : other.title == alert.title ? labels : model::Labels())
-            if (other.status->labels.get(name) != value)
-                return QStringLiteral("%1 · %2=\"%3\"")
-                    .arg(sanitizeLine(labels.get("alertname")), sanitizeLine(name), sanitizeLine(value));
-    return sanitizeLine(alert.title);
+    const auto& name = token.distinctLabel = findDistinctLabel(alert, all);
+    token.title = name.empty()
+        ? sanitizeLine(alert.title)
+        : QStringLiteral(R"(%1 · %2="%3")")
+              .arg(sanitizeLine(labels.get("alertname")), sanitizeLine(name), sanitizeLine(labels.get(name)));
 }
 
 } // namespace
@@ -167,12 +179,22 @@ std::map<std::string, std::vector<CardToken>> makeAlertTokens(
     const std::map<std::string, model::HeldAlerts>& alertsByNode, Time moment, Time stepStart,
     const lab::TopologyDisplayOptions& parts)
 {
+    // A Prometheus keeps resending "resolved". That matters while its peer still fires the same alert.
+    const auto contradictsPeer = [&](const model::HeldAlert& ended) {
+        const auto stillFires = [&](const model::HeldAlert& other) {
+            return other.phase == model::AlertPhase::Firing && !other.isResolved && other.labels == ended.labels &&
+                other.since < ended.since;
+        };
+        return ended.phase == model::AlertPhase::Firing && std::ranges::any_of(alertsByNode, [&](const auto& entry) {
+            return std::ranges::any_of(entry.second, stillFires);
+        });
+    };
     std::map<std::string, std::vector<TitledAlert>> shown;
     // An old alert that reaches a node late is still old, so its age is that on the first node that holds it.
     std::map<std::pair<std::string, bool>, Time> onsets;
     for (const auto& [node, alerts] : alertsByNode)
         for (const auto& alert : alerts) {
-            if (alert.isResolved && alert.since <= stepStart)
+            if (alert.isResolved && alert.since <= stepStart && !contradictsPeer(alert))
                 continue;
             shown[node].push_back({alertTitle(alert.labels.get("alertname"), alert.labels.get("instance")), &alert});
             auto& onset = onsets.try_emplace({shown[node].back().title, alert.isResolved}, alert.since).first->second;
@@ -193,8 +215,7 @@ std::map<std::string, std::vector<CardToken>> makeAlertTokens(
         if (active != alerts.end() && active != alerts.begin())
             std::rotate(alerts.begin() + 1, active, active + 1);
         for (const auto& alert : alerts)
-            out[node].emplace_back(AlertWording(*alert.status, moment).makeToken(parts)).title =
-                distinctTitleOf(alert, alerts);
+            setTokenTitle(out[node].emplace_back(AlertWording(*alert.status, moment).makeToken(parts)), alert, alerts);
     }
     return out;
 }

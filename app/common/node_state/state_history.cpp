@@ -39,6 +39,21 @@ bool serversWatchEachOther(const lab::Snapshot& snapshot, const std::vector<std:
     return servers.size() == 2 && std::ranges::count_if(snapshot.links, joinsServers) == 2;
 }
 
+/// Takes the label that tells two alerts apart out of their titles, while an open question offers it as a choice.
+void hideAskedLabels(const lab::GuideView& guide, TopologyState& state)
+{
+    std::set<std::string> choices;
+    for (const auto& step : guide.steps)
+        for (const auto& check : step.checks)
+            for (const auto& question : check.questions)
+                if (check.verdict != lab::ExerciseVerdict::Pass)
+                    choices.insert(question.choices.begin(), question.choices.end());
+    for (auto& [node, tokens] : state.tokens)
+        for (auto& token : tokens)
+            if (choices.contains(token.distinctLabel))
+                token.title = token.title.section(QStringLiteral(" · "), 0, 0);
+}
+
 /// Shows reminders like any other notification. Their name would tell a student the cause that they are looking for.
 void hideReminders(PhoneState& phone)
 {
@@ -82,7 +97,7 @@ const lab::StepView* StateHistory::stepAt(const lab::GuideView& guide, Time mome
 
 TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const
 {
-    return forStep(snapshot, guide, step, false);
+    return forStep(snapshot, guide, step, Viewer::Window);
 }
 
 TopologyState StateHistory::forMoment(const lab::DecidingMoment& moment, lab::GuideView guide) const
@@ -96,34 +111,52 @@ TopologyState StateHistory::forMoment(const lab::DecidingMoment& moment, lab::Gu
     return out;
 }
 
-TopologyState StateHistory::forAudience(const lab::Snapshot& snapshot, int step) const
+TopologyState StateHistory::forAudience(const lab::Snapshot& snapshot, int step, Time seenUntil) const
+{
+
+    auto out = forStep(snapshot, snapshot.guide, step, Viewer::Audience);
+    for (auto& [name, card] : out.cards)
+        if (card.phone && seenUntil < out.stepStart && out.stepStart != m_roundStart)
+            card.phone = m_phones.at(name, snapshot.now, out.parts.heartbeat, seenUntil);
+    addUnpolledChanges(snapshot, out);
+    return out;
+}
+
+TopologyState StateHistory::forPrompt(const lab::Snapshot& snapshot, int step) const
+{
+    auto out = forStep(snapshot, snapshot.guide, step, Viewer::Prompt);
+    addUnpolledChanges(snapshot, out);
+    return out;
+}
+
+void StateHistory::addUnpolledChanges(const lab::Snapshot& snapshot, TopologyState& out) const
 {
     constexpr std::chrono::milliseconds pollDelayMax{300};
-    auto out = forStep(snapshot, snapshot.guide, step, true);
     for (const auto& link : snapshot.links)
         if (link.layer == lab::LinkLayer::Scrape && m_scrapes.isFailing(link.from, link.to, snapshot.now))
             ++out.failedScrapes[link.from];
     for (const auto& [node, change] : m_memberChanges)
         if (change.first <= snapshot.now && snapshot.now - change.first < pollDelayMax)
             out.memberChanges[node] = change.second;
-    return out;
 }
 
 TopologyState StateHistory::forStep(
-    const lab::Snapshot& snapshot, const lab::GuideView& guide, int step, bool isForAudience) const
+    const lab::Snapshot& snapshot, const lab::GuideView& guide, int step, Viewer viewer) const
 {
     const auto* shown =
         step >= 0 && step < int(guide.steps.size()) ? &guide.steps[std::size_t(step)] : stepAt(guide, snapshot.now);
     auto parts = shown ? shown->topologyOptions : lab::TopologyDisplayOptions();
-    parts.phone = parts.phone || isForAudience;
-    if (isForAudience && parts.evidence == lab::StepEvidence::Log)
+    parts.phone = parts.phone || viewer != Viewer::Window;
+    if (viewer == Viewer::Audience && parts.evidence == lab::StepEvidence::Log)
         parts.evidence = lab::StepEvidence::Samples; // an audience cannot read the log, so the cards say what it tells
     if (!shown)
         return at(snapshot, parts);
     // The picture is live, so a phone cannot count for a step that later steps have already followed.
     const Time begin = experimentStart(guide, snapshot.now, step == guide.currentStep - 1 ? step : -1);
-    auto out =
-        at(snapshot, parts, isForAudience && m_roundStart <= snapshot.now ? std::max(begin, m_roundStart) : begin);
+    auto out = at(snapshot, parts,
+        viewer != Viewer::Window && m_roundStart <= snapshot.now ? std::max(begin, m_roundStart) : begin);
+    if (viewer != Viewer::Audience)
+        hideAskedLabels(guide, out);
     out.charts = shown->charts;
     for (const auto& counted : guide.steps)
         if (const auto start = m_stepStarts.find(counted.id);

@@ -47,11 +47,17 @@ public:
     TopologyState forMoment(const lab::DecidingMoment& moment, lab::GuideView guide) const;
 
     /// Like forStep(), but with all that the cards of a demo need, also if the lab's picture leaves it out.
-    TopologyState forAudience(const lab::Snapshot& snapshot, int step) const;
+    /// The phones also count what has arrived in earlier steps after `seenUntil`.
+    TopologyState forAudience(const lab::Snapshot& snapshot, int step, Time seenUntil = Time::max()) const;
+
+    /// Like forAudience(), but for a student at the prompt, who must not read an answer off the cards.
+    TopologyState forPrompt(const lab::Snapshot& snapshot, int step) const;
 
 private:
-    TopologyState forStep(
-        const lab::Snapshot& snapshot, const lab::GuideView& guide, int step, bool isForAudience) const;
+    enum class Viewer { Window, Prompt, Audience };
+
+    TopologyState forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step, Viewer viewer) const;
+    void addUnpolledChanges(const lab::Snapshot& snapshot, TopologyState& out) const;
     /// Returns the step that is active at `moment`, or nullptr if the guide has no steps.
     const lab::StepView* stepAt(const lab::GuideView& guide, Time moment) const;
     void countLikePrediction(Time start, Time moment, TopologyState& out) const;

@@ -122,6 +122,7 @@ struct CardToken {
     QString briefStatus = {};
     Time changedAt = zeroTime; ///< When the node last did something about it.
     std::optional<model::AlertPhase> phase = {}; ///< std::nullopt if the token is not about one alert.
+    std::string distinctLabel = {}; ///< The label that `title` shows to tell the alert from another one, if any.
 
     bool operator==(const CardToken&) const = default;
 };

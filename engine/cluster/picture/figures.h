@@ -105,6 +105,8 @@ Polyline linkPath(const DiagramScene& scene, const LinkView& link, const Diagram
 /// are active if they carry messages. An alert link is also active while its source has firing alerts, even if the
 /// destination is down.
 bool isLinkActive(const DiagramPlan& plan, const LinkView& link);
+/// Returns true for an alert link whose sender has resolved alerts, but no firing one.
+bool carriesOnlyResolved(const DiagramPlan& plan, const LinkView& link);
 void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus, Figures& out);
 /// Adds the lines of all links in the diagram to `out`, whether the links are drawn as a bundle or individually.
 void addLines(const DiagramScene& scene, const DiagramFocus& focus, Figures& out);

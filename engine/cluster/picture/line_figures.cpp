@@ -171,6 +171,16 @@ bool isLinkActive(const DiagramPlan& plan, const LinkView& link)
     return fires || link.layer == LinkLayer::Gossip || (link.layer != LinkLayer::Scrape && link.messagesPerSecond > 0);
 }
 
+bool carriesOnlyResolved(const DiagramPlan& plan, const LinkView& link)
+{
+    const auto& alerts = plan.cardOf(plan.cardOf(link.from)->kind == NodeKind::Balancer ? link.to : link.from)->alerts;
+    const auto fires = [](const model::HeldAlert& alert) {
+        return !alert.isResolved && alert.phase != model::AlertPhase::Pending;
+    };
+    return link.layer == LinkLayer::Alert && alerts && std::ranges::none_of(*alerts, fires) &&
+        std::ranges::any_of(*alerts, &model::HeldAlert::isResolved);
+}
+
 void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus, Figures& out)
 {
     const auto& plan = scene.plan;
@@ -194,6 +204,8 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     auto line = lineFigure(link.layer, std::move(path), isActive);
     if (knowsSenders && !isActive)
         line.color = DiagramColor::Muted;
+    else if (isActive && carriesOnlyResolved(plan, link))
+        line.color = DiagramColor::Ok;
     if (!works)
         styleAsBroken(line, link.cut);
     else if (link.degraded && isLarge)

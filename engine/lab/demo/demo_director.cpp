@@ -2,6 +2,7 @@
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
+#include "exercise/snapshot.h"
 #include "host/vocabulary.h"
 #include "lab/demo/note_keys.h"
 #include "lab/loading/theory.h"
@@ -176,6 +177,9 @@ SceneList DemoDirector::scenes(const GuideView& guide)
     auto all = *m_scenes;
     for (auto& scene : m_writer.write(std::exchange(m_cues, {}), guide)) {
         scene.number = all.empty() ? 1 : all.back().number + 1;
+        scene.previousPictureAt = m_lastPictureAt;
+        if (scene.subject == SceneSubject::Picture)
+            m_lastPictureAt = scene.moment ? scene.moment->snapshot->now : m_evidence.now();
         all.push_back(std::move(scene));
     }
     all.erase(all.begin(), all.end() - std::ptrdiff_t(std::min(all.size(), keptScenesMax)));

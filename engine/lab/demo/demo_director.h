@@ -81,6 +81,7 @@ private:
     int m_interventionStep = -1;
     int m_solvedStep = -1; ///< The latest step whose solution was started.
     std::optional<DemoMove> m_announcedMove;
+    Time m_lastPictureAt = Time::max();
     Time m_lastCueAt = zeroTime;
 };
 

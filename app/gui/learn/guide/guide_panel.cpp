@@ -76,7 +76,7 @@ GuidePanel::GuidePanel(QWidget* parent)
                                            .title = tr("In production"),
                                            .introduction = tr("A related command for your own cluster:")},
         this);
-    outer->addLayout(new CollapsingMarginLayout(m_tryCard, {12, 6, 12, 0}));
+    m_column->addWidget(m_tryCard); // it scrolls with the step, so that it covers no choice
     outer->addLayout(new CollapsingMarginLayout(m_productionCard, {12, 6, 12, 6}));
     m_pausedNote = new WrapLabel(this);
     m_pausedNote->setObjectName(QStringLiteral("timeWaits"));

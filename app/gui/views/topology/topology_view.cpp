@@ -116,7 +116,8 @@ void TopologyView::invalidateChanges(const lab::picture::DiagramPlan& before)
             invalidateCard(name);
     }
     for (std::size_t i = 0; i < current.links.size(); ++i) {
-        if (isLinkActive(before, before.links[i]) == isLinkActive(current, current.links[i]))
+        if (isLinkActive(before, before.links[i]) == isLinkActive(current, current.links[i]) &&
+            carriesOnlyResolved(before, before.links[i]) == carriesOnlyResolved(current, current.links[i]))
             continue;
         if (current.bundleOf(current.links[i]))
             return invalidate();
