@@ -15,8 +15,8 @@ namespace {
 constexpr std::size_t chartSeriesMax = 8;
 constexpr std::array barGlyphs{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
 
-/// One series of a text chart. Holds the largest sample value for each chart column, or std::nullopt for a column
-/// without samples.
+/// One series of a text chart. A column holds the sample that is furthest from the series' median, so that a short dip
+/// or peak stays visible. It is std::nullopt without samples.
 using ChartRow = std::vector<std::optional<double>>;
 
 ChartRow bucketSamples(const json::Value& values, double start, double end, int columns)
@@ -24,13 +24,20 @@ ChartRow bucketSamples(const json::Value& values, double start, double end, int 
     // A column covers at least one query step.
     const double width = std::clamp(std::floor(end - start), 1.0, double(std::clamp(columns, 1, textChartColumnsMax)));
     ChartRow out(static_cast<std::size_t>(width));
+    std::vector<std::pair<double, std::size_t>> samples; // each value with its column
     for (std::size_t i = 0; i < values.size(); ++i) {
         double value = 0;
         if (!goParseFloat(values.at(i).at(1).text(), value) || !std::isfinite(value))
             continue;
         const double position = (values.at(i).at(0).numberOr(start) - start) * width / std::max(1.0, end - start);
-        auto& column = out[static_cast<std::size_t>(std::clamp(position, 0.0, width - 1))];
-        column = std::max(column.value_or(value), value);
+        samples.emplace_back(value, static_cast<std::size_t>(std::clamp(position, 0.0, width - 1)));
+    }
+    std::ranges::sort(samples);
+    for (const auto& [value, index] : samples) {
+        const double median = samples[samples.size() / 2].first;
+        auto& column = out[index];
+        if (!column || std::abs(value - median) >= std::abs(*column - median))
+            column = value;
     }
     return out;
 }

@@ -182,6 +182,37 @@ private Q_SLOTS:
         QCOMPARE(lesson.session().runner().score(), 45);
     }
 
+    static void storesEditsOnlyForTheirOwner()
+    {
+        const QTemporaryDir data;
+        qputenv("XDG_DATA_HOME", data.path().toUtf8());
+        const auto folder = TypedLesson::courseLab("watch-the-watchers");
+        {
+            TypedLesson lesson({.labFolder = folder, .progressId = "edited"});
+            lesson.type("set prometheus-1 rules.yml groups.0.name hunter2");
+        }
+        const auto saved = halab::app::SavedRuns::load("edited").value_or(halab::lab::SavedRun());
+        QVERIFY(toJson(saved).find("hunter2") == std::string::npos);
+        const auto permissions = QFile::permissions(data.filePath("halab/edits/edited.json"));
+        QVERIFY(
+            permissions.testFlag(QFile::ReadOwner) && !permissions.testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+        TypedLesson lesson({.labFolder = folder, .resume = saved});
+        VERIFY_SAYS(lesson.textSince(), "Your files and flags are back.");
+        VERIFY_SAYS(lesson.type("show prometheus-1 rules.yml"), "hunter2");
+    }
+
+    static void chartsKeepAShortOutage()
+    {
+        TypedLesson lesson({.labFolder = TypedLesson::courseLab("two-histories")});
+        lesson.type("stop app", 3s);
+        lesson.type("start app", 8min);
+        VERIFY_SAYS(lesson.type("plot prometheus-2 up"), "▁█");
+        VERIFY_SAYS(lesson.type("samples"), "✖●");
+        QVERIFY(!lesson.type("plot prometheus-2 up last 1m").contains("▁█"));
+        VERIFY_SAYS(lesson.type("samples 1m"), "The last 60 s.");
+        VERIFY_SAYS(lesson.type("samples soon"), "Give a range");
+    }
+
     void namesTheCommandsOfALabWithoutActions()
     {
         namespace lt = halab::test::lab;

@@ -1,5 +1,6 @@
 #include "base/display_escape.h"
 #include "base/gotext.h"
+#include "base/ordinary_forms.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "cli/console/node_request.h"
@@ -33,11 +34,11 @@ std::string seriesName(const json::Value& metric)
 }
 
 /// Returns the node and the expression of `query` or `plot`. The expression may stand in single quotes, as in a shell.
-Result<lab::StepChart> parseQueryArguments(const CommandCall& call)
+Result<lab::StepChart> parseQueryArguments(const CommandCall& call, std::string expression)
 {
     const auto node = call.node();
     HALAB_TRY(node);
-    auto expression = call.textAfterNode();
+
     if (expression.size() >= 2 && expression.starts_with('\'') && expression.ends_with('\''))
         expression = expression.substr(1, expression.size() - 2);
     if (expression.empty())
@@ -70,7 +71,7 @@ std::string formatRangeSamples(const json::Value& values, Time labStart)
 
 CommandResponse runQueryCommand(const CommandCall& call)
 {
-    const auto query = parseQueryArguments(call);
+    const auto query = parseQueryArguments(call, call.textAfterNode());
     HALAB_TRY(query);
     const auto data = runInstantQuery(call.session, query->node, query->expression);
     HALAB_TRY(data);
@@ -91,11 +92,21 @@ CommandResponse runQueryCommand(const CommandCall& call)
     return lines.empty() ? "The expression finds no series." : joined(lines, "\n");
 }
 
-/// Queries the run so far, up to an hour of it, and returns the indented chart.
-std::string drawChart(lab::Session& session, const lab::StepChart& chart)
+/// Parses a range such as "5m". An empty text gives the longest range.
+Result<Duration> parseChartRange(const std::string& text)
+{
+    constexpr Duration rangeMax = lab::StepChart::queryRange;
+    const Duration range = text.empty() ? rangeMax : parseAnyDuration(text).value_or(Duration());
+    if (range < std::chrono::seconds{1} || range > rangeMax)
+        return rejectCommand("Give a range from 1s to 1h, such as 5m.");
+    return range;
+}
+
+/// Queries the last `range` of the run, and returns the indented chart.
+std::string drawChart(lab::Session& session, const lab::StepChart& chart, Duration range = lab::StepChart::queryRange)
 {
     const Time now = session.world().now();
-    const double start = wholeUnixSeconds(std::max<Time>(session.startedAt(), now - lab::StepChart::queryRange));
+    const double start = wholeUnixSeconds(std::max<Time>(session.startedAt(), now - range));
     const double end = wholeUnixSeconds(now);
     const auto body = fetchJson(session, chart.node,
         "/api/v1/query_range?query=" + queryEscape(chart.expression) + "&start=" + goFormatF(start) +
@@ -107,10 +118,15 @@ std::string drawChart(lab::Session& session, const lab::StepChart& chart)
 
 CommandResponse runPlotCommand(const CommandCall& call)
 {
-    const auto query = parseQueryArguments(call);
+    constexpr std::string_view rangeWord = " last ";
+    const auto text = call.textAfterNode();
+    const auto rangeAt = text.rfind(rangeWord);
+    const auto range = parseChartRange(rangeAt == std::string::npos ? "" : text.substr(rangeAt + rangeWord.size()));
+    HALAB_TRY(range);
+    const auto query = parseQueryArguments(call, text.substr(0, rangeAt));
     HALAB_TRY(query);
     call.session.opened(query->node + '/' + call.command.page);
-    return drawChart(call.session, *query);
+    return drawChart(call.session, *query, *range);
 }
 
 /// Draws the charts of the current step, or of the latest earlier step that has any.
@@ -131,20 +147,35 @@ CommandResponse runChartCommand(const CommandCall& call)
     return joined(out, "\n");
 }
 
-/// Draws one character per second: a successful scrape, a failed one, or none.
-std::string drawSampleStrip(const json::Value& values, double end, int secondsShown)
+/// Draws one character per `secondsPerMark`. A failed scrape or a gap outweighs the successful scrapes beside it.
+std::string drawSampleStrip(const json::Value& values, double end, int markCount, int secondsPerMark)
 {
-    std::vector<const char*> marks(std::size_t(secondsShown), "·");
+    std::vector<const char*> marks(std::size_t(markCount), "·");
+    const auto timeOf = [&](std::size_t i) { return values.at(i).at(0).numberOr(0); };
+    const auto draw = [&](double time, const char* mark) {
+        if (const double age = std::floor((end - time) / secondsPerMark); age >= 0 && age < markCount)
+            marks[std::size_t(markCount - 1 - int(age))] = mark;
+    };
     for (std::size_t i = 0; i < values.size(); ++i)
-        if (const double age = std::floor(end - values.at(i).at(0).numberOr(0)); age >= 0 && age < secondsShown)
-            marks[std::size_t(secondsShown - 1 - int(age))] = values.at(i).at(1).text() == "0" ? "✖" : "●";
+        draw(timeOf(i), "●");
+    for (std::size_t i = 2; i < values.size(); ++i)
+        if (timeOf(i) - timeOf(i - 1) > 2.5 * (timeOf(i - 1) - timeOf(i - 2)))
+            draw((timeOf(i) + timeOf(i - 1)) / 2, "·");
+    for (std::size_t i = 0; i < values.size(); ++i)
+        if (values.at(i).at(1).text() == "0")
+            draw(timeOf(i), "✖");
     return joined(marks, "");
 }
 
 /// Asks each server for its stored samples of `up`.
 CommandResponse runSamplesCommand(const CommandCall& call)
 {
-    const int secondsShown = std::min(chartColumns(), textChartColumnsMax);
+    const auto range = parseChartRange(call.text);
+    HALAB_TRY(range);
+    const double span =
+        std::max(1.0, seconds(std::min<Duration>(*range, call.session.world().now() - call.session.startedAt())));
+    const int secondsPerMark = int(std::ceil(span / std::clamp(chartColumns(), 1, textChartColumnsMax)));
+    const int markCount = int(std::ceil(span / secondsPerMark)), secondsShown = markCount * secondsPerMark;
     const auto& exercise = call.session.exercise();
     const auto hasTarget = [&](const json::Value& series) {
         const auto instance = series["metric"]["instance"].text();
@@ -169,7 +200,7 @@ CommandResponse runSamplesCommand(const CommandCall& call)
             lines.push_back(node + " has no samples from this time.");
         for (const auto& one : series)
             lines.push_back(node + ": " + seriesName(one["metric"]) + '\n' + std::string(chartIndent, ' ') +
-                drawSampleStrip(one["values"], end, secondsShown));
+                drawSampleStrip(one["values"], end, markCount, secondsPerMark));
     }
     lines.push_back("The last " + std::to_string(secondsShown) + " s. ● is up, ✖ is down, and · has no sample.");
     return joined(lines, "\n");
@@ -189,14 +220,15 @@ void addQueryCommands(CommandSet& commands)
         .page = "expression",
         .run = runQueryCommand});
     commands.add({.name = "plot",
-        .arguments = "NODE EXPRESSION",
-        .summary = "Draws a PromQL expression over the run so far.",
+        .arguments = "NODE EXPRESSION [last RANGE]",
+        .summary = "Draws a PromQL expression over the run so far. For example: plot prometheus-1 up last 5m",
         .group = Command::Group::Look,
         .completion = Command::Completion::OneNode,
         .nodeKinds = lab::queryableKinds(),
         .page = "expression",
         .run = runPlotCommand});
     commands.add({.name = "samples",
+        .arguments = "[RANGE]",
         .summary = "Shows when each server has stored a sample of its targets.",
         .group = Command::Group::Look,
         .nodeKinds = lab::queryableKinds(),
