@@ -107,9 +107,13 @@ void writeJson(json::Writer& out, const StudentProgress& progress)
     out.field("points", progress.points).field("passed", progress.checksPassed).field("hints", progress.hintsTaken);
     if (progress.stepsAhead > 0)
         out.field("ahead", progress.stepsAhead);
+    if (!progress.failedCheck.empty())
+        out.field("failed", progress.failedCheck);
     out.field("waiting", progress.isWaiting).key("answers").beginObject();
     for (const auto& [question, answer] : progress.answers) {
         out.key(question).beginObject().field("value", answer.value).field("right", answer.isRight);
+        if (!answer.correctedValue.empty())
+            out.field("first", answer.correctedValue);
         out.field("wrong", answer.wrongAttempts).endObject();
     }
     out.endObject().endObject();
@@ -125,6 +129,7 @@ StudentProgress parseProgress(const json::Value& value)
     out.points = clampedIntOf(value["points"], 0, pointsMax, 0);
     out.checksPassed = clampedIntOf(value["passed"], 0, pointsMax, 0);
     out.hintsTaken = clampedIntOf(value["hints"], 0, pointsMax, 0);
+    out.failedCheck = truncateToLine(value["failed"].text(), answerBytesMax);
     out.isWaiting = value["waiting"].boolOr(false);
     if (const auto* answers = value["answers"].object()) {
         for (const auto& [question, answer] : *answers) {
@@ -133,7 +138,8 @@ StudentProgress parseProgress(const json::Value& value)
             out.answers[truncateToLine(question, idBytesMax)] = {
                 .value = truncateToLine(answer["value"].text(), answerBytesMax),
                 .isRight = answer["right"].boolOr(false),
-                .wrongAttempts = clampedIntOf(answer["wrong"], 0, pointsMax, 0)};
+                .wrongAttempts = clampedIntOf(answer["wrong"], 0, pointsMax, 0),
+                .correctedValue = truncateToLine(answer["first"].text(), answerBytesMax)};
         }
     }
     return out;

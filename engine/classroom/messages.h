@@ -38,6 +38,9 @@ struct StudentAnswer {
     std::string value = {};
     bool isRight = false;
     int wrongAttempts = 0;
+    std::string correctedValue = {}; ///< The first answer, if `value` has replaced it.
+
+    const std::string& firstValue() const { return correctedValue.empty() ? value : correctedValue; }
 
     bool operator==(const StudentAnswer&) const = default;
 };
@@ -57,6 +60,7 @@ struct StudentProgress {
     bool isWaiting = false;
     /// The student's answers, by question ID.
     std::map<std::string, StudentAnswer> answers = {};
+    std::string failedCheck = {}; ///< The title of a check of the current step that reports a mistake, if any.
     /// The number of passed steps from `step` on. It is above 0 while the student still reads a finished step.
     int stepsAhead = 0;
 

@@ -30,6 +30,19 @@ const StudentAnswer* Seat::answerTo(const std::string& lab, const std::string& q
     return nullptr;
 }
 
+namespace {
+
+/// Restores the first answers, which a student's lab forgets when it is continued or started over.
+StudentProgress withFirstAnswers(StudentProgress progress, const Seat& seat)
+{
+    for (auto& [question, answer] : progress.answers)
+        if (const auto* known = seat.answerTo(progress.lab, question))
+            answer.correctedValue = known->firstValue() == answer.value ? "" : known->firstValue();
+    return progress;
+}
+
+} // namespace
+
 Duration Seat::stuckFor(Time now) const
 {
     if (progress.isDone() || progress.isWaiting || isFrozen || !isConnected || progress.step < 0)
@@ -163,6 +176,14 @@ void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time
                     .value = answer.value,
                     .lab = current.lab});
     }
+    if (!current.failedCheck.empty() && current.failedCheck != before.failedCheck)
+        appendLogEntry(seat,
+            {.at = at,
+                .kind = SeatActivity::Kind::CheckFailed,
+                .step = current.step,
+                .question = {},
+                .value = current.failedCheck,
+                .lab = current.lab});
     if (!isOtherExercise && current.hintsTaken > before.hintsTaken)
         appendLogEntry(seat,
             {.at = at,
@@ -211,9 +232,9 @@ Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
     seat.lastContactAt = now;
     if (seat.isFrozen)
         seat.lastProgressAt = now;
-    if (seat.progress != report.progress) {
-        logProgressChanges(seat, report.progress, now);
-        seat.progress = report.progress;
+    if (auto progress = withFirstAnswers(report.progress, seat); seat.progress != progress) {
+        logProgressChanges(seat, progress, now);
+        seat.progress = std::move(progress);
         ++m_revision;
     }
     storeBestResult(seat, now);

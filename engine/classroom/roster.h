@@ -28,6 +28,7 @@ struct SeatActivity {
         AnsweredRight,
         AnsweredWrong,
         HintTaken,
+        CheckFailed,
         ExerciseDone,
         HintSent
     };

@@ -66,6 +66,24 @@ private Q_SLOTS:
         QCOMPARE(stuckAfter(10min, progressAt(4, 9)), Duration::zero()); // done
     }
 
+    void keepsFirstAnswerAndLogsFailedCheck()
+    {
+        RosterFixture fixture;
+        const auto anna = fixture.join("Anna");
+        auto progress = progressAt(1);
+        for (const char* value : {"disk", "prometheus", "gossip"}) {
+            progress.answers["how"] = {.value = value};
+            fixture.report(anna, progress);
+            QCOMPARE(fixture.seat(1).answerTo("x", "how")->firstValue(), std::string("disk"));
+        }
+        progress.failedCheck = "You created the silence";
+        fixture.report(anna, progress);
+        QCOMPARE(fixture.seat(1).activityLog.back().value, progress.failedCheck);
+        json::Writer out;
+        writeJson(out, fixture.seat(1).progress);
+        QVERIFY(parseProgress(json::parse(out.text()).value()) == fixture.seat(1).progress);
+    }
+
     void returningStudentKeepsSeat()
     {
         RosterFixture fixture;

@@ -1,6 +1,7 @@
 #include "gui/shell/teaching.h"
 
 #include "classroom/join_code.h"
+#include "common/progress/saved_runs.h"
 #include "common/talk/talk.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/message.h"
@@ -51,7 +52,7 @@ QMap<QString, int> countVotes(const classroom::Roster& roster, const QString& la
     QMap<QString, int> votes;
     for (const auto& [number, seat] : roster.seats())
         if (const auto* answer = seat.answerTo(lab.toStdString(), question.toStdString()))
-            ++votes[sanitizeLine(answer->value)];
+            ++votes[sanitizeLine(answer->firstValue())];
     return votes;
 }
 
@@ -399,7 +400,8 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
         dialog->reject(); // it may refer to files that have since been replaced
     const auto known = m_labs.list().find(lab);
     if (!known || !run.steps.empty())
-        return m_labs.open(lab, {.timing = QString::fromStdString(run.timing), .resume = run});
+        return m_labs.open(
+            lab, {.timing = QString::fromStdString(run.timing), .resume = SavedRuns::withEdits(lab, run)});
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), known->folder.toStdString(),
         known->timings.contains(timing) ? timing.toStdString() : std::string());

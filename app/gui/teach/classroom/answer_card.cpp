@@ -34,7 +34,7 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
         const auto* answer = seat.answerTo(roster.task().lab, question.id.toStdString());
         if (!answer)
             continue;
-        const auto value = sanitizeLine(answer->value);
+        const auto value = sanitizeLine(answer->firstValue());
         const auto text = question.choiceTexts.value(value, value);
         auto row = std::ranges::find(rows, text, &AnswerBars::Row::answer);
         if (row == rows.end()) {
@@ -42,7 +42,7 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
             row = std::prev(rows.end());
         }
         ++row->studentCount;
-        row->isCorrect = row->isCorrect || answer->isRight;
+        row->isCorrect = row->isCorrect || (answer->isRight && answer->correctedValue.empty());
     }
     std::ranges::stable_sort(rows, std::ranges::greater(), &AnswerBars::Row::studentCount);
     return rows.mid(0, rowsMax);

@@ -15,6 +15,12 @@ bool isWaitingForTime(const lab::CheckView& check)
     return check.running && check.verdict == lab::ExerciseVerdict::Unknown && check.remaining > Duration::zero();
 }
 
+/// Wrong answers are reported separately.
+bool showsMistake(const lab::CheckView& check)
+{
+    return check.questions.empty() && (check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake);
+}
+
 bool isAnswerCorrect(const lab::StepView& step, const lab::CheckView& check, const lab::GuideQuestionView& question)
 {
     return step.kind.isPrediction ? question.isPredictionCorrect()
@@ -36,6 +42,9 @@ classroom::StudentProgress progressOf(const lab::GuideView& guide)
     progress.isWaiting = guide.mode != lab::LabMode::Student;
     for (std::size_t i = 0; i < guide.steps.size(); ++i) {
         const auto& step = guide.steps[i];
+        if (const auto failed = std::ranges::find_if(step.checks, showsMistake);
+            int(i) == guide.currentStep && failed != step.checks.end() && !step.mistakes.empty())
+            progress.failedCheck = failed->title;
         progress.hintsTaken += int(std::ranges::count_if(step.hints, &lab::HintView::shown));
         for (const auto& check : step.checks) {
             progress.checksPassed += int(check.verdict == lab::ExerciseVerdict::Pass);
@@ -44,7 +53,8 @@ classroom::StudentProgress progressOf(const lab::GuideView& guide)
                 if (!question.answer.empty() && !step.solved) // in a solved step, the answers are the lab's own
                     progress.answers[question.id] = {.value = question.answer,
                         .isRight = isAnswerCorrect(step, check, question),
-                        .wrongAttempts = check.wrongAnswers};
+                        .wrongAttempts = check.wrongAnswers,
+                        .correctedValue = question.firstAnswer == question.answer ? "" : question.firstAnswer};
         }
     }
     return progress;

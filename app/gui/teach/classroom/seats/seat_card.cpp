@@ -22,6 +22,7 @@ QColor colorOf(SeatView::State state)
     case SeatView::State::Done:
         return colors.ok;
     case SeatView::State::Stuck:
+    case SeatView::State::CheckFailed:
     case SeatView::State::Blocked:
         return colors.pending;
     default:
@@ -35,6 +36,7 @@ Symbol symbolOf(SeatView::State state)
     case SeatView::State::Done:
         return Symbol::Check;
     case SeatView::State::Stuck:
+    case SeatView::State::CheckFailed:
         return Symbol::Hourglass;
     case SeatView::State::Frozen:
         return Symbol::Pause;

@@ -33,6 +33,8 @@ QString SeatView::stateText() const
         return {};
     case State::Stuck:
         return SeatText::tr("stuck for %1 min").arg(minutes);
+    case State::CheckFailed:
+        return SeatText::tr("failed a check");
     case State::Done:
         return SeatText::tr("done");
     case State::Frozen:
@@ -113,6 +115,8 @@ SeatView seatViewOf(const classroom::Seat& seat, const classroom::ClassTask& tas
     } else if (stuck > Duration::zero()) {
         view.state = SeatView::State::Stuck;
         view.minutes = minutesOf(stuck);
+    } else if (!seat.progress.failedCheck.empty()) {
+        view.state = SeatView::State::CheckFailed;
     }
     view.title = !blocker.isEmpty()           ? blocker
         : isInOtherExercise && isDone         ? SeatText::tr("now: %1").arg(lessons.lessonFor(seat.progress.lab).title)
@@ -146,6 +150,8 @@ QString formatActivity(const classroom::SeatActivity& note, const LessonCache& l
     case Kind::AnsweredWrong:
         return isPrediction(lesson, note.question) ? SeatText::tr("Predicted “%1”").arg(value)
                                                    : SeatText::tr("Answered “%1”: wrong").arg(value);
+    case Kind::CheckFailed:
+        return SeatText::tr("Failed the check “%1”").arg(sanitizeLine(note.value));
     case Kind::HintTaken:
         return SeatText::tr("Used a hint");
     case Kind::HintSent:

@@ -13,7 +13,7 @@ namespace halab::app {
 struct SeatView {
     /// The student's status. Frozen means that the teacher paused the student's lab. Blocked means that the student
     /// could not open the class's exercise.
-    enum class State { Working, Stuck, Done, Frozen, Offline, InOtherExercise, Blocked };
+    enum class State { Working, Stuck, Done, Frozen, Offline, InOtherExercise, Blocked, CheckFailed };
 
     int number = 0;
     QString name = {};
