@@ -220,6 +220,10 @@
         <source>holds old “firing”</source>
         <translation>hält altes „firing“</translation>
     </message>
+    <message>
+        <source>flush overdue</source>
+        <translation>Flush überfällig</translation>
+    </message>
 </context>
 <context>
     <name>AnnouncementBuilder</name>
@@ -10817,10 +10821,6 @@
         <translation>Das Lab beobachtet, höchstens %1 s lang.</translation>
     </message>
     <message>
-        <source>`again` restarts this step.</source>
-        <translation>`again` startet diesen Schritt neu.</translation>
-    </message>
-    <message>
         <source>Stuck? `hint` helps, and `task` repeats the task.</source>
         <translation>Kommst du nicht weiter? `hint` hilft, und `task` wiederholt die Aufgabe.</translation>
     </message>
@@ -10876,10 +10876,6 @@
     <message>
         <source>Tab completes, `help` lists the commands, and `quit` leaves.</source>
         <translation>Tab vervollständigt, `help` zeigt die Befehle, und `quit` beendet.</translation>
-    </message>
-    <message>
-        <source>The lab has to replay the finished steps with its own solutions. They replace the files and flags that you changed. You keep your points.</source>
-        <translation>Das Lab muss die erledigten Schritte mit seinen eigenen Lösungen neu spielen. Sie ersetzen die Dateien und Flags, die du geändert hast. Deine Punkte bleiben.</translation>
     </message>
     <message>
         <source>Go on? Type `yes` or `no`.</source>
@@ -11149,10 +11145,6 @@
     <message>
         <source>`nodes` lists the addresses, and `events on` prints all events.</source>
         <translation>`nodes` zeigt die Adressen, und `events on` gibt alle Ereignisse aus.</translation>
-    </message>
-    <message>
-        <source>You continue at step %1. Your edits were not stored, so the lab uses its own solutions for the earlier steps. `startover` begins with step 1.</source>
-        <translation>Du machst bei Schritt %1 weiter. Deine Änderungen wurden nicht gespeichert, darum nutzt das Lab für die früheren Schritte seine eigenen Lösungen. `startover` beginnt mit Schritt 1.</translation>
     </message>
     <message>
         <source>%1 did not start after you changed its file. %2 to correct it.</source>
@@ -12895,6 +12887,285 @@ hochverfügbar</translation>
         <source>Export anyway</source>
         <translation>Trotzdem exportieren</translation>
     </message>
+    <message>
+        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up.</source>
+        <translation>Sieh nach mit `!amtool`, `!promtool`, `!curl`, `log NODE` und `show NODE`. `| grep` und `| less` funktionieren. `solve` gibt auf.</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Was passiert ist</translation>
+    </message>
+    <message>
+        <source>The exercise about this: `halab run %1`</source>
+        <translation>Die Übung dazu: `halab run %1`</translation>
+    </message>
+    <message>
+        <source>Another incident: `halab run %1`. This one again: add `--seed=%2`.</source>
+        <translation>Ein anderer Vorfall: `halab run %1`. Noch einmal dieser: Ergänze `--seed=%2`.</translation>
+    </message>
+    <message>
+        <source>You continue at step %1. `startover` begins with step 1.</source>
+        <translation>Du machst bei Schritt %1 weiter. `startover` beginnt bei Schritt 1.</translation>
+    </message>
+    <message>
+        <source>Name a program after the pipe, such as `grep error` or `less`.</source>
+        <translation>Nenne nach der Pipe ein Programm, etwa `grep error` oder `less`.</translation>
+    </message>
+    <message>
+        <source>Incident %1</source>
+        <translation>Vorfall %1</translation>
+    </message>
+    <message>
+        <source>Real servers do not offer this, so it stays closed until the incident is over.</source>
+        <translation>Echte Server bieten das nicht. Es bleibt deshalb bis zum Ende des Vorfalls geschlossen.</translation>
+    </message>
+    <message>
+        <source>This ends the incident and shows its cause. It does not count as solved.</source>
+        <translation>Das beendet den Vorfall und zeigt seine Ursache. Er gilt nicht als gelöst.</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have solved %n cause, %1 without a hint.|You have solved %n causes, %1 without a hint.</source>
+        <translation>
+            <numerusform>Du hast %n Ursache gelöst, %1 ohne Hinweis.</numerusform>
+            <numerusform>Du hast %n Ursachen gelöst, %1 ohne Hinweis.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Why two of each?</source>
+        <translation>Warum von jedem zwei?</translation>
+    </message>
+    <message>
+        <source>The whole pair</source>
+        <translation>Das ganze Paar</translation>
+    </message>
+    <message>
+        <source>%1 for exercises and %2 for demos</source>
+        <translation>%1 für Übungen und %2 für Demos</translation>
+    </message>
+    <message>
+        <source>Your turn</source>
+        <translation>Du bist dran</translation>
+    </message>
+    <message>
+        <source>Open exercise %1 in HA Lab. In %2, we go through it together.</source>
+        <translation>Öffne Übung %1 in HA Lab. In %2 gehen wir sie gemeinsam durch.</translation>
+    </message>
+    <message>
+        <source>The exercise comes first, because the demo gives its answers away. Without laptops, go on at once.</source>
+        <translation>Die Übung kommt zuerst, weil die Demo ihre Antworten verrät. Mach ohne Laptops gleich weiter.</translation>
+    </message>
+    <message>
+        <source>has a fault</source>
+        <translation>ist gestört</translation>
+    </message>
+    <message>
+        <source>sends the alert</source>
+        <translation>sendet den Alarm</translation>
+    </message>
+    <message>
+        <source>rings once</source>
+        <translation>klingelt einmal</translation>
+    </message>
+    <message>
+        <source>nothing yet</source>
+        <translation>noch nichts</translation>
+    </message>
+    <message>
+        <source>How do two notify only once?</source>
+        <translation>Wie benachrichtigen zwei nur einmal?</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes the app: it fetches its metrics. Alertmanager turns an alert into a notification.</source>
+        <translation>Prometheus scrapt die App: Er holt ihre Metriken. Alertmanager macht aus einem Alarm eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>A rule in Prometheus fires the alert. In the exercises, a webhook stands for the pager.</source>
+        <translation>Eine Regel in Prometheus löst den Alarm aus. In den Übungen steht ein Webhook für den Pager.</translation>
+    </message>
+    <message>
+        <source>If one of them fails, nobody is notified. That looks like a quiet night.</source>
+        <translation>Fällt einer von beiden aus, wird niemand benachrichtigt. Das sieht aus wie eine ruhige Nacht.</translation>
+    </message>
+    <message>
+        <source>An upgrade or a reboot has the same effect. Ask who would notice it today.</source>
+        <translation>Ein Upgrade oder ein Neustart wirkt genauso. Frag, wer das heute bemerken würde.</translation>
+    </message>
+    <message>
+        <source>A replica is a second Prometheus with the same job. The two share nothing.</source>
+        <translation>Ein Replikat ist ein zweiter Prometheus mit derselben Aufgabe. Die beiden teilen nichts.</translation>
+    </message>
+    <message>
+        <source>Neither is a standby. Alertmanager takes alerts with equal labels for one alert.</source>
+        <translation>Keiner ist ein Standby. Alarme mit gleichen Labels sind für den Alertmanager ein Alarm.</translation>
+    </message>
+    <message>
+        <source>rings twice</source>
+        <translation>klingelt zweimal</translation>
+    </message>
+    <message>
+        <source>With a second Alertmanager, any one server may fail. But now both notify.</source>
+        <translation>Mit einem zweiten Alertmanager darf jeder einzelne Server ausfallen. Aber jetzt benachrichtigen beide.</translation>
+    </message>
+    <message>
+        <source>Each Prometheus sends to both. Ask how the two could agree, although either may fail.</source>
+        <translation>Jeder Prometheus sendet an beide. Frag, wie sie sich einigen könnten, obwohl jeder ausfallen kann.</translation>
+    </message>
+    <message>
+        <source>has a peer</source>
+        <translation>hat einen Peer</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers tell each other what they have done. This is called gossip.</source>
+        <translation>Die Alertmanager sagen einander, was sie getan haben. Das heißt Gossip.</translation>
+    </message>
+    <message>
+        <source>Gossip carries silences and sent notifications, but no alerts. There is no leader.</source>
+        <translation>Gossip überträgt Silences und gesendete Benachrichtigungen, aber keine Alarme. Es gibt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>flushes</source>
+        <translation>flusht</translation>
+    </message>
+    <message>
+        <source>Each collects alerts for a while, and then prepares a notification. This is a flush.</source>
+        <translation>Jeder sammelt eine Weile Alarme und bereitet dann eine Benachrichtigung vor. Das ist ein Flush.</translation>
+    </message>
+    <message>
+        <source>By default, the first flush of a group comes after 30 s, and then one every 5 minutes.</source>
+        <translation>Standardmäßig kommt der erste Flush einer Gruppe nach 30 s, danach alle 5 Minuten einer.</translation>
+    </message>
+    <message>
+        <source>position 0 sends</source>
+        <translation>Position 0 sendet</translation>
+    </message>
+    <message>
+        <source>position 1 waits</source>
+        <translation>Position 1 wartet</translation>
+    </message>
+    <message>
+        <source>Each has a position. Position 0 sends at once, and position 1 waits 15 s.</source>
+        <translation>Jeder hat eine Position. Position 0 sendet sofort, Position 1 wartet 15 s.</translation>
+    </message>
+    <message>
+        <source>The members are sorted by name. The wait is the flag `--cluster.peer-timeout`.</source>
+        <translation>Die Mitglieder sind nach Namen sortiert. Die Wartezeit ist das Flag `--cluster.peer-timeout`.</translation>
+    </message>
+    <message>
+        <source>The sender gossips a log entry: “I have sent it.” Without that entry, its peer sends.</source>
+        <translation>Der Sender verbreitet einen Log-Eintrag: „Ich habe gesendet.“ Ohne diesen Eintrag sendet sein Peer.</translation>
+    </message>
+    <message>
+        <source>So a failure can cause a delay or a duplicate. Say that the classroom timing shortens all waits to seconds.</source>
+        <translation>Ein Ausfall kann also eine Verzögerung oder ein Duplikat bringen. Sag, dass das Timing classroom alle Wartezeiten auf Sekunden kürzt.</translation>
+    </message>
+    <message>
+        <source>Both scrape everything, and send to both Alertmanagers. Gossip removes the duplicate.</source>
+        <translation>Beide scrapen alles und senden an beide Alertmanager. Gossip entfernt das Duplikat.</translation>
+    </message>
+    <message>
+        <source>Point at each server and each link, and ask what happens if it fails.</source>
+        <translation>Zeig auf jeden Server und jede Verbindung, und frag, was bei ihrem Ausfall passiert.</translation>
+    </message>
+    <message>
+        <source>A checklist for production</source>
+        <translation>Eine Checkliste für den Betrieb</translation>
+    </message>
+    <message>
+        <source>Two machines, each with a Prometheus and an Alertmanager</source>
+        <translation>Zwei Maschinen mit je einem Prometheus und einem Alertmanager</translation>
+    </message>
+    <message>
+        <source>Each Prometheus sends to both on port 9093, without a balancer</source>
+        <translation>Jeder Prometheus sendet an beide auf Port 9093, ohne Balancer</translation>
+    </message>
+    <message>
+        <source>The replica label is dropped from alerts</source>
+        <translation>Das Replikat-Label wird aus Alarmen entfernt</translation>
+    </message>
+    <message>
+        <source>Port 9094 is open between the peers, for TCP and UDP</source>
+        <translation>Port 9094 ist zwischen den Peers offen, für TCP und UDP</translation>
+    </message>
+    <message>
+        <source>The peer timeout is 15 s, and your pager answers sooner</source>
+        <translation>Das Peer-Timeout ist 15 s, und dein Pager antwortet schneller</translation>
+    </message>
+    <message>
+        <source>Both have the same routes: group_wait 30 s, group_interval 5 min</source>
+        <translation>Beide haben dieselben Routen: group_wait 30 s, group_interval 5 min</translation>
+    </message>
+    <message>
+        <source>A heartbeat goes to a service outside, every few minutes</source>
+        <translation>Ein Heartbeat geht alle paar Minuten an einen externen Dienst</translation>
+    </message>
+    <message>
+        <source>Restart one server at a time, 10 minutes apart</source>
+        <translation>Starte die Server einzeln neu, mit 10 Minuten Abstand</translation>
+    </message>
+    <message>
+        <source>The ports, the peer timeout and the group times are the defaults. `halab pair` builds such a pair from one server.</source>
+        <translation>Die Ports, das Peer-Timeout und die Gruppenzeiten sind die Standardwerte. `halab pair` baut so ein Paar aus einem Server.</translation>
+    </message>
+    <message>
+        <source>default: %1</source>
+        <translation>Standard: %1</translation>
+    </message>
+    <message>
+        <source>the process is frozen</source>
+        <translation>der Prozess ist eingefroren</translation>
+    </message>
+    <message>
+        <source>the process is not running</source>
+        <translation>der Prozess läuft nicht</translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation>Port %1</translation>
+    </message>
+    <message>
+        <source>This is the plan of the system. It does not show what works.</source>
+        <translation>Das ist der Plan des Systems. Er zeigt nicht, was funktioniert.</translation>
+    </message>
+    <message>
+        <source>The lab repeats the outage, after a few quiet seconds.</source>
+        <translation>Das Lab wiederholt den Ausfall nach ein paar ruhigen Sekunden.</translation>
+    </message>
+    <message>
+        <source>Replay the incident</source>
+        <translation>Den Vorfall abspielen</translation>
+    </message>
+    <message>
+        <source>This step cannot pass with your earlier changes to files and flags. Correct them, or let the lab replace them with its solution. You then keep your points, but this step earns none.</source>
+        <translation>Mit deinen früheren Änderungen an Dateien und Flags gelingt dieser Schritt nicht. Korrigiere sie, oder lass das Lab sie durch seine Lösung ersetzen. Du behältst dann deine Punkte, aber dieser Schritt bringt keine.</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s solution has replaced your repair, which failed in this step. So this step earns no points.</source>
+        <translation>Die Lösung des Labs hat deine Reparatur ersetzt, die in diesem Schritt gescheitert ist. Er bringt deshalb keine Punkte.</translation>
+    </message>
+    <message>
+        <source>Your earlier changes to files and flags are not stored here, so the lab uses its own solution.</source>
+        <translation>Deine früheren Änderungen an Dateien und Flags sind hier nicht gespeichert. Das Lab nimmt deshalb seine eigene Lösung.</translation>
+    </message>
+    <message>
+        <source>Your files and flags are back. Your changes of this step still need a reload or a restart.</source>
+        <translation>Deine Dateien und Flags sind wieder da. Deine Änderungen aus diesem Schritt brauchen noch ein Neuladen oder einen Neustart.</translation>
+    </message>
+    <message>
+        <source>Your files and flags are back.</source>
+        <translation>Deine Dateien und Flags sind wieder da.</translation>
+    </message>
+    <message>
+        <source>**The proof.** As long as the cause is there, this command prints `%1`:</source>
+        <translation>**Der Beweis.** Solange die Ursache besteht, gibt dieser Befehl `%1` aus:</translation>
+    </message>
+    <message>
+        <source>**The warning.** An alert with this expression would have fired:</source>
+        <translation>**Die Warnung.** Ein Alarm mit diesem Ausdruck hätte gefeuert:</translation>
+    </message>
+    <message>
+        <source>**The warning.**</source>
+        <translation>**Die Warnung.**</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -13053,6 +13324,14 @@ hochverfügbar</translation>
     <message>
         <source>%1 has no alerts. Alertmanagers do not share alerts: it only has those that a Prometheus sends to it.</source>
         <translation>%1 hat keine Alarme. Alertmanager teilen Alarme nicht: Er hat nur die, die ihm ein Prometheus sendet.</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metriken</translation>
+    </message>
+    <message>
+        <source>Its own metrics, as it serves them now</source>
+        <translation>Die eigenen Metriken, wie der Knoten sie jetzt ausliefert</translation>
     </message>
 </context>
 <context>
@@ -14715,6 +14994,14 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>You sent a hint: %1</source>
         <translation>Du hast einen Tipp geschickt: %1</translation>
+    </message>
+    <message>
+        <source>failed a check</source>
+        <translation>Prüfung gescheitert</translation>
+    </message>
+    <message>
+        <source>Failed the check “%1”</source>
+        <translation>An der Prüfung „%1“ gescheitert</translation>
     </message>
 </context>
 <context>
@@ -16714,6 +17001,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>%1 differs where you made this change. Edit it separately.</source>
         <translation>%1 weicht an der geänderten Stelle ab und muss einzeln bearbeitet werden.</translation>
     </message>
+    <message>
+        <source>As on the server&apos;s disk. Last loaded at %1.</source>
+        <translation>Wie auf der Platte des Servers. Zuletzt geladen um %1.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CostChart</name>
@@ -17995,6 +18286,21 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::FilteredTextPage</name>
+    <message>
+        <source>Filter the lines</source>
+        <translation>Die Zeilen filtern</translation>
+    </message>
+    <message>
+        <source>Filter by words. !word hides its lines.</source>
+        <translation>Nach Wörtern filtern. !Wort blendet seine Zeilen aus.</translation>
+    </message>
+    <message>
+        <source>No line matches the filter.</source>
+        <translation>Keine Zeile passt zum Filter.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::FinalCountdownCard</name>
     <message>
         <source>All steps are done. The last check ends in %2 s: “%1”</source>
@@ -18156,6 +18462,10 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>What to remember</source>
         <translation>Zum Merken</translation>
+    </message>
+    <message>
+        <source>REPLAY</source>
+        <translation>WIEDERHOLUNG</translation>
     </message>
 </context>
 <context>
@@ -18511,6 +18821,10 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>There are no more hints for this step</source>
         <translation>Für diesen Schritt gibt es keine weiteren Tipps</translation>
     </message>
+    <message>
+        <source>Show me what happened</source>
+        <translation>Zeig, was passiert ist</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::HomePage</name>
@@ -18659,6 +18973,49 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Present…</source>
         <translation>Präsentieren…</translation>
+    </message>
+    <message>
+        <source>Find and repair a fault without a guide.</source>
+        <translation>Finde und behebe einen Fehler ohne Anleitung.</translation>
+    </message>
+    <message>
+        <source>Take an incident</source>
+        <translation>Vorfall übernehmen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentControls</name>
+    <message>
+        <source>Another incident</source>
+        <translation>Anderer Vorfall</translation>
+    </message>
+    <message>
+        <source>A new one</source>
+        <translation>Ein neuer</translation>
+    </message>
+    <message>
+        <source>By its number…</source>
+        <translation>Nach seiner Nummer…</translation>
+    </message>
+    <message>
+        <source>Show what happened?</source>
+        <translation>Zeigen, was passiert ist?</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Number of the incident</source>
+        <translation>Nummer des Vorfalls</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -19134,6 +19491,10 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>The cluster is saved.</source>
         <translation>Der Cluster ist gespeichert.</translation>
     </message>
+    <message>
+        <source>The exercise “%1” teaches this.</source>
+        <translation>Die Übung „%1“ behandelt das.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPage</name>
@@ -19178,10 +19539,6 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <translation>Diesen Schritt wiederholen?</translation>
     </message>
     <message>
-        <source>The lab has to replay the finished steps with its own solutions. They replace the files and flags that you changed. You keep your points.</source>
-        <translation>Das Lab muss die erledigten Schritte mit seinen eigenen Lösungen neu spielen. Sie ersetzen die Dateien und Flags, die du geändert hast. Deine Punkte bleiben.</translation>
-    </message>
-    <message>
         <source>Replay the steps</source>
         <translation>Schritte neu spielen</translation>
     </message>
@@ -19204,6 +19561,10 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
     <message>
         <source>The cluster returns to its saved state. You lose the changes that you have made since.</source>
         <translation>Der Cluster kehrt zum gespeicherten Stand zurück. Deine Änderungen seitdem gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Practice</source>
+        <translation>Praxis</translation>
     </message>
 </context>
 <context>
@@ -19819,6 +20180,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab hat keine Übungen gefunden. Installiere es neu.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::MetricsPage</name>
+    <message>
+        <source>Metrics</source>
+        <translation>Metriken</translation>
     </message>
 </context>
 <context>

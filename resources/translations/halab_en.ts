@@ -483,6 +483,13 @@
             <numerusform>%n alerts also reach another receiver.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>You have solved %n cause, %1 without a hint.|You have solved %n causes, %1 without a hint.</source>
+        <translation>
+            <numerusform>You have solved %n cause, %1 without a hint.</numerusform>
+            <numerusform>You have solved %n causes, %1 without a hint.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

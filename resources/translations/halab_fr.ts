@@ -220,6 +220,10 @@
         <source>holds old “firing”</source>
         <translation>garde l’ancien «&#xa0;firing&#xa0;»</translation>
     </message>
+    <message>
+        <source>flush overdue</source>
+        <translation>flush en retard</translation>
+    </message>
 </context>
 <context>
     <name>AnnouncementBuilder</name>
@@ -10817,10 +10821,6 @@
         <translation>Le lab observe, pendant %1 s au plus.</translation>
     </message>
     <message>
-        <source>`again` restarts this step.</source>
-        <translation>`again` recommence cette étape.</translation>
-    </message>
-    <message>
         <source>Stuck? `hint` helps, and `task` repeats the task.</source>
         <translation>Bloqué ? `hint` vous aide, et `task` répète la consigne.</translation>
     </message>
@@ -10876,10 +10876,6 @@
     <message>
         <source>Tab completes, `help` lists the commands, and `quit` leaves.</source>
         <translation>Tab complète, `help` liste les commandes, et `quit` quitte.</translation>
-    </message>
-    <message>
-        <source>The lab has to replay the finished steps with its own solutions. They replace the files and flags that you changed. You keep your points.</source>
-        <translation>Le lab doit rejouer les étapes terminées avec ses propres solutions. Elles remplacent les fichiers et les options que vous avez modifiés. Vous gardez vos points.</translation>
     </message>
     <message>
         <source>Go on? Type `yes` or `no`.</source>
@@ -11149,10 +11145,6 @@
     <message>
         <source>`nodes` lists the addresses, and `events on` prints all events.</source>
         <translation>`nodes` liste les adresses, et `events on` affiche tous les événements.</translation>
-    </message>
-    <message>
-        <source>You continue at step %1. Your edits were not stored, so the lab uses its own solutions for the earlier steps. `startover` begins with step 1.</source>
-        <translation>Vous reprenez à l&apos;étape %1. Vos modifications n&apos;ont pas été enregistrées, donc le lab utilise ses propres solutions pour les étapes précédentes. `startover` recommence à l&apos;étape 1.</translation>
     </message>
     <message>
         <source>%1 did not start after you changed its file. %2 to correct it.</source>
@@ -12895,6 +12887,285 @@ en haute disponibilité</translation>
         <source>Export anyway</source>
         <translation>Exporter quand même</translation>
     </message>
+    <message>
+        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up.</source>
+        <translation>Cherchez avec `!amtool`, `!promtool`, `!curl`, `log NODE` et `show NODE`. `| grep` et `| less` fonctionnent. `solve` abandonne.</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Ce qui s&apos;est passé</translation>
+    </message>
+    <message>
+        <source>The exercise about this: `halab run %1`</source>
+        <translation>L’exercice correspondant : `halab run %1`</translation>
+    </message>
+    <message>
+        <source>Another incident: `halab run %1`. This one again: add `--seed=%2`.</source>
+        <translation>Un autre incident : `halab run %1`. Pour rejouer celui-ci, ajoutez `--seed=%2`.</translation>
+    </message>
+    <message>
+        <source>You continue at step %1. `startover` begins with step 1.</source>
+        <translation>Vous reprenez à l’étape %1. `startover` recommence à l’étape 1.</translation>
+    </message>
+    <message>
+        <source>Name a program after the pipe, such as `grep error` or `less`.</source>
+        <translation>Indiquez un programme après le tube, comme `grep error` ou `less`.</translation>
+    </message>
+    <message>
+        <source>Incident %1</source>
+        <translation>Incident %1</translation>
+    </message>
+    <message>
+        <source>Real servers do not offer this, so it stays closed until the incident is over.</source>
+        <translation>Les vrais serveurs n’offrent pas cela. C’est donc fermé jusqu’à la fin de l’incident.</translation>
+    </message>
+    <message>
+        <source>This ends the incident and shows its cause. It does not count as solved.</source>
+        <translation>Cela termine l’incident et montre sa cause. Il ne compte pas comme résolu.</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have solved %n cause, %1 without a hint.|You have solved %n causes, %1 without a hint.</source>
+        <translation>
+            <numerusform>Vous avez résolu %n cause, dont %1 sans indice.</numerusform>
+            <numerusform>Vous avez résolu %n causes, dont %1 sans indice.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Why two of each?</source>
+        <translation>Pourquoi deux de chaque ?</translation>
+    </message>
+    <message>
+        <source>The whole pair</source>
+        <translation>La paire complète</translation>
+    </message>
+    <message>
+        <source>%1 for exercises and %2 for demos</source>
+        <translation>%1 d’exercices et %2 de démos</translation>
+    </message>
+    <message>
+        <source>Your turn</source>
+        <translation>À vous</translation>
+    </message>
+    <message>
+        <source>Open exercise %1 in HA Lab. In %2, we go through it together.</source>
+        <translation>Ouvrez l’exercice %1 dans HA Lab. Dans %2, nous le reverrons ensemble.</translation>
+    </message>
+    <message>
+        <source>The exercise comes first, because the demo gives its answers away. Without laptops, go on at once.</source>
+        <translation>L’exercice vient d’abord, car la démo en révèle les réponses. Sans ordinateurs, continuez tout de suite.</translation>
+    </message>
+    <message>
+        <source>has a fault</source>
+        <translation>a une panne</translation>
+    </message>
+    <message>
+        <source>sends the alert</source>
+        <translation>envoie l’alerte</translation>
+    </message>
+    <message>
+        <source>rings once</source>
+        <translation>sonne une fois</translation>
+    </message>
+    <message>
+        <source>nothing yet</source>
+        <translation>encore rien</translation>
+    </message>
+    <message>
+        <source>How do two notify only once?</source>
+        <translation>Comment notifier une seule fois à deux ?</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes the app: it fetches its metrics. Alertmanager turns an alert into a notification.</source>
+        <translation>Prometheus scrape l’app : il récupère ses métriques. Alertmanager transforme une alerte en notification.</translation>
+    </message>
+    <message>
+        <source>A rule in Prometheus fires the alert. In the exercises, a webhook stands for the pager.</source>
+        <translation>Une règle de Prometheus déclenche l’alerte. Dans les exercices, un webhook remplace le pager.</translation>
+    </message>
+    <message>
+        <source>If one of them fails, nobody is notified. That looks like a quiet night.</source>
+        <translation>Si l’un d’eux tombe, personne n’est notifié. Cela ressemble à une nuit calme.</translation>
+    </message>
+    <message>
+        <source>An upgrade or a reboot has the same effect. Ask who would notice it today.</source>
+        <translation>Une mise à jour ou un redémarrage a le même effet. Demandez qui s’en apercevrait aujourd’hui.</translation>
+    </message>
+    <message>
+        <source>A replica is a second Prometheus with the same job. The two share nothing.</source>
+        <translation>Une réplique est un second Prometheus avec la même tâche. Les deux ne partagent rien.</translation>
+    </message>
+    <message>
+        <source>Neither is a standby. Alertmanager takes alerts with equal labels for one alert.</source>
+        <translation>Aucun n’est en réserve. Pour Alertmanager, des alertes aux labels égaux n’en font qu’une.</translation>
+    </message>
+    <message>
+        <source>rings twice</source>
+        <translation>sonne deux fois</translation>
+    </message>
+    <message>
+        <source>With a second Alertmanager, any one server may fail. But now both notify.</source>
+        <translation>Avec un second Alertmanager, n’importe quel serveur peut tomber. Mais les deux notifient.</translation>
+    </message>
+    <message>
+        <source>Each Prometheus sends to both. Ask how the two could agree, although either may fail.</source>
+        <translation>Chaque Prometheus envoie aux deux. Demandez comment ils pourraient s’accorder, alors que chacun peut tomber.</translation>
+    </message>
+    <message>
+        <source>has a peer</source>
+        <translation>a un pair</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers tell each other what they have done. This is called gossip.</source>
+        <translation>Les Alertmanagers se disent ce qu’ils ont fait. C’est le gossip.</translation>
+    </message>
+    <message>
+        <source>Gossip carries silences and sent notifications, but no alerts. There is no leader.</source>
+        <translation>Le gossip transporte les silences et les notifications envoyées, mais pas les alertes. Il n’y a pas de leader.</translation>
+    </message>
+    <message>
+        <source>flushes</source>
+        <translation>fait un flush</translation>
+    </message>
+    <message>
+        <source>Each collects alerts for a while, and then prepares a notification. This is a flush.</source>
+        <translation>Chacun rassemble des alertes un moment, puis prépare une notification. C’est un flush.</translation>
+    </message>
+    <message>
+        <source>By default, the first flush of a group comes after 30 s, and then one every 5 minutes.</source>
+        <translation>Par défaut, le premier flush d’un groupe vient après 30 s, puis un toutes les 5 minutes.</translation>
+    </message>
+    <message>
+        <source>position 0 sends</source>
+        <translation>position 0 envoie</translation>
+    </message>
+    <message>
+        <source>position 1 waits</source>
+        <translation>position 1 attend</translation>
+    </message>
+    <message>
+        <source>Each has a position. Position 0 sends at once, and position 1 waits 15 s.</source>
+        <translation>Chacun a une position. La position 0 envoie aussitôt, et la position 1 attend 15 s.</translation>
+    </message>
+    <message>
+        <source>The members are sorted by name. The wait is the flag `--cluster.peer-timeout`.</source>
+        <translation>Les membres sont triés par nom. L’attente est l’option `--cluster.peer-timeout`.</translation>
+    </message>
+    <message>
+        <source>The sender gossips a log entry: “I have sent it.” Without that entry, its peer sends.</source>
+        <translation>L’expéditeur diffuse une entrée de journal : « C’est envoyé. » Sans cette entrée, son pair envoie.</translation>
+    </message>
+    <message>
+        <source>So a failure can cause a delay or a duplicate. Say that the classroom timing shortens all waits to seconds.</source>
+        <translation>Une panne peut donc causer un retard ou un doublon. Dites que le rythme classroom réduit les attentes à quelques secondes.</translation>
+    </message>
+    <message>
+        <source>Both scrape everything, and send to both Alertmanagers. Gossip removes the duplicate.</source>
+        <translation>Les deux scrapent tout et envoient aux deux Alertmanagers. Le gossip supprime le doublon.</translation>
+    </message>
+    <message>
+        <source>Point at each server and each link, and ask what happens if it fails.</source>
+        <translation>Montrez chaque serveur et chaque liaison, et demandez ce qui arrive en cas de panne.</translation>
+    </message>
+    <message>
+        <source>A checklist for production</source>
+        <translation>Une liste de contrôle pour la production</translation>
+    </message>
+    <message>
+        <source>Two machines, each with a Prometheus and an Alertmanager</source>
+        <translation>Deux machines, chacune avec un Prometheus et un Alertmanager</translation>
+    </message>
+    <message>
+        <source>Each Prometheus sends to both on port 9093, without a balancer</source>
+        <translation>Chaque Prometheus envoie aux deux sur le port 9093, sans répartiteur</translation>
+    </message>
+    <message>
+        <source>The replica label is dropped from alerts</source>
+        <translation>Le label de réplique est retiré des alertes</translation>
+    </message>
+    <message>
+        <source>Port 9094 is open between the peers, for TCP and UDP</source>
+        <translation>Le port 9094 est ouvert entre les pairs, en TCP et en UDP</translation>
+    </message>
+    <message>
+        <source>The peer timeout is 15 s, and your pager answers sooner</source>
+        <translation>Le délai entre pairs est de 15 s, et votre pager répond plus vite</translation>
+    </message>
+    <message>
+        <source>Both have the same routes: group_wait 30 s, group_interval 5 min</source>
+        <translation>Les deux ont les mêmes routes : group_wait 30 s, group_interval 5 min</translation>
+    </message>
+    <message>
+        <source>A heartbeat goes to a service outside, every few minutes</source>
+        <translation>Un heartbeat part vers un service externe, à quelques minutes d’écart</translation>
+    </message>
+    <message>
+        <source>Restart one server at a time, 10 minutes apart</source>
+        <translation>Redémarrez un serveur à la fois, à 10 minutes d’intervalle</translation>
+    </message>
+    <message>
+        <source>The ports, the peer timeout and the group times are the defaults. `halab pair` builds such a pair from one server.</source>
+        <translation>Les ports, le délai entre pairs et les durées des groupes sont ceux par défaut. `halab pair` construit une telle paire à partir d’un serveur.</translation>
+    </message>
+    <message>
+        <source>default: %1</source>
+        <translation>défaut : %1</translation>
+    </message>
+    <message>
+        <source>the process is frozen</source>
+        <translation>le processus est figé</translation>
+    </message>
+    <message>
+        <source>the process is not running</source>
+        <translation>le processus ne tourne pas</translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation>port %1</translation>
+    </message>
+    <message>
+        <source>This is the plan of the system. It does not show what works.</source>
+        <translation>Voici le plan du système. Il ne montre pas ce qui fonctionne.</translation>
+    </message>
+    <message>
+        <source>The lab repeats the outage, after a few quiet seconds.</source>
+        <translation>Le lab répète la panne, après quelques secondes de calme.</translation>
+    </message>
+    <message>
+        <source>Replay the incident</source>
+        <translation>Rejouer l’incident</translation>
+    </message>
+    <message>
+        <source>This step cannot pass with your earlier changes to files and flags. Correct them, or let the lab replace them with its solution. You then keep your points, but this step earns none.</source>
+        <translation>Cette étape ne peut pas réussir avec vos modifications de fichiers et d’options. Corrigez-les, ou laissez le lab les remplacer par sa solution. Vous gardez alors vos points, mais cette étape n’en rapporte aucun.</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s solution has replaced your repair, which failed in this step. So this step earns no points.</source>
+        <translation>La solution du lab a remplacé votre réparation, qui a échoué à cette étape. Celle-ci ne rapporte donc aucun point.</translation>
+    </message>
+    <message>
+        <source>Your earlier changes to files and flags are not stored here, so the lab uses its own solution.</source>
+        <translation>Vos modifications de fichiers et d’options ne sont pas enregistrées ici. Le lab utilise donc sa propre solution.</translation>
+    </message>
+    <message>
+        <source>Your files and flags are back. Your changes of this step still need a reload or a restart.</source>
+        <translation>Vos fichiers et options sont de retour. Vos modifications de cette étape demandent encore un rechargement ou un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Your files and flags are back.</source>
+        <translation>Vos fichiers et options sont de retour.</translation>
+    </message>
+    <message>
+        <source>**The proof.** As long as the cause is there, this command prints `%1`:</source>
+        <translation>**La preuve.** Tant que la cause est là, cette commande affiche `%1` :</translation>
+    </message>
+    <message>
+        <source>**The warning.** An alert with this expression would have fired:</source>
+        <translation>**L’avertissement.** Une alerte avec cette expression se serait déclenchée :</translation>
+    </message>
+    <message>
+        <source>**The warning.**</source>
+        <translation>**L’avertissement.**</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -13053,6 +13324,14 @@ en haute disponibilité</translation>
     <message>
         <source>%1 has no alerts. Alertmanagers do not share alerts: it only has those that a Prometheus sends to it.</source>
         <translation>%1 n&apos;a aucune alerte. Les Alertmanagers ne partagent pas les alertes&#xa0;: il n&apos;a que celles qu&apos;un Prometheus lui envoie.</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Métriques</translation>
+    </message>
+    <message>
+        <source>Its own metrics, as it serves them now</source>
+        <translation>Ses propres métriques, telles qu’il les sert maintenant</translation>
     </message>
 </context>
 <context>
@@ -14715,6 +14994,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>You sent a hint: %1</source>
         <translation>Vous avez envoyé un indice : %1</translation>
+    </message>
+    <message>
+        <source>failed a check</source>
+        <translation>vérification échouée</translation>
+    </message>
+    <message>
+        <source>Failed the check “%1”</source>
+        <translation>A échoué à la vérification « %1 »</translation>
     </message>
 </context>
 <context>
@@ -16714,6 +17001,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>%1 differs where you made this change. Edit it separately.</source>
         <translation>%1 diffère à l&apos;endroit de cette modification. Modifiez-le séparément.</translation>
     </message>
+    <message>
+        <source>As on the server&apos;s disk. Last loaded at %1.</source>
+        <translation>Comme sur le disque du serveur. Dernier chargement à %1.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CostChart</name>
@@ -17995,6 +18286,21 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::FilteredTextPage</name>
+    <message>
+        <source>Filter the lines</source>
+        <translation>Filtrer les lignes</translation>
+    </message>
+    <message>
+        <source>Filter by words. !word hides its lines.</source>
+        <translation>Filtrez par mots. !mot masque ses lignes.</translation>
+    </message>
+    <message>
+        <source>No line matches the filter.</source>
+        <translation>Aucune ligne ne correspond au filtre.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::FinalCountdownCard</name>
     <message>
         <source>All steps are done. The last check ends in %2 s: “%1”</source>
@@ -18156,6 +18462,10 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>What to remember</source>
         <translation>À retenir</translation>
+    </message>
+    <message>
+        <source>REPLAY</source>
+        <translation>REDIFFUSION</translation>
     </message>
 </context>
 <context>
@@ -18511,6 +18821,10 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>There are no more hints for this step</source>
         <translation>Il n&apos;y a plus d&apos;indice pour cette étape</translation>
     </message>
+    <message>
+        <source>Show me what happened</source>
+        <translation>Montrer la cause</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::HomePage</name>
@@ -18659,6 +18973,49 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>Present…</source>
         <translation>Présenter…</translation>
+    </message>
+    <message>
+        <source>Find and repair a fault without a guide.</source>
+        <translation>Trouvez et réparez une panne sans guide.</translation>
+    </message>
+    <message>
+        <source>Take an incident</source>
+        <translation>Prendre un incident</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentControls</name>
+    <message>
+        <source>Another incident</source>
+        <translation>Autre incident</translation>
+    </message>
+    <message>
+        <source>A new one</source>
+        <translation>Un nouveau</translation>
+    </message>
+    <message>
+        <source>By its number…</source>
+        <translation>Par son numéro…</translation>
+    </message>
+    <message>
+        <source>Show what happened?</source>
+        <translation>Montrer ce qui s’est passé ?</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>Montrer</translation>
+    </message>
+    <message>
+        <source>Number of the incident</source>
+        <translation>Numéro de l’incident</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Ouvrir</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
     </message>
 </context>
 <context>
@@ -19134,6 +19491,10 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>The cluster is saved.</source>
         <translation>Le cluster est enregistré.</translation>
     </message>
+    <message>
+        <source>The exercise “%1” teaches this.</source>
+        <translation>L’exercice « %1 » enseigne cela.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPage</name>
@@ -19178,10 +19539,6 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <translation>Recommencer cette étape ?</translation>
     </message>
     <message>
-        <source>The lab has to replay the finished steps with its own solutions. They replace the files and flags that you changed. You keep your points.</source>
-        <translation>Le lab doit rejouer les étapes terminées avec ses propres solutions. Elles remplacent les fichiers et les options que vous avez modifiés. Vous gardez vos points.</translation>
-    </message>
-    <message>
         <source>Replay the steps</source>
         <translation>Rejouer les étapes</translation>
     </message>
@@ -19204,6 +19561,10 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     <message>
         <source>The cluster returns to its saved state. You lose the changes that you have made since.</source>
         <translation>Le cluster revient à son état enregistré. Vous perdez les modifications faites depuis.</translation>
+    </message>
+    <message>
+        <source>Practice</source>
+        <translation>Entraînement</translation>
     </message>
 </context>
 <context>
@@ -19819,6 +20180,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab n&apos;a trouvé aucun exercice. Réinstallez-le.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::MetricsPage</name>
+    <message>
+        <source>Metrics</source>
+        <translation>Métriques</translation>
     </message>
 </context>
 <context>
