@@ -129,7 +129,8 @@ void DemoFormatter::addFile(const lab::Scene& scene, std::vector<std::string>& o
             ? ansiColourOf(QLatin1String(line.kind == Added ? "ok" : "alert"))
             : line.kind == Marked ? boldColour
                                   : dimColour;
-        for (const auto& part : wrapText(sanitizeLine(line.text).trimmed().toStdString(), width - int(margin.size())))
+        for (const auto& part :
+            wrapText(sanitizeLine(line.text + line.comment).trimmed().toStdString(), width - int(margin.size())))
             out.push_back(bar + colourize(margin + QString::fromStdString(part), colour));
     }
 }

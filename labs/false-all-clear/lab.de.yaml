@@ -128,11 +128,11 @@ texts:
   - en: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
     de: Der Alarm von prometheus-2 war nicht die ganze Zeit firing. Starte prometheus-1 noch einmal neu, während er firing ist.
   - en: |-
-      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
 
       With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
     de: |-
-      Der Neustart eines einzelnen Prometheus kann ein falsches „resolved“ auslösen. Ein zweiter Prometheus verhindert das. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`.
+      Der Neustart eines einzelnen Prometheus kann ein falsches „resolved“ auslösen. Ein zweiter Prometheus verhindert das. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for` unter 10 Minuten.
 
       Mit den Standardwerten betrifft das Alarme mit einem `for` von etwa 3 bis 9 Minuten. Ab 10 Minuten stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.
   - en: An alert fires only after the “for” of its rule has passed.
@@ -163,8 +163,6 @@ texts:
     de: Bis dahin ist der Alarm pending. Viele glauben, `for` schaue auf gespeicherte Messwerte, aber es ist ein Timer im Speicher.
   - en: An alert that Prometheus stops sending counts as resolved.
     de: Ein Alarm, den Prometheus nicht mehr sendet, gilt als beendet.
-  - en: The pause between their restarts must exceed the longest “for”.
-    de: Die Pause zwischen ihren Neustarts muss länger sein als das längste „for“.
   - en: This is not caused by the lab's short times. With the defaults, it affects a `for` of about 3 to 9 minutes.
     de: Das liegt nicht an den kurzen Zeiten des Labs. Mit den Standardwerten betrifft es ein `for` von etwa 3 bis 9 Minuten.
   - en: Only one Prometheus is running. We will stop the app.
@@ -213,3 +211,5 @@ texts:
     de: Diesmal bekommt der Webhook kein „resolved“.
   - en: Only now may prometheus-2 restart. Many rollouts wait just for readiness, which comes while the alert is still pending.
     de: Erst jetzt darf prometheus-2 neu starten. Viele Rollouts warten nur, bis der Server bereit ist, aber dann ist der Alarm noch pending.
+  - en: "Between their restarts, wait for the longest “for” below 10 minutes."
+    de: "Warte zwischen ihren Neustarts das längste „for“ unter 10 Minuten ab."

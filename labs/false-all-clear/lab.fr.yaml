@@ -128,11 +128,11 @@ texts:
   - en: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
     fr: L'alerte de prometheus-2 n'était pas firing tout le temps. Redémarrez prometheus-1 pendant qu'elle l'est.
   - en: |-
-      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
 
       With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
     fr: |-
-      Redémarrer un Prometheus seul peut provoquer un faux « resolved ». Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`.
+      Redémarrer un Prometheus seul peut provoquer un faux « resolved ». Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for` inférieur à 10 minutes.
 
       Avec les valeurs par défaut, cela touche les alertes avec un `for` d'environ 3 à 9 minutes. À partir de 10 minutes, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.
   - en: An alert fires only after the “for” of its rule has passed.
@@ -163,8 +163,6 @@ texts:
     fr: D’ici là, l’alerte est pending. Beaucoup croient que `for` lit les échantillons enregistrés, mais c’est un minuteur en mémoire.
   - en: An alert that Prometheus stops sending counts as resolved.
     fr: Une alerte que Prometheus n’envoie plus compte comme résolue.
-  - en: The pause between their restarts must exceed the longest “for”.
-    fr: La pause entre leurs redémarrages doit dépasser le plus long « for ».
   - en: This is not caused by the lab's short times. With the defaults, it affects a `for` of about 3 to 9 minutes.
     fr: Les durées courtes du lab n’y sont pour rien. Par défaut, cela touche un `for` d’environ 3 à 9 minutes.
   - en: Only one Prometheus is running. We will stop the app.
@@ -213,3 +211,5 @@ texts:
     fr: Cette fois, le webhook ne reçoit pas de « resolved ».
   - en: Only now may prometheus-2 restart. Many rollouts wait just for readiness, which comes while the alert is still pending.
     fr: C’est seulement maintenant que prometheus-2 peut redémarrer. Beaucoup de déploiements attendent juste que le serveur soit prêt, alors que l’alerte est encore pending.
+  - en: "Between their restarts, wait for the longest “for” below 10 minutes."
+    fr: "Entre leurs redémarrages, attendez le plus long « for » inférieur à 10 minutes."

@@ -89,7 +89,7 @@ demo:
   remember:
     - An alert that Prometheus stops sending counts as resolved.
     - With two servers, one keeps the alert firing while the other restarts.
-    - The pause between their restarts must exceed the longest “for”.
+    - Between their restarts, wait for the longest “for” below 10 minutes.
   notes: This is not caused by the lab's short times. With the defaults, it affects a `for` of about 3 to 9 minutes.
 
 narration:
@@ -319,6 +319,7 @@ steps:
       - wait: 500ms
       - start: {node: prometheus-1}
       - run_until: {check: c5}
+    moment: {on: {kind: alert.pending, at: prometheus-1}, after: 300ms, highlight: [prometheus-2]}
     checks:
       - id: c5
         title: What the webhook receives
@@ -366,7 +367,7 @@ steps:
 
 finish:
   text: |-
-    Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+    Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
 
     With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
 grading: {pass: 70}

@@ -3,8 +3,6 @@ made_by: model
 texts:
   - en: Four mistakes in valid files
     de: Vier Fehler in gültigen Dateien
-  - en: Find mistakes that no program complains about
-    de: Fehler finden, über die sich kein Programm beschwert
   - en: Know where each of them can be seen before something fails
     de: Wissen, wo man jeden davon sieht, bevor etwas ausfällt
   - en: both Alertmanagers are ready
@@ -389,8 +387,6 @@ texts:
     de: Niemand hat node_exporter installiert, daher die erste Benachrichtigung. So ein Alarm wirkt harmlos, gewöhnt aber daran, Alarme zu ignorieren.
   - en: Mistake 3, on a shared disk
     de: Fehler 3, auf einer gemeinsamen Platte
-  - en: Both Prometheus servers write to the same directory.
-    de: Beide Prometheus-Server schreiben in dasselbe Verzeichnis.
   - en: That gives damaged data, and not a shared history. A lock normally prevents it, but Debian 12's package takes none.
     de: Das ergibt beschädigte Daten, keinen gemeinsamen Verlauf. Normalerweise verhindert das eine Sperre, aber das Paket von Debian 12 setzt keine.
   - en: Mistake 4
@@ -423,3 +419,7 @@ texts:
     de: alertmanager-2 hat benachrichtigt, obwohl alertmanager-1 gestoppt ist.
   - en: The same test now passes. It covers only this server, so repeat it for the other three.
     de: Derselbe Test gelingt jetzt. Er deckt nur diesen Server ab, also wiederhole ihn für die anderen drei.
+  - en: "Find mistakes in a pair that seems to work"
+    de: "Fehler in einem Paar finden, das zu funktionieren scheint"
+  - en: "Both write to one directory. A lock usually prevents that, but not in Debian 12 and 13."
+    de: "Beide schreiben in ein Verzeichnis. Meist verhindert das eine Sperre, aber nicht in Debian 12 und 13."

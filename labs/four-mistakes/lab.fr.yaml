@@ -3,8 +3,6 @@ made_by: model
 texts:
   - en: Four mistakes in valid files
     fr: Quatre erreurs dans des fichiers valides
-  - en: Find mistakes that no program complains about
-    fr: Trouver des erreurs dont aucun programme ne se plaint
   - en: Know where each of them can be seen before something fails
     fr: Savoir où chacune se voit avant que quelque chose tombe en panne
   - en: both Alertmanagers are ready
@@ -389,8 +387,6 @@ texts:
     fr: Personne n’a installé node_exporter, d’où la première notification. Une telle alerte paraît anodine, mais habitue à ignorer les alertes.
   - en: Mistake 3, on a shared disk
     fr: Erreur 3, sur un disque partagé
-  - en: Both Prometheus servers write to the same directory.
-    fr: Les deux serveurs Prometheus écrivent dans le même répertoire.
   - en: That gives damaged data, and not a shared history. A lock normally prevents it, but Debian 12's package takes none.
     fr: Cela donne des données abîmées, pas un historique commun. Un verrou l’empêche normalement, mais le paquet de Debian 12 n’en pose pas.
   - en: Mistake 4
@@ -423,3 +419,7 @@ texts:
     fr: alertmanager-2 a notifié, bien que alertmanager-1 soit arrêté.
   - en: The same test now passes. It covers only this server, so repeat it for the other three.
     fr: Le même test réussit maintenant. Il ne couvre que ce serveur, répétez-le donc pour les trois autres.
+  - en: "Find mistakes in a pair that seems to work"
+    fr: "Trouver les erreurs d’une paire qui semble fonctionner"
+  - en: "Both write to one directory. A lock usually prevents that, but not in Debian 12 and 13."
+    fr: "Les deux écrivent dans un répertoire. Un verrou l’empêche d’ordinaire, sauf sous Debian 12 et 13."

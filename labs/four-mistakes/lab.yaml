@@ -5,7 +5,7 @@ locale: en
 level: intermediate
 minutes: 12
 objectives:
-  - Find mistakes that no program complains about
+  - Find mistakes in a pair that seems to work
   - Know where each of them can be seen before something fails
 runtimes: [loopback, simulated]
 seed: 42
@@ -278,7 +278,7 @@ steps:
         - id: directory
           file: {name: flags, lines: [storage.tsdb.path]}
           lead: Mistake 3, on a shared disk
-          say: Both Prometheus servers write to the same directory.
+          say: Both write to one directory. A lock usually prevents that, but not in Debian 12 and 13.
           notes: That gives damaged data, and not a shared history. A lock normally prevents it, but Debian 12's package takes none.
         - id: peers
           cards: members

@@ -5,6 +5,7 @@
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/talk/talk_cards.h"
+#include "common/talk/talk_frame.h"
 #include "host/world.h"
 #include "lab/loading/course.h"
 
@@ -27,7 +28,8 @@ TalkItem toTalkItem(const lab::Course& course, const lab::CourseTrack::Item& ite
             return {.lab = exercise,
                 .number = entry.label(),
                 .minutes = item.minutes,
-                .isAnnouncedOnly = entry.isChallenge};
+                .isAnnouncedOnly = entry.isChallenge,
+                .hasHandOver = !entry.isChallenge};
         }
     }
     return {.minutes = item.minutes};
@@ -39,8 +41,11 @@ TalkPart planItem(const TalkItem& item, const TalkItem* next, const std::string&
         return {.title = I18n::tr("Break"), .cards = {makeBreakCard(item, next)}};
     if (item.isAnnouncedOnly)
         return {.title = item.numberedTitle(), .cards = {makeChallengeCard(item)}};
+    std::vector cards{makeExerciseCard(item)};
+    if (item.hasHandOver)
+        cards.push_back(makeHandOverCard(item));
     return {.title = item.numberedTitle(),
-        .cards = {makeExerciseCard(item)},
+        .cards = std::move(cards),
         .labFolder = item.lab.folder,
         .timing = std::ranges::count(item.lab.timings, timing) > 0 ? timing : std::string()};
 }
@@ -51,6 +56,9 @@ Talk arrangeTalk(const lab::CourseTrack& track, const TalkDays& days, const std:
     Talk talk{.title = track.title.empty() ? titleCard.headline : track.title};
     std::ranges::replace(talk.title, '\n', ' ');
     talk.parts.push_back({.title = talk.title, .cards = {titleCard}});
+    const bool isFramed = !track.id.empty(); // a list of labs is a part of somebody else's talk
+    if (isFramed)
+        talk.parts.push_back({.title = I18n::tr("Why two of each?"), .cards = makeIntroductionCards()});
     for (std::size_t day = 0; day < days.size(); ++day) {
         const auto& items = days[day];
         const std::string agenda =
@@ -59,6 +67,8 @@ Talk arrangeTalk(const lab::CourseTrack& track, const TalkDays& days, const std:
         for (std::size_t i = 0; i < items.size(); ++i)
             talk.parts.push_back(planItem(items[i], i + 1 < items.size() ? &items[i + 1] : nullptr, timing));
     }
+    if (isFramed)
+        talk.parts.push_back({.title = I18n::tr("The whole pair"), .cards = makeConclusionCards()});
     const auto endingCard = makeEndingCard(track.title, track.ending);
     talk.parts.push_back({.title = endingCard.headline, .cards = {endingCard}});
     return talk;

@@ -39,24 +39,29 @@ std::vector<lab::Scene> makeAgendaCards(const std::string& heading, const std::v
 {
     constexpr std::size_t linesMax = 8;
     std::vector<lab::Scene> cards;
-    int minutes = 0;
+    constexpr int minutesPerDemo = 5;
+    int minutes = 0, demoMinutes = 0;
     bool startsCard = true;
     for (const auto& item : items) {
         if (item.isBreak()) {
             if (!startsCard)
                 cards.back().details = formatText(
-                    I18n::tr("%1, then a break of %2"), {formatTalkMinutes(minutes), formatTalkMinutes(item.minutes)});
+                    I18n::tr("%1, then a break of %2"), {cards.back().details, formatTalkMinutes(item.minutes)});
             startsCard = true;
             continue;
         }
         if (startsCard || cards.back().lessons.size() == linesMax) {
             cards.emplace_back().subject = lab::SceneSubject::Lessons;
-            minutes = 0;
+            minutes = demoMinutes = 0;
             startsCard = false;
         }
         minutes += item.minutes;
         cards.back().lessons.push_back(item.numberedTitle());
         cards.back().details = minutes > 0 ? formatTalkMinutes(minutes) : std::string();
+        demoMinutes += item.hasHandOver ? minutesPerDemo : 0;
+        if (demoMinutes > 0)
+            cards.back().details = formatText(I18n::tr("%1 for exercises and %2 for demos"),
+                {formatTalkMinutes(minutes), formatTalkMinutes(demoMinutes)});
     }
     for (std::size_t i = 0; i < cards.size(); ++i) {
         cards[i].caption = cards.size() == 1
@@ -72,6 +77,14 @@ lab::Scene makeExerciseCard(const TalkItem& item)
     return makeHeadlineCard(item.lab.title,
         item.number.empty() ? std::string() : formatText(I18n::tr("Exercise %1"), {item.number}),
         firstObjectiveOf(item), joined(item.lab.objectives, "\n\n"));
+}
+
+lab::Scene makeHandOverCard(const TalkItem& item)
+{
+    return makeHeadlineCard(I18n::tr("Your turn"), item.numberedTitle(),
+        formatText(I18n::tr("Open exercise %1 in HA Lab. In %2, we go through it together."),
+            {item.number, formatTalkMinutes(item.lab.minutes)}),
+        I18n::tr("The exercise comes first, because the demo gives its answers away. Without laptops, go on at once."));
 }
 
 lab::Scene makeChallengeCard(const TalkItem& item)

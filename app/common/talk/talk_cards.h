@@ -16,6 +16,7 @@ struct TalkItem {
     std::string number = {}; ///< "7" or "C2". Empty outside the course.
     int minutes = 0; ///< Includes the discussion.
     bool isAnnouncedOnly = false;
+    bool hasHandOver = false; ///< True if the audience does the exercise before its demo.
 
     bool isBreak() const { return lab.folder.empty(); }
     std::string numberedTitle() const { return number.empty() ? lab.title : number + " · " + lab.title; }
@@ -26,6 +27,7 @@ lab::Scene makeTitleCard(const std::string& title, const std::string& descriptio
 /// Returns one card for the labs between two breaks, or more if they would not fit.
 std::vector<lab::Scene> makeAgendaCards(const std::string& heading, const std::vector<TalkItem>& items);
 lab::Scene makeExerciseCard(const TalkItem& item);
+lab::Scene makeHandOverCard(const TalkItem& item);
 lab::Scene makeChallengeCard(const TalkItem& item);
 /// `next` follows the break, and may be nullptr.
 lab::Scene makeBreakCard(const TalkItem& item, const TalkItem* next);

@@ -41,6 +41,7 @@ PresentationLauncher::PresentationLauncher(
     connect(pages.lab()->header(), &LabHeader::presentRequested, this, &PresentationLauncher::presentCurrentPage);
     connect(&labs, &LabOpener::demoOpening, this, &PresentationLauncher::onDemoOpening);
     connect(&pages, &WindowPages::navigated, this, &PresentationLauncher::onNavigated);
+    connect(&controller, &LabController::opened, this, [this] { m_interruptedFrames.clear(); });
 }
 
 PresentationLauncher::~PresentationLauncher() { end(); }
@@ -50,6 +51,7 @@ void PresentationLauncher::end()
     delete std::exchange(m_stage, nullptr);
     m_talk.reset();
     m_talkLabFolder.clear();
+    m_interruptedFrames.clear();
 }
 
 void PresentationLauncher::presentCurrentPage()
@@ -67,6 +69,9 @@ void PresentationLauncher::presentCurrentPage()
     if (m_talkLabFolder.isEmpty()) // the user has declined to open its first lab
         m_talk.reset();
     openStage();
+    const auto frames = std::exchange(m_interruptedFrames, {});
+    if (m_controller.snapshot() && m_controller.snapshot()->guide.currentStep == m_interruptedStep)
+        m_stage->presenter().resumeAfter(frames);
 }
 
 void PresentationLauncher::presentLab(const QString& labId)
@@ -154,6 +159,9 @@ void PresentationLauncher::openStage()
     connect(m_stage, &PresentationWindows::stepRequested, page, &LabPage::startAt);
     connect(m_stage, &PresentationWindows::themeToggleRequested, this, toggleTheme);
     connect(m_stage, &PresentationWindows::ended, this, [this] {
+        const auto& ended = m_stage->presenter();
+        m_interruptedFrames = ended.frames().mid(0, ended.shownIndex() + 1);
+        m_interruptedStep = m_controller.snapshot() ? m_controller.snapshot()->guide.currentStep : -1;
         std::exchange(m_stage, nullptr)->deleteLater();
         if (m_talk && m_talk->isAtEnd())
             m_talk.reset();

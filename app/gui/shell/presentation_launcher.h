@@ -1,5 +1,7 @@
 #pragma once
 
+#include "gui/teach/present/scene_frame.h"
+
 #include <QObject>
 #include <QString>
 
@@ -55,6 +57,9 @@ private:
     LabOpener& m_labs;
     PresentationWindows* m_stage = nullptr;
     std::unique_ptr<TalkNavigator> m_talk; ///< Outlasts Esc for as long as its lab stays open.
+    /// The scenes that were shown when the user left the presentation. F5 returns there within the same step.
+    QList<SceneFrame> m_interruptedFrames;
+    int m_interruptedStep = -1;
     QString m_talkLabFolder; ///< The lab that the talk has opened last.
 };
 

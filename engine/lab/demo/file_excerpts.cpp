@@ -1,8 +1,11 @@
 #include "lab/demo/file_excerpts.h"
 
+#include "alertmanager/options.h"
 #include "base/edit/line_diff.h"
 #include "base/i18n.h"
+#include "base/ordinary_forms.h"
 #include "base/text.h"
+#include "exercise/intervals.h"
 #include "redact/redactor.h"
 
 #include <algorithm>
@@ -89,8 +92,27 @@ std::vector<std::string> findSelectedPaths(const NodeSpec& node, const FileSelec
     return paths;
 }
 
+/// Returns a comment with the real default, if `line` sets an interval to another value.
+std::string commentOnInterval(const std::string& line)
+{
+    const AlertingIntervals intervals;
+    const alertmanager::Options options(alertmanager::newestRelease());
+    const std::map<std::string, Duration> defaults{{"scrape_interval: ", intervals.scrape},
+        {"evaluation_interval: ", intervals.evaluation}, {"group_wait: ", intervals.groupWait},
+        {"group_interval: ", intervals.groupInterval}, {"repeat_interval: ", alertmanager::defaultRepeatInterval},
+        {"--cluster.peer-timeout=", intervals.peerTimeout},
+        {"--cluster.probe-interval=", options.cluster.probeInterval}, {"--dispatch.start-delay=", options.startDelay}};
+    const auto setting = trimSpace(line);
+    for (const auto& [prefix, value] : defaults)
+        if (setting.starts_with(prefix) && parseAnyDuration(setting.substr(prefix.size())).value_or(value) != value)
+            return "  # " + formatText(I18n::tr("default: %1"), {formatDuration(value)});
+    return {};
+}
+
 void addFileExcerpt(FileExcerpt excerpt, std::vector<FileExcerpt>& out)
 {
+    for (auto& line : excerpt.lines)
+        line.comment = commentOnInterval(line.text);
     const auto same = std::ranges::find_if(
         out, [&](const FileExcerpt& other) { return other.name == excerpt.name && other.lines == excerpt.lines; });
     if (same != out.end())

@@ -138,6 +138,27 @@ private Q_SLOTS:
         QVERIFY(!launcher.stage());
     }
 
+    void returnsToTheSameSceneAfterEscape()
+    {
+        test::LabWindow lab;
+        auto& launcher = lab.window().teaching().presentations();
+        launcher.present(planNamedTalk({"9"}, "classroom").value());
+        const auto presenter = [&]() -> const Presenter& { return launcher.stage()->presenter(); };
+        for (int index = 0; index < 6; ++index) {
+            QVERIFY(test::waitFor([&] { return presenter().shownIndex() == index; }));
+            pressSpace(*launcher.stage());
+        }
+        QVERIFY(test::waitFor([&] { return presenter().shownIndex() == 6; }));
+        const auto before = *presenter().shown();
+        QTest::keyClick(&launcher.stage()->projector(), Qt::Key_Escape);
+        lab.window().teaching().present();
+        QVERIFY(test::waitFor([&] { return presenter().shown() && presenter().shown()->snapshot != before.snapshot; }));
+        QCOMPARE(presenter().shown()->scene.caption, before.scene.caption);
+        pressSpace(*launcher.stage());
+        QVERIFY(test::waitFor([&] { return presenter().shownIndex() == 7; }));
+        QVERIFY(presenter().shown()->scene.kind != lab::Scene::Kind::Interruption);
+    }
+
     void cardsAreLargeAndHaveNotes()
     {
         SceneView view;

@@ -12,7 +12,9 @@ inline SceneFrame makeCardFrame(const lab::Scene& card)
 {
     SceneFrame frame;
     frame.scene = card;
-    frame.snapshot = std::make_shared<const lab::Snapshot>();
+    frame.snapshot = card.moment ? card.moment->snapshot : std::make_shared<const lab::Snapshot>();
+    for (const auto& node : frame.snapshot->nodes)
+        frame.state.tokens[node.name] = {{.title = QString::fromStdString(node.badge), .status = {}, .isFiring = true}};
     return frame;
 }
 

@@ -55,6 +55,8 @@ public:
     /// Takes the lab back to the last scene before the presenter's own faults. Does nothing unless isImprovising().
     void returnToScript();
     bool isImprovising() const;
+    /// Goes on from the last scripted one of `shownFrames`, which an earlier presentation of this lab has shown.
+    void resumeAfter(QList<SceneFrame> shownFrames);
     void replayLastMessage(); ///< Replays the last message in slow motion.
     void toggleBlack();
     /// Makes everything on the projector larger (positive) or smaller (negative). 0 restores the default size.

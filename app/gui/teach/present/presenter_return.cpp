@@ -53,6 +53,17 @@ void Presenter::returnToScript()
     beginReturn([] {});
 }
 
+void Presenter::resumeAfter(QList<SceneFrame> shownFrames)
+{
+    while (!shownFrames.isEmpty() && !isScriptedFrame(shownFrames.last()))
+        shownFrames.removeLast();
+    if (shownFrames.size() < 2 || talkPage() || !m_controller.canControlTime())
+        return;
+    m_frames = std::move(shownFrames);
+    m_shownIndex = int(m_frames.size()) - 1;
+    beginReturn([] {});
+}
+
 void Presenter::beginReturn(std::function<void()> onReady)
 {
     m_frames.resize(m_shownIndex + 1);

@@ -44,7 +44,7 @@ void SceneText::showScene(const PlayedScene& played)
                                                       : "alert")});
     for (const auto& line : scene.lines) {
         const auto indent = std::min(line.text.find_first_not_of(' '), line.text.size());
-        m_paragraphs.append({.text = sanitizeLine(line.text.substr(indent)),
+        m_paragraphs.append({.text = sanitizeLine(line.text.substr(indent) + line.comment),
             .sign = lineSignOf(line) + QString(qsizetype(indent), u' '),
             .colorName = sceneLineColorName(line.kind),
             .isBold = line.kind == lab::SceneLine::Kind::Heading});

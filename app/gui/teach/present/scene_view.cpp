@@ -55,8 +55,9 @@ void SceneView::showFrame(const SceneFrame& frame)
         m_topology->showSnapshot(snapshot, frame.state);
         m_topology->showMessages(frame.messages);
         m_caption->setProgress(scene.step, int(snapshot->guide.steps.size()));
-        setCornerText(
-            snapshot->nodes.empty() ? QString() : labTime(snapshot->now, snapshot->startedAt).section(u'.', 0, 0));
+        setCornerText(std::ranges::all_of(snapshot->nodes, &lab::NodeView::isPlanOnly)
+                ? QString()
+                : labTime(snapshot->now, snapshot->startedAt).section(u'.', 0, 0));
     } else {
         m_topology->clear();
         setCornerText({});
