@@ -346,7 +346,7 @@ steps:
                   - &lists1
                     any:
                       - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-1:9093"}
-                      - metric: {at: prometheus-1, name: 'prometheus_notifications_sent_total{alertmanager="http://alertmanager-1:9093/api/v2/alerts"}', op: ">=", value: 0}
+                      - not: {metric: {at: prometheus-1, name: 'prometheus_notifications_sent_total{alertmanager="http://alertmanager-1:9093/api/v2/alerts"}', absent: true}}
                   - any:
                       - node: {name: alertmanager-1, state: away}
                       - prom.query: &noAlert {at: prometheus-1, expr: 'count(ALERTS{alertstate="firing"}) or count(up) * 0', op: "==", value: 0}
@@ -356,7 +356,7 @@ steps:
                   - &lists2
                     any:
                       - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-2:9093"}
-                      - metric: {at: prometheus-1, name: 'prometheus_notifications_sent_total{alertmanager="http://alertmanager-2:9093/api/v2/alerts"}', op: ">=", value: 0}
+                      - not: {metric: {at: prometheus-1, name: 'prometheus_notifications_sent_total{alertmanager="http://alertmanager-2:9093/api/v2/alerts"}', absent: true}}
                   - any:
                       - node: {name: alertmanager-2, state: away}
                       - prom.query: *noAlert

@@ -12967,10 +12967,6 @@ hochverfügbar</translation>
         <translation>klingelt einmal</translation>
     </message>
     <message>
-        <source>nothing yet</source>
-        <translation>noch nichts</translation>
-    </message>
-    <message>
         <source>How do two notify only once?</source>
         <translation>Wie benachrichtigen zwei nur einmal?</translation>
     </message>
@@ -13023,7 +13019,7 @@ hochverfügbar</translation>
         <translation>Gossip überträgt Silences und gesendete Benachrichtigungen, aber keine Alarme. Es gibt keinen Leader.</translation>
     </message>
     <message>
-        <source>flushes</source>
+        <source>flushes now</source>
         <translation>flusht</translation>
     </message>
     <message>

@@ -12897,11 +12897,11 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The exercise about this: `halab run %1`</source>
-        <translation>L’exercice correspondant : `halab run %1`</translation>
+        <translation>L’exercice correspondant&#xa0;: `halab run %1`</translation>
     </message>
     <message>
         <source>Another incident: `halab run %1`. This one again: add `--seed=%2`.</source>
-        <translation>Un autre incident : `halab run %1`. Pour rejouer celui-ci, ajoutez `--seed=%2`.</translation>
+        <translation>Un autre incident&#xa0;: `halab run %1`. Pour rejouer celui-ci, ajoutez `--seed=%2`.</translation>
     </message>
     <message>
         <source>You continue at step %1. `startover` begins with step 1.</source>
@@ -12932,7 +12932,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Why two of each?</source>
-        <translation>Pourquoi deux de chaque ?</translation>
+        <translation>Pourquoi deux de chaque&#xa0;?</translation>
     </message>
     <message>
         <source>The whole pair</source>
@@ -12967,16 +12967,12 @@ en haute disponibilité</translation>
         <translation>sonne une fois</translation>
     </message>
     <message>
-        <source>nothing yet</source>
-        <translation>encore rien</translation>
-    </message>
-    <message>
         <source>How do two notify only once?</source>
-        <translation>Comment notifier une seule fois à deux ?</translation>
+        <translation>Comment notifier une seule fois à deux&#xa0;?</translation>
     </message>
     <message>
         <source>Prometheus scrapes the app: it fetches its metrics. Alertmanager turns an alert into a notification.</source>
-        <translation>Prometheus scrape l’app : il récupère ses métriques. Alertmanager transforme une alerte en notification.</translation>
+        <translation>Prometheus scrape l’app&#xa0;: il récupère ses métriques. Alertmanager transforme une alerte en notification.</translation>
     </message>
     <message>
         <source>A rule in Prometheus fires the alert. In the exercises, a webhook stands for the pager.</source>
@@ -13023,7 +13019,7 @@ en haute disponibilité</translation>
         <translation>Le gossip transporte les silences et les notifications envoyées, mais pas les alertes. Il n’y a pas de leader.</translation>
     </message>
     <message>
-        <source>flushes</source>
+        <source>flushes now</source>
         <translation>fait un flush</translation>
     </message>
     <message>
@@ -13052,7 +13048,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The sender gossips a log entry: “I have sent it.” Without that entry, its peer sends.</source>
-        <translation>L’expéditeur diffuse une entrée de journal : « C’est envoyé. » Sans cette entrée, son pair envoie.</translation>
+        <translation>L’expéditeur diffuse une entrée de journal&#xa0;: «&#xa0;C’est envoyé.&#xa0;» Sans cette entrée, son pair envoie.</translation>
     </message>
     <message>
         <source>So a failure can cause a delay or a duplicate. Say that the classroom timing shortens all waits to seconds.</source>
@@ -13092,7 +13088,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Both have the same routes: group_wait 30 s, group_interval 5 min</source>
-        <translation>Les deux ont les mêmes routes : group_wait 30 s, group_interval 5 min</translation>
+        <translation>Les deux ont les mêmes routes&#xa0;: group_wait 30 s, group_interval 5 min</translation>
     </message>
     <message>
         <source>A heartbeat goes to a service outside, every few minutes</source>
@@ -13108,7 +13104,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>default: %1</source>
-        <translation>défaut : %1</translation>
+        <translation>défaut&#xa0;: %1</translation>
     </message>
     <message>
         <source>the process is frozen</source>
@@ -13156,11 +13152,11 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>**The proof.** As long as the cause is there, this command prints `%1`:</source>
-        <translation>**La preuve.** Tant que la cause est là, cette commande affiche `%1` :</translation>
+        <translation>**La preuve.** Tant que la cause est là, cette commande affiche `%1`&#xa0;:</translation>
     </message>
     <message>
         <source>**The warning.** An alert with this expression would have fired:</source>
-        <translation>**L’avertissement.** Une alerte avec cette expression se serait déclenchée :</translation>
+        <translation>**L’avertissement.** Une alerte avec cette expression se serait déclenchée&#xa0;:</translation>
     </message>
     <message>
         <source>**The warning.**</source>
@@ -15001,7 +14997,7 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
     <message>
         <source>Failed the check “%1”</source>
-        <translation>A échoué à la vérification « %1 »</translation>
+        <translation>A échoué à la vérification «&#xa0;%1&#xa0;»</translation>
     </message>
 </context>
 <context>
@@ -18999,7 +18995,7 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     </message>
     <message>
         <source>Show what happened?</source>
-        <translation>Montrer ce qui s’est passé ?</translation>
+        <translation>Montrer ce qui s’est passé&#xa0;?</translation>
     </message>
     <message>
         <source>Show it</source>
@@ -19493,7 +19489,7 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     </message>
     <message>
         <source>The exercise “%1” teaches this.</source>
-        <translation>L’exercice « %1 » enseigne cela.</translation>
+        <translation>L’exercice «&#xa0;%1&#xa0;» enseigne cela.</translation>
     </message>
 </context>
 <context>

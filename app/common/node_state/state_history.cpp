@@ -39,14 +39,15 @@ bool serversWatchEachOther(const lab::Snapshot& snapshot, const std::vector<std:
     return servers.size() == 2 && std::ranges::count_if(snapshot.links, joinsServers) == 2;
 }
 
-/// Takes the label that tells two alerts apart out of their titles, while an open question offers it as a choice.
-void hideAskedLabels(const lab::GuideView& guide, TopologyState& state)
+/// Takes the label that tells two alerts apart out of their titles, if it is a choice of a question that
+/// is open in the step `shown`, or that comes later.
+void hideAskedLabels(const lab::GuideView& guide, const lab::StepView& shown, TopologyState& state)
 {
     std::set<std::string> choices;
     for (const auto& step : guide.steps)
         for (const auto& check : step.checks)
             for (const auto& question : check.questions)
-                if (check.verdict != lab::ExerciseVerdict::Pass)
+                if (&step > &shown || (&step == &shown && check.verdict != lab::ExerciseVerdict::Pass))
                     choices.insert(question.choices.begin(), question.choices.end());
     for (auto& [node, tokens] : state.tokens)
         for (auto& token : tokens)
@@ -156,7 +157,7 @@ TopologyState StateHistory::forStep(
     auto out = at(snapshot, parts,
         viewer != Viewer::Window && m_roundStart <= snapshot.now ? std::max(begin, m_roundStart) : begin);
     if (viewer != Viewer::Audience)
-        hideAskedLabels(guide, out);
+        hideAskedLabels(guide, *shown, out);
     out.charts = shown->charts;
     for (const auto& counted : guide.steps)
         if (const auto start = m_stepStarts.find(counted.id);

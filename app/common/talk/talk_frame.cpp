@@ -95,7 +95,7 @@ std::vector<lab::Scene> makeIntroductionCards()
         makeSketchCard({both(sends), both(I18n::tr("has a peer")), 0, true}, how,
             I18n::tr("The Alertmanagers tell each other what they have done. This is called gossip."),
             I18n::tr("Gossip carries silences and sent notifications, but no alerts. There is no leader.")),
-        makeSketchCard({both(sends), both(I18n::tr("flushes")), 0, true}, how,
+        makeSketchCard({both(sends), both(I18n::tr("flushes now")), 0, true}, how,
             I18n::tr("Each collects alerts for a while, and then prepares a notification. This is a flush."),
             I18n::tr("By default, the first flush of a group comes after 30 s, and then one every 5 minutes.")),
         makeSketchCard({both(sends), {I18n::tr("position 0 sends"), I18n::tr("position 1 waits")}, 1, true}, how,

@@ -86,7 +86,10 @@ void Runner::applyStudentAction()
             judge.reset();
         else if (isEdited && progress.step->kind.judgesEdits)
             judge.reopenIfFalse(m_evidence);
-        if (!m_moves)
+        // The countdown of a step's button belongs to its experiment, which has to be repeated.
+        const bool isExperiment =
+            !progress.step->play.empty() && judge.check().temporal.to < Temporal::studentWindowMin;
+        if (!m_moves && !isExperiment)
             judge.restartDeadline(m_evidence);
     }
     if (attempt.isLost() && outcomeOf(attempt.judges()) == StepAttempt::Outcome::Open)
