@@ -20,7 +20,7 @@ class RealTerminalTest : public QObject {
     {
         WAIT_FOR_END("shell$");
         // Otherwise a wait could end on the previous command's output, and the test would type too early.
-        m_terminal->enter("clear; echo cleared");
+        m_terminal->enter("PS1='shell$ '; clear; echo cleared");
         WAIT_FOR_END("cleared shell$");
         m_terminal->enter("s=$(stty -g); " + command + R"(; c=$?; [ "$s" = $(stty -g) ] && echo restored, $c)");
     }

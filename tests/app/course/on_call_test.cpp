@@ -72,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(showsFiltered<halab::app::MetricsPage>(
             lab, "metrics", "cluster_members", "alertmanager_cluster_members 1"));
         QVERIFY(showsFiltered<halab::app::LogPage>(lab, "log", "nonsense", "No line matches the filter."));
-        QVERIFY(showsFiltered<halab::app::LogPage>(lab, "log", "SETTLED !not", ".*gossip settled.*"));
+        QVERIFY(showsFiltered<halab::app::LogPage>(lab, "log", "SETTLED !not !debug", ".*gossip settled.*"));
         lab.pictures("on-call");
 
         controller.perform({.fault = "heal", .node = "alertmanager-1", .otherNode = "alertmanager-2"});

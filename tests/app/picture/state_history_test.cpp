@@ -167,7 +167,7 @@ private Q_SLOTS:
         row("its rule is removed", Kind::Resolved, {fires, reload(""), end});
         row("its rule survives a reload", Kind::FalseResolved, {fires, reload("1"), end});
         row("a reload lists no survivors", Kind::FalseResolved, {fires, makeEvent(2, "p", kind::configReloaded), end});
-        row("no server runs that could know", Kind::Resolved, {fires, stop, end});
+        row("it expires without a server", Kind::FalseResolved, {fires, stop, end});
         row("pending for the next outage", Kind::Resolved,
             {fires, alertEvent(5, "p", kind::alertResolved), alertEvent(6, "p", kind::alertPending), end});
         row("one server is a moment late", Kind::Resolved,
@@ -408,7 +408,7 @@ private Q_SLOTS:
         row("split-brain", {"duplicate", "log entry lost"});
         row("silence-in-a-split", {"Silences: none active", "packet lost", "via alertmanager-2"});
         row("ill-pager", {": failed ", "duplicate"});
-        row("watchdog", {"no heartbeat", ": heartbeat"});
+        row("watchdog", {"no heartbeat", ": heartbeat", "false “resolved”"});
         row("ghost", {"out of date"});
         row("false-all-clear", {"false “resolved”"});
         row("false-resolved", {"false “resolved”"});

@@ -46,6 +46,35 @@ class StoryboardTest : public QObject {
     }
 
 private Q_SLOTS:
+    static void cardsMissNoNotificationAndNoFiringAlert()
+    {
+        for (const char* name : {"watchdog", "rolling-upgrade", "four-mistakes"}) {
+            std::map<std::string, int> seenCounts;
+            const auto verifyCards = [&](const PlayedScene& played) {
+                if (played.scene.subject != lab::SceneSubject::Picture)
+                    return;
+                const char* caption = played.scene.caption.c_str();
+                for (const auto& [node, card] : played.state.cards) {
+                    const auto phone = card.phone.value_or(PhoneState());
+                    QVERIFY2(
+                        phone.stepCount() >= phone.receivedCount - std::exchange(seenCounts[node], phone.receivedCount),
+                        caption);
+                }
+                if (played.state.alertDetail == AlertDetail::TwoAlerts ||
+                    played.scene.kind == lab::Scene::Kind::Question)
+                    return;
+                for (const auto& [node, tokens] : played.state.tokens)
+                    QVERIFY2(std::ranges::none_of(tokens, &CardToken::isFiring) || !tokens.front().isResolved, caption);
+            };
+            DemoPlayer player({.onScene = verifyCards});
+            QVERIFY(player.open({.labFolder = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/" + name,
+                .runtime = "simulated",
+                .timing = "classroom"}));
+            while (player.advance()) { }
+            QVERIFY(player.failure().empty() && !seenCounts.empty());
+        }
+    }
+
     static void playsScenes_data()
     {
         QTest::addColumn<QByteArray>("demo");

@@ -28,6 +28,8 @@ class OwnPaceTest : public QObject {
         for (const auto& node : run.exercise().nodes)
             if (halab::lab::kindOf(node.kind).keyword == step.anchor->fields.at("node_kind"))
                 replicas.push_back(node.name);
+        if (replicas.size() != 2)
+            return actions; // in a larger cluster, the steps name their nodes
         const auto offset = random.below(replicas.size());
         for (auto& action : actions)
             if (const auto found = std::ranges::find(replicas, action.command.node); found != replicas.end())
@@ -61,7 +63,10 @@ private Q_SLOTS:
             const auto hasEnded = [&] { return runner.step() != step; };
             if (!runner.dependsOnTime()) // otherwise the lab pauses for the student
                 run->world().runUntil(hasEnded, random.below(10'000) * 1ms);
-            if (!hasEnded())
+            using Action = halab::lab::Action;
+            if (std::ranges::count(step->solve, Action::Kind::SilencesImport, &Action::kind) > 0)
+                QVERIFY(run->solveStep()); // only the lab has the silences of the earlier step
+            else if (!hasEnded())
                 (void)lt::performAsStudent(*run, chooseReplica(*run, random));
             QVERIFY2(run->world().runUntil(hasEnded, 10min), lt::describe(*run).constData());
             verifyCounts(*run, *step);
@@ -71,7 +76,7 @@ private Q_SLOTS:
     static void repairedLabelGivesOneNotification()
     {
         halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
-        const auto run = lt::openSimulated("one-label-too-many", "classroom");
+        const auto run = Session::open(lt::courseLabOptions("one-label-too-many")).value();
         QVERIFY(lt::advanceToStep(*run, "again"));
         int count = 0;
         const int subscription = run->world().trace().subscribe(
@@ -88,7 +93,7 @@ private Q_SLOTS:
 
     static void deadlineCountsFromLastAction()
     {
-        const auto run = lt::openSimulated("two-opinions", "classroom");
+        const auto run = Session::open(lt::courseLabOptions("two-opinions")).value();
         QVERIFY(lt::advanceToStep(*run, "agree"));
         QVERIFY(lt::performAsStudent(*run, "{pause: prometheus-2}, {heal: {a: prometheus-2, b: app}}, {wait: 40s}"));
         QVERIFY(run->runner().hasFailed());

@@ -20,7 +20,7 @@ class OwnWorkTest : public QObject {
     struct Sitting : halab::lab::LessonController::Listener {
         explicit Sitting(const QString& lab, const SavedRun& saved = {})
         {
-            auto options = lt::courseLabOptions(lab);
+            auto options = lt::courseLabOptions(lab.section(u'/', -1));
             options.resume = saved;
             controller.open(options);
             run().world().runUntil([&] { return run().runner().isReady() && !run().isResuming(); }, 1h);
@@ -72,8 +72,7 @@ class OwnWorkTest : public QObject {
     static Actions makeWrongRepair(Actions actions, halab::Random& random)
     {
         std::erase_if(actions, [](const auto& action) { return !changesConfiguration(action.command); });
-        if (actions.empty())
-            return {};
+
         auto edit = actions[random.below(actions.size())];
         if (!edit.command.file.empty() && edit.command.path.empty())
             edit.command.text += "\nmy own work: [\n";
@@ -113,9 +112,11 @@ private Q_SLOTS:
         halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
         const auto solved = lt::openSimulated(lab, "classroom");
         for (const auto& step : solved->exercise().steps) {
-            if (!step.kind.judgesEdits || step.challenge)
+            if (!step.kind.judgesEdits || step.challenge ||
+                std::ranges::none_of(step.solve, halab::lab::changesConfiguration, &halab::lab::Action::command))
                 continue;
-            verifyBreakChangesNothing(lab, step.id, makeOwnRepair(step.solve), true);
+            const bool needsIdenticalFiles = solved->exercise().id == "half-a-reload";
+            verifyBreakChangesNothing(lab, step.id, needsIdenticalFiles ? step.solve : makeOwnRepair(step.solve), true);
             verifyBreakChangesNothing(lab, step.id, makeWrongRepair(step.solve, random), false);
             QVERIFY2(!QTest::currentTestFailed(), step.id.c_str());
         }
