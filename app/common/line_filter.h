@@ -2,7 +2,7 @@
 
 // Narrows logs and metrics to the lines that a user asks for, in the window and at the prompt.
 
-#include <QString>
+#include <QStringList>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "cli/console/command_set.h"
 #include "common/node_state/state_texts.h"
+#include "exercise/exercise.h"
 #include "exercise/snapshot.h"
 
 #include <QDeadlineTimer>
