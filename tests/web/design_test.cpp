@@ -53,7 +53,7 @@ private Q_SLOTS:
         page.press(" ", ' ');
         page.saveScreenshot("web_talk");
         page.press("n", 'N');
-        QVERIFY(page.waitForWidget("Prometheus scrapes the app"));
+        QVERIFY(page.waitForWidget("Why two of each?"));
         page.clickInOrder({"Back to the projector"});
         QVERIFY(eventually([&] { return page.find("Back to the projector").isEmpty(); }));
         page.press("Escape", 27);
