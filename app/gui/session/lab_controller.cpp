@@ -1,11 +1,7 @@
 #include "gui/session/lab_controller.h"
 
 #include "cluster/nodes/faults.h"
-#include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/engine_worker.h"
-#include "lab/design_state.h"
-#include "lab/evidence/given_answers.h"
-#include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/words/event_text.h"
 #include "share/link_lab.h"
@@ -25,14 +21,6 @@ constexpr int frameIntervalMs = 25; // smooth enough for small glyphs, at about 
 constexpr int scrapeFrameIntervalMs = 50;
 constexpr double skippingSpeed = 10;
 
-/// Returns true if the engine is at a later step than the one shown, which can happen while a message is being
-/// animated. Hints and solutions must not cost points in a step that the student cannot see yet.
-bool isEngineAtLaterStep(const lab::Session* session, const lab::SnapshotPtr& shown)
-{
-    return session && shown && shown->guide.currentStep >= 0 &&
-        session->runner().currentStep() > shown->guide.currentStep;
-}
-
 /// Returns the longest time that a check of the current step may still take. Returns zero if the student has something
 /// else to do than to wait.
 Duration remainingWait(const lab::GuideView& guide)
@@ -46,20 +34,6 @@ Duration remainingWait(const lab::GuideView& guide)
         longest = std::max(longest, check.timeLeft());
     }
     return longest;
-}
-
-/// Splits `value` into the ticked choices, if the question needs several. If one of them is wrong, returns only that
-/// one: the right ones could finish the step before the student has read the feedback.
-QStringList selectAnswersToGrade(const lab::Session& session, const std::string& questionId, const QString& value)
-{
-    const auto* question = session.exercise().question(questionId);
-    if (!question || !question->requiresAllCorrect)
-        return {value};
-    auto choices = value.split(u'\n');
-    for (const auto& choice : std::as_const(choices))
-        if (!lab::isRightAnswer(*question, choice.toStdString(), session.runner().evidence()))
-            return {choice};
-    return choices;
 }
 
 } // namespace
@@ -492,220 +466,6 @@ void LabController::replayLastMessage()
 {
     m_presentation.replayLastMessage(PresentationQueue::Clock::now());
     updateViews();
-}
-
-void LabController::noteOpened(const QString& what)
-{
-    callLater(m_worker, [this, text = what.toStdString()] {
-        if (auto* session = m_worker->session())
-            session->opened(text);
-    });
-}
-
-void LabController::answerQuestion(const QString& questionId, const QString& value)
-{
-    callLater(m_worker, [this, id = questionId.toStdString(), value] {
-        if (auto* session = m_worker->session())
-            for (const auto& answer : selectAnswersToGrade(*session, id, value))
-                session->answer(id, answer.toStdString());
-    });
-}
-
-void LabController::showHint(int index)
-{
-    callLater(m_worker, [this, index, shown = m_snapshot] {
-        if (auto* session = m_worker->session(); session && !isEngineAtLaterStep(session, shown))
-            m_worker->report(session->showHint(std::size_t(index)));
-    });
-}
-
-void LabController::play()
-{
-    if (m_isPaused)
-        setPaused(false);
-    callLater(m_worker, [this] {
-        if (auto* session = m_worker->session())
-            m_worker->report(session->play());
-    });
-}
-
-void LabController::tryStepAgain()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::retryStep); });
-}
-
-void LabController::undoMove()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::undoMove); });
-}
-
-void LabController::replayFinishedSteps()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::replayFinishedSteps); });
-}
-
-void LabController::solveStep()
-{
-    const auto shown = m_snapshot;
-    if (m_isPaused)
-        setPaused(false); // the solution cannot run while time is paused
-    callLater(m_worker, [this, shown] {
-        if (!isEngineAtLaterStep(m_worker->session(), shown))
-            m_worker->ask(&lab::LessonController::solveStep);
-    });
-}
-
-void LabController::skipStep()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::skipStep); });
-}
-
-quint64 LabController::request(const Request& nodeRequest, QObject* context, std::function<void(const Answer&)> done)
-{
-    http::Request request;
-    request.method = nodeRequest.method.toStdString();
-    const auto queryStart = nodeRequest.target.indexOf('?');
-    request.path = nodeRequest.target.left(queryStart < 0 ? nodeRequest.target.size() : queryStart).toStdString();
-    request.query = queryStart < 0 ? std::string() : nodeRequest.target.mid(queryStart + 1).toStdString();
-    request.body = nodeRequest.body.toStdString();
-    if (!nodeRequest.body.isEmpty())
-        request.headers.set("Content-Type", nodeRequest.contentType.toStdString());
-    // long queries use POST but change nothing
-    if (nodeRequest.method != "GET" && !nodeRequest.target.startsWith("/api/v1/query"))
-        stopWaitingBeforeStep();
-    const auto requestId = ++m_lastRequestId;
-    const auto coalescingKey = nodeRequest.method == "GET"
-        ? nodeRequest.node + u' ' + QString::fromUtf8(nodeRequest.target) + u' ' + QString::number(quintptr(context))
-        : QString();
-    auto postToGui = [this, requestId, node = nodeRequest.node.toStdString(),
-                         coalescingKey = coalescingKey.toStdString(), context = QPointer<QObject>(context),
-                         done = std::move(done), generation = m_generation](const Answer& response) {
-        callLater(this, [this, requestId, node, coalescingKey, context, done, response, generation] {
-            if (m_cancelledRequests.remove(requestId) || generation != m_generation)
-                return;
-            const auto deliver = [context, done, response] {
-                if (context)
-                    done(response);
-            };
-            m_presentation.addResponse(
-                {.requestId = requestId, .node = node, .coalescingKey = coalescingKey, .deliver = deliver},
-                PresentationQueue::Clock::now());
-            updateViews();
-        });
-    };
-    callLater(m_worker,
-        [this, requestId, name = nodeRequest.node.toStdString(), request, timeout = nodeRequest.timeout, postToGui] {
-            m_worker->request(requestId, name, request, timeout, postToGui);
-        });
-    return requestId;
-}
-
-void LabController::cancel(quint64 request)
-{
-    if (request == 0)
-        return;
-    m_cancelledRequests.insert(request);
-    m_presentation.dropResponse(request);
-    callLater(m_worker, [this, request] {
-        m_worker->cancelRequest(request);
-        // Any earlier response was queued before this call and has been dropped by the time it runs.
-        callLater(this, [this, request] { m_cancelledRequests.remove(request); });
-    });
-}
-
-std::function<void(std::function<void()>)> LabController::makeGuiDispatcher(QObject* context)
-{
-    return [this, context = QPointer<QObject>(context), generation = m_generation](const std::function<void()>& done) {
-        callLater(this, [this, context, generation, done] {
-            if (context && generation == m_generation)
-                done();
-        });
-    };
-}
-
-void LabController::settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done)
-{
-    callLater(
-        m_worker, [this, name = node.toStdString(), postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-            auto* session = m_worker->session();
-            const auto settings = session ? session->settings(name) : lab::NodeSettings{};
-            postToGui([done, settings] { done(settings); });
-        });
-}
-
-void LabController::fireAlert(
-    const lab::PostedAlert& alert, QObject* context, std::function<void(const QString& error)> done)
-{
-    callLater(m_worker, [this, alert, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        const auto reportResult = [postToGui, done](const Status& status) {
-            postToGui([done, text = status ? QString() : sanitizeText(status.error().toString())] { done(text); });
-        };
-        if (auto* session = m_worker->session())
-            if (const auto fired = session->fire(alert, reportResult); !fired)
-                reportResult(tl::unexpected(fired.error()));
-    });
-}
-
-void LabController::resolveAlert(quint64 alertId)
-{
-    callLater(m_worker, [this, alertId] {
-        if (auto* session = m_worker->session())
-            m_worker->report(session->resolve(alertId));
-    });
-}
-
-void LabController::redesign(
-    const lab::DesignEdit& change, QObject* context, std::function<void(const RedesignResult&)> done)
-{
-    callLater(m_worker, [this, change, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        auto* session = m_worker->session();
-        if (!session)
-            return;
-        const auto fetchState = [&] { return std::make_shared<const lab::DesignState>(session->designState({})); };
-        RedesignResult result{.name = {}, .before = fetchState(), .after = {}};
-        const auto name = session->redesign(change, lab::Actor::Student);
-        if (!name)
-            return m_worker->report(tl::unexpected(name.error()));
-        result.name = QString::fromStdString(*name);
-        result.after = fetchState();
-        const auto& step = change.verb == lab::DesignEdit::redo ? result.after->nextUndo : result.after->nextRedo;
-        const auto* command = step ? std::get_if<lab::LabCommand>(&*step) : nullptr;
-        const bool isFault = command && !lab::changesConfiguration(*command);
-        postToGui([this, done, isFault, result = std::move(result)] {
-            if (!isFault)
-                Q_EMIT labModified();
-            Q_EMIT redesigned();
-            done(result);
-        });
-    });
-}
-
-void LabController::fetchDesign(QObject* context, std::function<void(const lab::DesignState&)> done,
-    const std::vector<lab::LabCommand>& pendingEdits)
-{
-    callLater(m_worker, [this, pendingEdits, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        if (const auto* session = m_worker->session())
-            postToGui([done, state = session->designState(pendingEdits)] { done(state); });
-    });
-}
-
-void LabController::fetchRecording(QObject* context, std::function<void(const QByteArray& file)> done)
-{
-    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        auto* session = m_worker->session();
-        const auto file = session ? session->recording({}) : fail(ErrorKind::InvalidInput, "no lab is running");
-        if (!file)
-            m_worker->report(tl::unexpected(file.error()));
-        postToGui([done, file = file ? QByteArray::fromStdString(*file) : QByteArray()] { done(file); });
-    });
-}
-
-void LabController::fetchLabFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done)
-{
-    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        if (auto* session = m_worker->session())
-            postToGui([done, files = session->asLabFiles()] { done(files); });
-    });
 }
 
 } // namespace halab::app

@@ -22,7 +22,7 @@ std::string stepsReplayedNotice();
 /// discard these edits.
 bool hasEarlierEdits(const journal::JournaledSession& run);
 
-/// Returns the warning before a restart that discards those edits.
+/// Returns the warning that a restart replaces the student's edits with the lab's solution.
 std::string editsReplacedWarning();
 
 } // namespace halab::lab

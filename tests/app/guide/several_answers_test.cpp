@@ -125,6 +125,18 @@ private Q_SLOTS:
         QVERIFY(one->isChecked());
     }
 
+    static void repliesToEachWrongTick()
+    {
+        QuestionBox box(makeChecks({}, {}, {}));
+        auto checks = makeChecks({}, {"one", "three"}, "Not three.");
+        checks.front().questions.front().earlierReplies = {{"one", true, "Not one."}};
+        box.show(checks);
+        QStringList replies;
+        for (const auto* label : box.findChildren<WrapLabel*>(QStringLiteral("told")))
+            replies << label->text();
+        QVERIFY(replies.contains("Not one.") && replies.contains("Not three."));
+    }
+
     void feedbackDoesNotMoveChoices()
     {
         QWidget page;

@@ -288,6 +288,9 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
         : sanitizeText(isRight || question.feedback.empty() ? check.text : question.feedback);
     if (question.answer.empty())
         qDeleteAll(std::exchange(entry.objections, {})); // the step has begun again
+    for (const lab::ChoiceReply& reply : question.earlierReplies)
+        if (reply.isWrong && !m_isPrediction && contains(question.wrongChoices, reply.choice))
+            showObjection(entry, reply.choice, sanitizeText(reply.feedback));
     if (isWrong && !isRight && !m_isPrediction && showObjection(entry, question.answer, text))
         text.clear();
     if (text == entry.message->text())

@@ -15,7 +15,7 @@ bool isWaitingForTime(const lab::CheckView& check)
     return check.running && check.verdict == lab::ExerciseVerdict::Unknown && check.remaining > Duration::zero();
 }
 
-/// Wrong answers are reported separately.
+/// Returns true if `check` shows the student a mistake other than a wrong answer, which the polls count.
 bool showsMistake(const lab::CheckView& check)
 {
     return check.questions.empty() && (check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake);
