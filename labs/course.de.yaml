@@ -45,43 +45,43 @@ texts:
     de: Silences werden zwischen Alertmanagern nicht synchronisiert; Silence nur auf einem Alertmanager; Silence anlegen oder beenden
   - en: how deduplication works; which Alertmanager sends the notification; one Prometheus is down; Prometheus failover; only one notification from two replicas
     de: wie Deduplizierung funktioniert; welcher Alertmanager sendet die Benachrichtigung; ein Prometheus ist ausgefallen
-  - en: Alertmanager crashed; Alertmanager failover; late notification after a crash; duplicate notification after a pause or freeze; Alertmanager hangs
+  - en: Alertmanager crashed; Alertmanager failover; late notification after a crash; duplicate notification after a pause or freeze; Alertmanager hangs; AlertmanagerClusterDown; AlertmanagerClusterCrashlooping; PrometheusNotificationQueueRunningFull
     de: Alertmanager abgestürzt; späte Benachrichtigung nach einem Absturz; doppelte Benachrichtigung nach einer Pause; Alertmanager hängt
   - en: notification is late; alert is delayed; alert not firing yet; no notification for the second alert of a group; reminder is late or repeats too often; group_wait, group_interval and repeat_interval
     de: Benachrichtigung kommt zu spät; Alarm verzögert; Alarm feuert noch nicht; keine Benachrichtigung für den zweiten Alarm einer Gruppe; Erinnerung kommt zu spät oder zu oft
-  - en: no notification; no alerts arrive; no notification although the alert is firing; alerts are lost; alert on only one Alertmanager; alerts not synced between Alertmanagers; load balancer or Service in front of Alertmanager; Prometheus does not send alerts to Alertmanager
+  - en: no notification; no alerts arrive; no notification although the alert is firing; alerts are lost; alert on only one Alertmanager; alerts not synced between Alertmanagers; load balancer or Service in front of Alertmanager; Prometheus does not send alerts to Alertmanager; PrometheusNotConnectedToAlertmanagers; PrometheusErrorSendingAlertsToSomeAlertmanagers; PrometheusErrorSendingAlertsToAnyAlertmanager
     de: keine Benachrichtigung; keine Benachrichtigung, obwohl der Alarm feuert; Alarme gehen verloren; Alarm nur auf einem Alertmanager; Load Balancer vor dem Alertmanager
-  - en: duplicate alerts; paged twice; alerts are not deduplicated; one alert from each Prometheus replica; replica label in external_labels
-    de: doppelte Alarme; doppelte Benachrichtigung; Alarme werden nicht dedupliziert; ein Alarm von jedem Prometheus
-  - en: webhook or receiver is down; duplicate notifications from a slow receiver; notification fails and is retried; webhook timeout; context deadline exceeded; no notification while the receiver is down
+  - en: duplicate alerts; paged twice; alerts are not deduplicated; one alert from each Prometheus replica; replica label in external_labels; deduplication does not work
+    de: doppelte Alarme; doppelte Benachrichtigung; Alarme werden nicht dedupliziert; ein Alarm von jedem Prometheus; Deduplizierung funktioniert nicht
+  - en: webhook or receiver is down; duplicate notifications from a slow receiver; notification fails and is retried; webhook timeout; context deadline exceeded; no notification while the receiver is down; AlertmanagerFailedToSendAlerts; AlertmanagerClusterFailedToSendAlerts
     de: Webhook oder Empfänger ausgefallen; doppelte Benachrichtigungen bei langsamem Empfänger; Benachrichtigung schlägt fehl und wird wiederholt
   - en: dead man's switch; monitoring was down and nobody noticed; heartbeat is late, missing or resolved; alert that always fires; no notifications at all
     de: Totmannschalter; Monitoring ausgefallen und niemand merkt es; Heartbeat fehlt oder ist behoben; Alarm, der immer feuert
-  - en: split brain; duplicate notifications; every Alertmanager sends the notification; network partition; Alertmanager cluster lost a peer; quorum or majority
-    de: geteilter Cluster; doppelte Benachrichtigungen; jeder Alertmanager sendet die Benachrichtigung; Netzwerk getrennt; Quorum oder Mehrheit
+  - en: split brain; duplicate notifications; every Alertmanager sends the notification; network partition; Alertmanager cluster lost a peer; quorum or majority; Alertmanagers cannot reach each other; deduplication does not work; AlertmanagerMembersInconsistent
+    de: geteilter Cluster; doppelte Benachrichtigungen; jeder Alertmanager sendet die Benachrichtigung; Netzwerk getrennt; Quorum oder Mehrheit; Alertmanager erreichen einander nicht; Deduplizierung funktioniert nicht
   - en: paged despite a silence; silence is ignored or not working; silences differ between Alertmanagers; silenced alert still firing; no resolved notification; incident stays open
     de: Benachrichtigung trotz Silence; Silence wirkt nicht; Silences sind unterschiedlich; keine Benachrichtigung „behoben“; Vorfall bleibt offen
   - en: firing notification after resolved; notifications in the wrong order; ghost alert comes back; short alert flapping with three Alertmanagers; resolved notification sent twice
     de: „feuert“ kommt nach „behoben“; Benachrichtigungen in falscher Reihenfolge; Geisteralarm kommt zurück; kurzer Alarm flattert
   - en: gaps in graphs; graph changes on every refresh; replicas show different data; missing data after Prometheus was down; load balancer in front of Prometheus; backfill from the other replica
     de: Lücken in Diagrammen; Diagramm ändert sich bei jedem Neuladen; Server zeigen unterschiedliche Daten; Daten fehlen nach einem Ausfall
-  - en: out of order samples; duplicate sample for timestamp; duplicate series; rate or sum doubles; remote write is rejected with 400 or 409; same external labels
+  - en: out of order samples; duplicate sample for timestamp; duplicate series; rate or sum doubles; remote write is rejected with 400 or 409; same external labels; PrometheusOutOfOrderTimestamps; PrometheusDuplicateTimestamps
     de: Messwerte in falscher Reihenfolge; doppelte Zeitreihen; Rate oder Summe verdoppelt; Remote Write wird abgelehnt
   - en: false resolved after a Prometheus restart; alert resolves and fires again; alert is pending again after a restart; alert not firing after a restart; alert state is lost; flapping after a restart
     de: falsches „behoben“ nach Neustart von Prometheus; Alarm feuert nach Neustart nicht; Zustand des Alarms geht verloren; Alarm flattert nach Neustart
   - en: flapping alert; alert alternates between firing and resolved; alert fires on only one Prometheus; resolved although the problem persists; target is down on one replica
     de: Alarm flattert; Alarm wechselt zwischen „feuert“ und „behoben“; Alarm feuert nur auf einem Prometheus; Ziel nur auf einem Server ausgefallen
-  - en: monitor Prometheus and Alertmanager themselves; meta-monitoring; self-monitoring; a replica was down and nobody noticed; alert on cluster health
+  - en: monitor Prometheus and Alertmanager themselves; meta-monitoring; self-monitoring; a replica was down and nobody noticed; alert on cluster health; TargetDown; AlertmanagerClusterDown
     de: Prometheus und Alertmanager selbst überwachen; Selbstüberwachung; ein Server ist ausgefallen und niemand merkt es
   - en: inhibited alert notifies after an Alertmanager restart; inhibition not working; alerts disappear after an Alertmanager restart; rolling restart or upgrade; alert storm after a restart
     de: unterdrückter Alarm meldet sich nach Neustart des Alertmanagers; Inhibition wirkt nicht; Alarme verschwinden nach Neustart; rollierendes Upgrade
-  - en: peers do not join the cluster; failed to join; cluster does not form after a restart; each Alertmanager sees only itself; duplicate notifications after a power failure
+  - en: peers do not join the cluster; failed to join; cluster does not form after a restart; each Alertmanager sees only itself; duplicate notifications after a power failure; AlertmanagerMembersInconsistent; AlertmanagerClusterFailedPeers
     de: Peers treten dem Cluster nicht bei; kein Cluster nach Neustart; jeder Alertmanager sieht nur sich selbst; doppelte Benachrichtigungen nach Stromausfall
-  - en: configuration reload failed; configurations differ between Alertmanagers; configuration drift; duplicate notifications after a configuration change; configuration change is not applied; Alertmanager does not start
+  - en: configuration reload failed; configurations differ between Alertmanagers; configuration drift; duplicate notifications after a configuration change; configuration change is not applied; Alertmanager does not start; AlertmanagerFailedReload; AlertmanagerConfigInconsistent; PrometheusBadConfig
     de: Neuladen der Konfiguration schlägt fehl; Konfigurationen sind unterschiedlich; doppelte Benachrichtigungen nach einer Änderung; Alertmanager startet nicht
   - en: silences disappear; silences are lost after a restart or crash; silences are not persisted; back up and restore silences; Alertmanager without a volume
     de: Silences verschwinden; Silences nach Neustart oder Absturz verloren; Silences sichern und wiederherstellen; Alertmanager ohne Volume
-  - en: migrate or replace an Alertmanager; IP address changed; old or failed peer stays in the cluster; add or remove a peer; false resolved after a migration
+  - en: migrate or replace an Alertmanager; IP address changed; old or failed peer stays in the cluster; add or remove a peer; false resolved after a migration; AlertmanagerClusterFailedPeers
     de: Alertmanager umziehen oder ersetzen; IP-Adresse geändert; ausgefallener Peer bleibt im Cluster; Peer hinzufügen oder entfernen
   - en: configuration is valid, but failover does not work; review a configuration; no notification when one Alertmanager is down; shared data directory; target is always down
     de: Konfiguration gültig, aber Failover funktioniert nicht; Konfiguration prüfen; keine Benachrichtigung, wenn ein Alertmanager ausfällt; gemeinsames Datenverzeichnis
@@ -89,9 +89,9 @@ texts:
     de: Ursache doppelter Benachrichtigungen finden; dieselbe Benachrichtigung mehrmals; zu viele Benachrichtigungen; Alarm passt zu zwei Routen
   - en: set up high availability; HA setup for Prometheus and Alertmanager; single point of failure; redundancy
     de: Hochverfügbarkeit einrichten; einzelner Ausfallpunkt; Redundanz
-  - en: Prometheus pod in CrashLoopBackOff; crash loop or restart loop; WAL replay is slow or never ends; liveness or startup probe failed; Prometheus does not start or is never ready
+  - en: Prometheus pod in CrashLoopBackOff; crash loop or restart loop; WAL replay is slow or never ends; liveness or startup probe failed; Prometheus does not start or is never ready; KubePodCrashLooping; PrometheusTooManyRestarts
     de: Prometheus-Pod startet ständig neu; Neustartschleife; WAL-Replay endet nie; Probe schlägt fehl; Prometheus startet nicht
-  - en: both pods are evicted by a node drain; replicas on the same node; monitoring is down during a Kubernetes upgrade; drain is stuck or blocked; PodDisruptionBudget and anti-affinity
+  - en: both pods are evicted by a node drain; replicas on the same node; monitoring is down during a Kubernetes upgrade; drain is stuck or blocked; PodDisruptionBudget and anti-affinity; KubePdbNotEnoughHealthyPods
     de: beide Pods fallen bei einem Drain aus; Replikate auf demselben Knoten; Monitoring fällt beim Kubernetes-Upgrade aus; Drain hängt
   - en: sometimes duplicate notifications; intermittent duplicates in a healthy cluster; UDP port 9094 is blocked; firewall or NetworkPolicy blocks gossip; silences sync slowly
     de: manchmal doppelte Benachrichtigungen; UDP-Port 9094 blockiert; Firewall blockiert Gossip; Silences werden langsam synchronisiert
@@ -99,7 +99,7 @@ texts:
     de: Lücke in Mimir nach einem Failover; Mimir und Prometheus zeigen unterschiedliche Daten; gewählter Server wechselt
   - en: Thanos deduplication; gaps in Thanos graphs; Thanos and Prometheus show different data; rate dips or spikes; rate doubles in Thanos; VictoriaMetrics deduplication; wrong replica label; clock skew
     de: Deduplizierung in Thanos; Lücken in Diagrammen von Thanos; Thanos und Prometheus zeigen unterschiedliche Daten; Rate bricht ein; Rate verdoppelt sich in Thanos; Uhren weichen ab
-  - en: remote write loses samples; remote write is lagging or behind; remote storage is down; samples are not sent after a restart; remote write queue or backlog
+  - en: remote write loses samples; remote write is lagging or behind; remote storage is down; samples are not sent after a restart; remote write queue or backlog; PrometheusRemoteWriteBehind; PrometheusRemoteStorageFailures; PrometheusRemoteWriteDesiredShards
     de: Remote Write verliert Messwerte; Remote Write hängt hinterher; Langzeitspeicher ausgefallen; Messwerte werden nach Neustart nicht gesendet
   - en: provoke a duplicate notification
     de: eine doppelte Benachrichtigung auslösen

@@ -45,43 +45,43 @@ texts:
     fr: silences non synchronisés entre Alertmanagers; silence sur un seul Alertmanager; créer ou expirer un silence
   - en: how deduplication works; which Alertmanager sends the notification; one Prometheus is down; Prometheus failover; only one notification from two replicas
     fr: fonctionnement de la déduplication; quel Alertmanager envoie la notification; un Prometheus est en panne
-  - en: Alertmanager crashed; Alertmanager failover; late notification after a crash; duplicate notification after a pause or freeze; Alertmanager hangs
+  - en: Alertmanager crashed; Alertmanager failover; late notification after a crash; duplicate notification after a pause or freeze; Alertmanager hangs; AlertmanagerClusterDown; AlertmanagerClusterCrashlooping; PrometheusNotificationQueueRunningFull
     fr: Alertmanager a planté; notification en retard après un plantage; notification en double après une pause; Alertmanager figé
   - en: notification is late; alert is delayed; alert not firing yet; no notification for the second alert of a group; reminder is late or repeats too often; group_wait, group_interval and repeat_interval
     fr: notification en retard; alerte retardée; l'alerte ne se déclenche pas encore; pas de notification pour la deuxième alerte d'un groupe; rappel tardif ou trop fréquent
-  - en: no notification; no alerts arrive; no notification although the alert is firing; alerts are lost; alert on only one Alertmanager; alerts not synced between Alertmanagers; load balancer or Service in front of Alertmanager; Prometheus does not send alerts to Alertmanager
+  - en: no notification; no alerts arrive; no notification although the alert is firing; alerts are lost; alert on only one Alertmanager; alerts not synced between Alertmanagers; load balancer or Service in front of Alertmanager; Prometheus does not send alerts to Alertmanager; PrometheusNotConnectedToAlertmanagers; PrometheusErrorSendingAlertsToSomeAlertmanagers; PrometheusErrorSendingAlertsToAnyAlertmanager
     fr: pas de notification; pas de notification alors que l'alerte est déclenchée; alertes perdues; alerte sur un seul Alertmanager; répartiteur de charge devant Alertmanager
-  - en: duplicate alerts; paged twice; alerts are not deduplicated; one alert from each Prometheus replica; replica label in external_labels
-    fr: alertes en double; notifications en double; alertes non dédupliquées; une alerte par réplique de Prometheus
-  - en: webhook or receiver is down; duplicate notifications from a slow receiver; notification fails and is retried; webhook timeout; context deadline exceeded; no notification while the receiver is down
+  - en: duplicate alerts; paged twice; alerts are not deduplicated; one alert from each Prometheus replica; replica label in external_labels; deduplication does not work
+    fr: alertes en double; notifications en double; alertes non dédupliquées; une alerte par réplique de Prometheus; la déduplication ne fonctionne pas
+  - en: webhook or receiver is down; duplicate notifications from a slow receiver; notification fails and is retried; webhook timeout; context deadline exceeded; no notification while the receiver is down; AlertmanagerFailedToSendAlerts; AlertmanagerClusterFailedToSendAlerts
     fr: webhook ou destinataire en panne; notifications en double avec un destinataire lent; la notification échoue et est réessayée
   - en: dead man's switch; monitoring was down and nobody noticed; heartbeat is late, missing or resolved; alert that always fires; no notifications at all
     fr: dispositif de l'homme mort; supervision en panne sans que personne le remarque; heartbeat manquant ou résolu; alerte toujours active
-  - en: split brain; duplicate notifications; every Alertmanager sends the notification; network partition; Alertmanager cluster lost a peer; quorum or majority
-    fr: cluster coupé en deux; notifications en double; chaque Alertmanager envoie la notification; partition réseau; quorum ou majorité
+  - en: split brain; duplicate notifications; every Alertmanager sends the notification; network partition; Alertmanager cluster lost a peer; quorum or majority; Alertmanagers cannot reach each other; deduplication does not work; AlertmanagerMembersInconsistent
+    fr: cluster coupé en deux; notifications en double; chaque Alertmanager envoie la notification; partition réseau; quorum ou majorité; les Alertmanagers ne peuvent pas se joindre; la déduplication ne fonctionne pas
   - en: paged despite a silence; silence is ignored or not working; silences differ between Alertmanagers; silenced alert still firing; no resolved notification; incident stays open
     fr: notification malgré un silence; le silence ne fonctionne pas; silences différents; pas de notification « résolu »; l'incident reste ouvert
   - en: firing notification after resolved; notifications in the wrong order; ghost alert comes back; short alert flapping with three Alertmanagers; resolved notification sent twice
     fr: « déclenchée » arrive après « résolue »; notifications dans le désordre; une alerte fantôme revient; une alerte brève oscille
   - en: gaps in graphs; graph changes on every refresh; replicas show different data; missing data after Prometheus was down; load balancer in front of Prometheus; backfill from the other replica
     fr: trous dans les graphiques; le graphique change à chaque actualisation; les répliques ont des données différentes; données manquantes après une panne
-  - en: out of order samples; duplicate sample for timestamp; duplicate series; rate or sum doubles; remote write is rejected with 400 or 409; same external labels
+  - en: out of order samples; duplicate sample for timestamp; duplicate series; rate or sum doubles; remote write is rejected with 400 or 409; same external labels; PrometheusOutOfOrderTimestamps; PrometheusDuplicateTimestamps
     fr: échantillons dans le désordre; séries en double; le taux ou la somme double; écriture distante refusée
   - en: false resolved after a Prometheus restart; alert resolves and fires again; alert is pending again after a restart; alert not firing after a restart; alert state is lost; flapping after a restart
     fr: faux « résolu » après un redémarrage de Prometheus; l'alerte ne se déclenche pas après un redémarrage; état de l'alerte perdu
   - en: flapping alert; alert alternates between firing and resolved; alert fires on only one Prometheus; resolved although the problem persists; target is down on one replica
     fr: l'alerte oscille; l'alerte alterne entre « déclenchée » et « résolue »; alerte sur un seul Prometheus; cible en panne sur une seule réplique
-  - en: monitor Prometheus and Alertmanager themselves; meta-monitoring; self-monitoring; a replica was down and nobody noticed; alert on cluster health
+  - en: monitor Prometheus and Alertmanager themselves; meta-monitoring; self-monitoring; a replica was down and nobody noticed; alert on cluster health; TargetDown; AlertmanagerClusterDown
     fr: surveiller Prometheus et Alertmanager eux-mêmes; autosurveillance; une réplique en panne sans que personne le remarque
   - en: inhibited alert notifies after an Alertmanager restart; inhibition not working; alerts disappear after an Alertmanager restart; rolling restart or upgrade; alert storm after a restart
     fr: une alerte inhibée notifie après un redémarrage d'Alertmanager; l'inhibition ne fonctionne pas; les alertes disparaissent après un redémarrage; mise à jour progressive
-  - en: peers do not join the cluster; failed to join; cluster does not form after a restart; each Alertmanager sees only itself; duplicate notifications after a power failure
+  - en: peers do not join the cluster; failed to join; cluster does not form after a restart; each Alertmanager sees only itself; duplicate notifications after a power failure; AlertmanagerMembersInconsistent; AlertmanagerClusterFailedPeers
     fr: les pairs ne rejoignent pas le cluster; pas de cluster après un redémarrage; chaque Alertmanager ne voit que lui-même; doublons après une coupure de courant
-  - en: configuration reload failed; configurations differ between Alertmanagers; configuration drift; duplicate notifications after a configuration change; configuration change is not applied; Alertmanager does not start
+  - en: configuration reload failed; configurations differ between Alertmanagers; configuration drift; duplicate notifications after a configuration change; configuration change is not applied; Alertmanager does not start; AlertmanagerFailedReload; AlertmanagerConfigInconsistent; PrometheusBadConfig
     fr: échec du rechargement de la configuration; configurations différentes; notifications en double après une modification; Alertmanager ne démarre pas
   - en: silences disappear; silences are lost after a restart or crash; silences are not persisted; back up and restore silences; Alertmanager without a volume
     fr: les silences disparaissent; silences perdus après un redémarrage ou un plantage; sauvegarder et restaurer les silences; Alertmanager sans volume
-  - en: migrate or replace an Alertmanager; IP address changed; old or failed peer stays in the cluster; add or remove a peer; false resolved after a migration
+  - en: migrate or replace an Alertmanager; IP address changed; old or failed peer stays in the cluster; add or remove a peer; false resolved after a migration; AlertmanagerClusterFailedPeers
     fr: migrer ou remplacer un Alertmanager; adresse IP changée; un pair en échec reste dans le cluster; ajouter ou retirer un pair
   - en: configuration is valid, but failover does not work; review a configuration; no notification when one Alertmanager is down; shared data directory; target is always down
     fr: configuration valide, mais la bascule ne fonctionne pas; relire une configuration; pas de notification quand un Alertmanager est en panne; répertoire de données partagé
@@ -89,9 +89,9 @@ texts:
     fr: diagnostiquer des notifications en double; même notification plusieurs fois; trop de notifications; l'alerte correspond à deux routes
   - en: set up high availability; HA setup for Prometheus and Alertmanager; single point of failure; redundancy
     fr: mettre en place la haute disponibilité; point unique de défaillance; redondance
-  - en: Prometheus pod in CrashLoopBackOff; crash loop or restart loop; WAL replay is slow or never ends; liveness or startup probe failed; Prometheus does not start or is never ready
+  - en: Prometheus pod in CrashLoopBackOff; crash loop or restart loop; WAL replay is slow or never ends; liveness or startup probe failed; Prometheus does not start or is never ready; KubePodCrashLooping; PrometheusTooManyRestarts
     fr: le pod Prometheus redémarre en boucle; la relecture du WAL ne finit jamais; échec de la sonde; Prometheus ne démarre pas
-  - en: both pods are evicted by a node drain; replicas on the same node; monitoring is down during a Kubernetes upgrade; drain is stuck or blocked; PodDisruptionBudget and anti-affinity
+  - en: both pods are evicted by a node drain; replicas on the same node; monitoring is down during a Kubernetes upgrade; drain is stuck or blocked; PodDisruptionBudget and anti-affinity; KubePdbNotEnoughHealthyPods
     fr: les deux pods sont évincés par un drain; répliques sur le même nœud; supervision en panne pendant une mise à jour de Kubernetes; drain bloqué
   - en: sometimes duplicate notifications; intermittent duplicates in a healthy cluster; UDP port 9094 is blocked; firewall or NetworkPolicy blocks gossip; silences sync slowly
     fr: parfois des notifications en double; port UDP 9094 bloqué; le pare-feu bloque le gossip; synchronisation lente des silences
@@ -99,7 +99,7 @@ texts:
     fr: trou dans Mimir après une bascule; Mimir et Prometheus ont des données différentes; la réplique élue change
   - en: Thanos deduplication; gaps in Thanos graphs; Thanos and Prometheus show different data; rate dips or spikes; rate doubles in Thanos; VictoriaMetrics deduplication; wrong replica label; clock skew
     fr: déduplication dans Thanos; trous dans les graphiques de Thanos; Thanos et Prometheus ont des données différentes; le taux chute; le taux double dans Thanos; horloges décalées
-  - en: remote write loses samples; remote write is lagging or behind; remote storage is down; samples are not sent after a restart; remote write queue or backlog
+  - en: remote write loses samples; remote write is lagging or behind; remote storage is down; samples are not sent after a restart; remote write queue or backlog; PrometheusRemoteWriteBehind; PrometheusRemoteStorageFailures; PrometheusRemoteWriteDesiredShards
     fr: l'écriture distante perd des échantillons; écriture distante en retard; stockage distant en panne; échantillons non envoyés après un redémarrage
   - en: provoke a duplicate notification
     fr: provoquer une notification en double

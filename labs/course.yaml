@@ -88,20 +88,24 @@ symptoms:
   lose-one-prometheus: how deduplication works; which Alertmanager sends the notification; one Prometheus is down;
     Prometheus failover; only one notification from two replicas
   three-ways-to-leave: Alertmanager crashed; Alertmanager failover; late notification after a crash; duplicate
-    notification after a pause or freeze; Alertmanager hangs
+    notification after a pause or freeze; Alertmanager hangs; AlertmanagerClusterDown; AlertmanagerClusterCrashlooping;
+    PrometheusNotificationQueueRunningFull
   when-will-it-ring: notification is late; alert is delayed; alert not firing yet; no notification for the second alert
     of a group; reminder is late or repeats too often; group_wait, group_interval and repeat_interval
   tell-every-one: no notification; no alerts arrive; no notification although the alert is firing; alerts are lost;
     alert on only one Alertmanager; alerts not synced between Alertmanagers; load balancer or Service in front of
-    Alertmanager; Prometheus does not send alerts to Alertmanager
+    Alertmanager; Prometheus does not send alerts to Alertmanager; PrometheusNotConnectedToAlertmanagers;
+    PrometheusErrorSendingAlertsToSomeAlertmanagers; PrometheusErrorSendingAlertsToAnyAlertmanager
   one-label-too-many: duplicate alerts; paged twice; alerts are not deduplicated; one alert from each Prometheus
-    replica; replica label in external_labels
+    replica; replica label in external_labels; deduplication does not work
   ill-pager: webhook or receiver is down; duplicate notifications from a slow receiver; notification fails and is
-    retried; webhook timeout; context deadline exceeded; no notification while the receiver is down
+    retried; webhook timeout; context deadline exceeded; no notification while the receiver is down;
+    AlertmanagerFailedToSendAlerts; AlertmanagerClusterFailedToSendAlerts
   watchdog: dead man's switch; monitoring was down and nobody noticed; heartbeat is late, missing or resolved; alert
     that always fires; no notifications at all
   split-brain: split brain; duplicate notifications; every Alertmanager sends the notification; network partition;
-    Alertmanager cluster lost a peer; quorum or majority
+    Alertmanager cluster lost a peer; quorum or majority; Alertmanagers cannot reach each other; deduplication does not
+    work; AlertmanagerMembersInconsistent
   silence-in-a-split: paged despite a silence; silence is ignored or not working; silences differ between Alertmanagers;
     silenced alert still firing; no resolved notification; incident stays open
   ghost: firing notification after resolved; notifications in the wrong order; ghost alert comes back; short alert
@@ -109,33 +113,36 @@ symptoms:
   two-histories: gaps in graphs; graph changes on every refresh; replicas show different data; missing data after
     Prometheus was down; load balancer in front of Prometheus; backfill from the other replica
   one-store-for-two: out of order samples; duplicate sample for timestamp; duplicate series; rate or sum doubles; remote
-    write is rejected with 400 or 409; same external labels
+    write is rejected with 400 or 409; same external labels; PrometheusOutOfOrderTimestamps;
+    PrometheusDuplicateTimestamps
   false-all-clear: false resolved after a Prometheus restart; alert resolves and fires again; alert is pending again
     after a restart; alert not firing after a restart; alert state is lost; flapping after a restart
   two-opinions: flapping alert; alert alternates between firing and resolved; alert fires on only one Prometheus;
     resolved although the problem persists; target is down on one replica
   watch-the-watchers: monitor Prometheus and Alertmanager themselves; meta-monitoring; self-monitoring; a replica was
-    down and nobody noticed; alert on cluster health
+    down and nobody noticed; alert on cluster health; TargetDown; AlertmanagerClusterDown
   rolling-upgrade: inhibited alert notifies after an Alertmanager restart; inhibition not working; alerts disappear
     after an Alertmanager restart; rolling restart or upgrade; alert storm after a restart
   name-each-other: peers do not join the cluster; failed to join; cluster does not form after a restart; each
-    Alertmanager sees only itself; duplicate notifications after a power failure
+    Alertmanager sees only itself; duplicate notifications after a power failure; AlertmanagerMembersInconsistent;
+    AlertmanagerClusterFailedPeers
   half-a-reload: configuration reload failed; configurations differ between Alertmanagers; configuration drift;
     duplicate notifications after a configuration change; configuration change is not applied; Alertmanager does not
-    start
+    start; AlertmanagerFailedReload; AlertmanagerConfigInconsistent; PrometheusBadConfig
   lost-silences: silences disappear; silences are lost after a restart or crash; silences are not persisted; back up and
     restore silences; Alertmanager without a volume
   moving-house: migrate or replace an Alertmanager; IP address changed; old or failed peer stays in the cluster; add or
-    remove a peer; false resolved after a migration
+    remove a peer; false resolved after a migration; AlertmanagerClusterFailedPeers
   four-mistakes: configuration is valid, but failover does not work; review a configuration; no notification when one
     Alertmanager is down; shared data directory; target is always down
   name-the-cause: debug duplicate notifications; same notification several times; too many notifications; alert matches
     two routes; troubleshoot an unknown cause
   build-a-pair: set up high availability; HA setup for Prometheus and Alertmanager; single point of failure; redundancy
   killed-by-a-probe: Prometheus pod in CrashLoopBackOff; crash loop or restart loop; WAL replay is slow or never ends;
-    liveness or startup probe failed; Prometheus does not start or is never ready
+    liveness or startup probe failed; Prometheus does not start or is never ready; KubePodCrashLooping;
+    PrometheusTooManyRestarts
   drained-together: both pods are evicted by a node drain; replicas on the same node; monitoring is down during a
-    Kubernetes upgrade; drain is stuck or blocked; PodDisruptionBudget and anti-affinity
+    Kubernetes upgrade; drain is stuck or blocked; PodDisruptionBudget and anti-affinity; KubePdbNotEnoughHealthyPods
   tcp-is-not-enough: sometimes duplicate notifications; intermittent duplicates in a healthy cluster; UDP port 9094 is
     blocked; firewall or NetworkPolicy blocks gossip; silences sync slowly
   elected-replica: gap in Mimir after a failover; Mimir HA tracker; Mimir deduplication; Mimir and Prometheus show
@@ -143,7 +150,8 @@ symptoms:
   merged-replicas: Thanos deduplication; gaps in Thanos graphs; Thanos and Prometheus show different data; rate dips or
     spikes; rate doubles in Thanos; VictoriaMetrics deduplication; wrong replica label; clock skew
   store-away: remote write loses samples; remote write is lagging or behind; remote storage is down; samples are not
-    sent after a restart; remote write queue or backlog
+    sent after a restart; remote write queue or backlog; PrometheusRemoteWriteBehind; PrometheusRemoteStorageFailures;
+    PrometheusRemoteWriteDesiredShards
   page-twice: provoke a duplicate notification
   lose-an-alert: alert is lost despite redundancy
   past-the-silence: paged despite a silence

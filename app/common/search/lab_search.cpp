@@ -117,15 +117,28 @@ QString completeSearchWord(const LabSearchIndex& index, const QString& word)
     return closest.isEmpty() ? word : closest;
 }
 
+/// Splits each alert name that the course does not know into its words: "SilenceSyncFailing".
+QString splitUnknownAlertNames(const LabSearchIndex& index, const QString& query)
+{
+    static const QRegularExpression hump(QStringLiteral("(?<=[a-z])(?=[A-Z])"));
+    QStringList words = query.split(u' ');
+    for (QString& word : words)
+        if (word.count(hump) > 1 && !occursInAnyText(index, word.toLower()) && !index.words.contains(word.toLower()))
+            word.replace(hump, QStringLiteral(" "));
+    return words.join(u' ');
+}
+
 QList<QueryTerm> parseQueryTerms(const LabSearchIndex& index, const QString& query)
 {
     // A word that is no lab's topic says little if some step uses it. Otherwise the query is about something else.
-    constexpr double stepWordWeight = 1, foreignWordWeight = 2.5;
+    constexpr double stepWordWeight = 1, foreignWordWeight = 2.5, genericWordWeight = 0.7;
     constexpr qsizetype wordsMax = 50;
     QList<QueryTerm> terms;
-    for (const QString& word : splitSearchWords(query).mid(0, wordsMax)) {
+    for (const QString& word : splitSearchWords(splitUnknownAlertNames(index, query)).mid(0, wordsMax)) {
         QueryTerm term{.term = toSearchTerm(completeSearchWord(index, word)), .stem = stemSearchWord(word)};
-        if (const qsizetype count = countLabsAbout(index, term.term); count > 0)
+        if (isGenericSearchWord(word))
+            term.weight = genericWordWeight;
+        else if (const qsizetype count = countLabsAbout(index, term.term); count > 0)
             term.weight = std::log(1 + static_cast<double>(index.labs.size()) / static_cast<double>(count));
         else
             term.weight = occursInAnyText(index, term.stem) ? stepWordWeight : foreignWordWeight;

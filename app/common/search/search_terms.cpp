@@ -68,6 +68,7 @@ constexpr auto synonymRows = std::to_array<const char*>({
     "sometimes occasionally intermittent random sporadic manchmal gelegentlich parfois",
     "after nach apres",
     "only nur seulement seul",
+    "reach connect communicate talk erreichen joindre",
 });
 
 QStringList splitAtSpaces(const char* words) { return QString::fromLatin1(words).split(u' '); }
@@ -120,6 +121,14 @@ QString toSearchTerm(const QString& word)
     }();
     const QString stem = stemSearchWord(word);
     return termOfStem.value(stem, stem);
+}
+
+bool isGenericSearchWord(const QString& word)
+{
+    static const QStringList words = splitAtSpaces(
+        "node pod server host container other two three both work knoten noeud serveur funktioniert fonctionne");
+    const QString stem = stemSearchWord(word);
+    return std::ranges::any_of(words, [&](const QString& generic) { return stemSearchWord(generic) == stem; });
 }
 
 const QStringList& synonymWords()

@@ -21,4 +21,7 @@ QString toSearchTerm(const QString& word);
 /// Returns all words that have a synonym.
 const QStringList& synonymWords();
 
+/// Returns true for a word that operators use in any report, such as "pods". It says little about the symptom.
+bool isGenericSearchWord(const QString& word);
+
 } // namespace halab::app

@@ -54,6 +54,9 @@ private Q_SLOTS:
         addRow("silences disap", "20");
         addRow("silences dissapear", "20");
         addRow("alertmanager_cluster_pings_seconds_count", "27");
+        addRow("AlertmanagerConfigInconsistent", "19");
+        addRow("PrometheusRemoteWriteBehind", "30");
+        addRow("our pods cannot reach each other", "9");
         addRow("safe-drain", "C7");
         addRow("c3", "C3");
         addRow("12", "12");
