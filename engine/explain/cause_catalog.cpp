@@ -46,6 +46,7 @@ std::span<const CauseInfo> causeCatalog()
         {"ended", "The logs end before the notification was due."},
         // A notification is repeated.
         {"news", "The notification had news: more alerts, or some were resolved."},
+        {"alerts-spread", "The Alertmanagers received different alerts of one group, and each notified of its own."},
         {"reminder", "repeat_interval had passed."},
         {"cluster-not-connected", "The Alertmanagers did not see each other, so each of them notified.", "no-cluster",
             "not-connected"},

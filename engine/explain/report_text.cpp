@@ -117,9 +117,13 @@ void addTimeline(const NotificationStory& story, TextLines& lines)
 /// Appends the summary of the diagnosis and its details, if any.
 void addExplanation(const NotificationExplanation& explanation, TextLines& lines)
 {
+    const std::string details = "  " + explanation.diagnosis.details;
+    const bool repeatsDetails = !lines.empty() && lines.back() == details;
+    if (repeatsDetails)
+        lines.pop_back(); // consecutive summaries share them
     lines.push_back("  " + explanation.diagnosis.summary);
     if (!explanation.diagnosis.details.empty())
-        lines.push_back("  " + explanation.diagnosis.details);
+        lines.push_back(details);
 }
 
 /// Appends a list of notes under `title`, without duplicates. `texts` selects the notes, such as

@@ -76,7 +76,8 @@ std::optional<NotificationExplanation> explainNotification(
     const auto* original = analysis.relatedGroups.findOriginal(*current.notification);
     if (original != nullptr && (!out || out->diagnosis.isExpected))
         out = explainPair(analysis, *original, current, index);
-    if (out && (out->cause != "news" || !std::ranges::all_of(current.notification->alerts, &AlertRef::isFiring)))
+    const bool hasOtherAlerts = out && (out->cause == "news" || out->cause == "alerts-spread");
+    if (out && (!hasOtherAlerts || !std::ranges::all_of(current.notification->alerts, &AlertRef::isFiring)))
         return out;
     const auto compared = out ? out->notifications : std::vector{current};
     auto copies = diagnoses::checkAlertCopies(analysis.receivedAlerts, compared);

@@ -17,7 +17,8 @@ std::span<const TeachingExercise> teachingExercises()
         {2, "lose-one-prometheus", "single"},
         {3, "three-ways-to-leave", "slept"},
         {4, "when-will-it-ring", "long-group-wait shared-group news reminder"},
-        {5, "tell-every-one", "alerts-through-load-balancer alertmanager-not-told alert-on-one-alertmanager"},
+        {5, "tell-every-one",
+            "alerts-through-load-balancer alerts-spread alertmanager-not-told alert-on-one-alertmanager"},
         {6, "one-label-too-many", "replica-label-in-alerts"},
         {7, "ill-pager",
             "peer-timeout-too-short peer-timeout-long unconfirmed retries no-answer receiver-not-reached "

@@ -120,6 +120,14 @@ private Q_SLOTS:
             {{"a.log", logUpToFlush("A", "").notified(71).text()},
                 {"b.log", logUpToFlush("B", "").notified(71.3).text()}},
             "not-connected", "b did not see a in its cluster");
+        const std::string otherAlert = "DiskFull[1234567][active]";
+        AlertmanagerLogBuilder balanced;
+        balanced.start(1, "B");
+        balanced.peerEvent(2, "A");
+        addRow("alerts spread by a balancer",
+            {{"a.log", logUpToFlush("A", "B").notified(71).text()},
+                {"b.log", balanced.alert(60, otherAlert).flush(70, appGroup, otherAlert).notified(85).text()}},
+            "alerts-spread", "a and b had received different alerts");
         addRow("no cluster at all",
             {{"a.log", logUpToFlush("", "").notified(71).text()},
                 {"b.log", logUpToFlush("", "").notified(71.3).text()}},

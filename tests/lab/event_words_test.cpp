@@ -176,6 +176,9 @@ private Q_SLOTS:
         addRow(makeTestEvent(kind::decision, {{"outcome", text("sent")}, {"remark", text("It answered 554.")}},
                    reason::newAlerts, "Sent."),
             "sends: an alert fires that the receiver does not know about. It answered 554.");
+        addRow(makeTestEvent(kind::decision, {{"outcome", text("sent")}, {"other_alerts_at", text("b")}},
+                   reason::newAlerts, "Sent."),
+            "sends: the log entry of b lists other alerts of this group, so this may be a repeat");
         addRow(makeTestEvent(kind::decision, {{"outcome", text("skipped")}}, reason::deduplicated, "It has told."),
             "does not send: deduplicated, a peer has sent it. It has told.");
         addRow(makeTestEvent(kind::decision, {{"outcome", text("failed")}}, reason::timedOut),

@@ -133,6 +133,8 @@ void PipelineRun::record(Decision& decision, const Notification& notification, s
         fields.emplace_back("attempts", std::int64_t{decision.attempts});
     if (notification.isEntryAhead && notification.isSent)
         fields.emplace_back("entry_ahead", true);
+    if (!notification.peerWithOtherAlerts.empty() && notification.isSent)
+        fields.emplace_back("other_alerts_at", notification.peerWithOtherAlerts);
     if (!notification.remark.empty())
         fields.emplace_back("remark", notification.remark);
     if (!decision.error.empty())

@@ -27,6 +27,7 @@ constexpr std::array sameGroupCauses{
     RepeatCause{"resolved-missed", diagnoses::checkResolvedMissed},
     RepeatCause{"overtaken", diagnoses::checkOvertaken},
     RepeatCause{"clocks-differ", diagnoses::checkClocksDiffer},
+    RepeatCause{"alerts-spread", diagnoses::checkAlertsSpread},
     RepeatCause{"news", diagnoses::checkContentChanged},
     RepeatCause{"reminder", diagnoses::checkReminder},
     RepeatCause{"two-alerts", diagnoses::checkLabelsDiffer},

@@ -19,6 +19,7 @@ Diagnosis checkResolvedMissed(const RepeatedNotification& repeat);
 Diagnosis checkOvertaken(const RepeatedNotification& repeat);
 
 // Causes in the content of the notifications (diagnoses_content.cpp).
+Diagnosis checkAlertsSpread(const RepeatedNotification& repeat);
 Diagnosis checkContentChanged(const RepeatedNotification& repeat);
 Diagnosis checkReminder(const RepeatedNotification& repeat);
 

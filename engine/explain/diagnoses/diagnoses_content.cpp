@@ -1,4 +1,5 @@
-// Diagnoses legitimate repeats: updates and reminders. The reason that the sender recorded is trusted only if the
+// Diagnoses repeats by their content: updates, reminders, and alerts that were spread over the members.
+// The reason that the sender recorded is trusted only if the
 // sender knew of the previous notification. In a split cluster, even a duplicate has a reason that is valid for its own
 // half.
 
@@ -103,6 +104,18 @@ bool hasInferredStates(const SentNotification& notification)
     return notification.flush != nullptr && notification.flush->areAlertsInferred;
 }
 
+/// Returns true if `sent` has a firing alert that the sender of `other` had not received by the time of the repeat.
+bool hasAlertUnknownTo(const RepeatedNotification& repeat, const SentNotification& sent, const SentNotification& other)
+{
+    return std::ranges::any_of(sent.alerts, [&](const AlertRef& alert) {
+        const auto later = repeat.receivedAlerts.updatesAfter(*other.flush, alert);
+        return alert.isFiring && !alert.fingerprint.empty() &&
+            std::ranges::count(other.alerts, alert.fingerprint, &AlertRef::fingerprint) == 0 &&
+            repeat.receivedAlerts.updatesBefore(*other.flush, alert).empty() &&
+            (later.empty() || later.front()->at > repeat.current.at);
+    });
+}
+
 Duration sinceSameSender(const RepeatedNotification& repeat)
 {
     const auto& current = repeat.current;
@@ -114,6 +127,23 @@ Duration sinceSameSender(const RepeatedNotification& repeat)
 }
 
 } // namespace
+
+Diagnosis checkAlertsSpread(const RepeatedNotification& repeat)
+{
+    const SentNotification &previous = repeat.previous, &current = repeat.current;
+    // A lab shows who sends alerts to whom, so only logs need this conclusion.
+    if (current.source.traceEventId != 0 || previous.member == current.member || previous.flush == nullptr ||
+        current.flush == nullptr || !hasAlertUnknownTo(repeat, previous, current) ||
+        !hasAlertUnknownTo(repeat, current, previous))
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary = formatText(I18n::tr("%1 came because %2 and %3 had received different alerts of the group."),
+            {notificationSubject(repeat), previous.member, current.member}),
+        .details = I18n::tr(
+            "Alertmanagers do not share alerts. Each misses its own alerts in the other's log entry, so it notifies "
+            "again at every group_interval. A load balancer in front of them spreads alerts like this."),
+        .advice = I18n::tr("List every Alertmanager in each Prometheus, without a load balancer.")};
+}
 
 Diagnosis checkContentChanged(const RepeatedNotification& repeat)
 {

@@ -18,6 +18,16 @@ namespace halab::lab {
 
 namespace {
 
+std::string describeEventReason(const Event& event)
+{
+    if (event.fieldBool("entry_ahead"))
+        return I18n::tr("a wrong clock has dated its log entry in the future, so it cannot log what it sends");
+    if (const std::string peer = event.fieldText("other_alerts_at"); !peer.empty())
+        return formatText(
+            I18n::tr("the log entry of %1 lists other alerts of this group, so this may be a repeat"), {peer});
+    return reasonSentence(event.reason);
+}
+
 constexpr std::size_t uuidLength = 36, uuidPrefixLength = 8;
 
 /// Returns the display name of the actor `by`, or an empty string for the lab's internal actions.
@@ -99,9 +109,7 @@ std::string placeholderValue(const Event& event, std::string_view name)
     if (name == "text")
         return event.text;
     if (name == "reason")
-        return event.fieldBool("entry_ahead")
-            ? I18n::tr("a wrong clock has dated its log entry in the future, so it cannot log what it sends")
-            : reasonSentence(event.reason);
+        return describeEventReason(event);
     if (name == "more")
         return decisionDetail(event);
     if (name == "node")

@@ -73,6 +73,10 @@ std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts a
         notification.reason = verdict.reason;
         notification.isEntryAhead = entry && entry->timestamp > now + clockOffsetTolerance;
         notification.explanation = reasonSentence(verdict.reason);
+        const auto isHeld = [&](std::uint64_t hash) { return firing.contains(hash) || resolved.contains(hash); };
+        if (entry && verdict.reason == std::string_view(reason::newAlerts) && !entry->origin.empty() &&
+            !std::ranges::all_of(entry->firing, isHeld))
+            notification.peerWithOtherAlerts = entry->origin;
         if (entry && verdict.reason == std::string_view(reason::repeatInterval))
             notification.explanation = formatText(I18n::tr("a reminder, because repeat_interval (%1) has passed"),
                                            {formatDuration(notification.flush.repeatInterval)}) +

@@ -148,6 +148,8 @@ void RetryRun::answered(Notifier::Answer result)
         auto sent = fields();
         if (m_notification.isEntryAhead)
             sent.emplace_back("entry_ahead", true);
+        if (!m_notification.peerWithOtherAlerts.empty())
+            sent.emplace_back("other_alerts_at", m_notification.peerWithOtherAlerts);
         for (const bool isResolved : {false, true})
             sent.emplace_back(isResolved ? "resolved_names" : "firing_names", namesSent(isResolved));
         trace.record(kind::notificationSent, std::move(sent), m_notification.reason);

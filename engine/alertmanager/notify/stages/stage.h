@@ -46,6 +46,7 @@ struct Notification {
     std::string messageReason = "unknown"; ///< the same as the message says it
     std::map<std::string, std::string> receiverData; ///< what the integration notes of its message for the next one
     bool isEntryAhead = false; ///< The log entry is dated in the future, so this notification cannot replace it.
+    std::string peerWithOtherAlerts = {}; ///< The peer whose log entry lists firing alerts that this node lacks.
     int attempts = 0;
     bool hasFailedAttempt = false;
     Duration waitStart{}, waitEnd{}; ///< The wait for the peers, on the steady clock.
