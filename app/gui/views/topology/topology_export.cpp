@@ -3,11 +3,13 @@
 #include "cli/operate/draw.h"
 #include "cluster/picture/svg.h"
 #include "common/output_file.h"
+#include "common/terminal.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/running.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/topology_view.h"
 
@@ -110,6 +112,13 @@ int runDrawCommandWithFonts(const Arguments& arguments)
     std::setlocale(LC_NUMERIC, "C"); // Qt has switched to the user's locale
     return drawDiagram(arguments, [](const lab::picture::DiagramSheet& sheet, bool isDark) {
         Theme::instance().apply(isDark ? Theme::Mode::Dark : Theme::Mode::Light);
+        QString text;
+        for (const lab::picture::Figure& figure : sheet.figures)
+            text += QString::fromStdString(figure.text);
+        if (const auto missing = findMissingGlyphs(text, Theme::font(1, QFont::Normal), GlyphTarget::Screen);
+            !missing.isEmpty())
+            terminal::errorPage("halab draw: warning: no font can print " + formatCodePoints(missing).toStdString() +
+                ", so the PNG has boxes or gaps; install a font that has them, or write an SVG\n");
         return renderSheetAsPng(sheet);
     });
 }
