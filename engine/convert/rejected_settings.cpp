@@ -11,6 +11,7 @@
 #include "lint/file_rejections.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
+#include "lint/unchecked_settings.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -116,6 +117,36 @@ bool eraseRejectedRule(deploy::DeployedServer& server, const SourceLocation& loc
     return false;
 }
 
+/// Removes the innermost member `key` that contains `location`. Returns false if there is none.
+bool eraseMemberAround(yaml::Node& node, const std::string& key, const SourceLocation& location)
+{
+    const auto eraseBelow = [&](yaml::Node& child) { return eraseMemberAround(child, key, location); };
+    const auto isMember = [&](const yaml::Member& member) {
+        return member.key.scalar == key &&
+            (containsLocation(member.key, location) || containsLocation(member.value, location));
+    };
+    return std::ranges::any_of(node.items, eraseBelow) ||
+        std::ranges::any_of(node.members, eraseBelow, &yaml::Member::value) ||
+        std::erase_if(node.members, isMember) > 0;
+}
+
+/// Removes the values and rules that only the server's newer release may accept, until a node can load the files.
+void removeUncheckedValues(deploy::DeployedServer& server)
+{
+    constexpr int passesMax = 20;
+    bool isChanged = true;
+    for (int pass = 0; pass < passesMax && std::exchange(isChanged, false) && !canStart(server); ++pass) {
+        deploy::Deployment alone;
+        alone.servers = {server};
+        for (const deploy::Gap& gap : lint::findUncheckedSettings(alone))
+            if (eraseRejectedRule(server, gap.location))
+                isChanged = true;
+            else if (gap.location.file == deploy::configurationFile(server)->document.location.file)
+                editConfiguration(server,
+                    [&](yaml::Node& root) { isChanged = eraseMemberAround(root, gap.key, gap.location) || isChanged; });
+    }
+}
+
 std::vector<deploy::Gap> removeRejectedKeysAndRules(deploy::DeployedServer& server, std::vector<std::string>& caveats)
 {
     constexpr int passesMax = 20;
@@ -156,6 +187,8 @@ std::vector<deploy::Gap> removeRejectedKeysAndRules(deploy::DeployedServer& serv
 std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, std::vector<std::string>& caveats)
 {
     std::vector<deploy::Gap> out;
+    if (auto unchecked = lint::summarizeUncheckedSettings(lint::findUncheckedSettings(deployment)); !unchecked.empty())
+        caveats.insert(caveats.begin(), std::move(unchecked));
     for (deploy::DeployedServer& server : deployment.servers) {
         // The lab supplies or ignores the other rejected flags by itself.
         std::erase_if(server.flags, [&](const deploy::ServerFlag& flag) {
@@ -164,6 +197,7 @@ std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, 
         if (server.kind == deploy::ServerKind::Other || deploy::configurationFile(server) == nullptr ||
             canStart(server))
             continue;
+        removeUncheckedValues(server);
         const auto gaps = removeRejectedKeysAndRules(server, caveats);
         out.insert(out.end(), gaps.begin(), gaps.end());
     }

@@ -14,7 +14,8 @@ namespace halab::convert {
 inline constexpr char rejectedKeyGap[] = "key-refused", rejectedRuleGap[] = "file-refused";
 
 /// Removes such keys and rules from each server that starts without them, and says so in `caveats`. Returns a gap with
-/// the server's error for each. Also removes an external URL that the lint rule flag-refused reports.
+/// the server's error for each. Also removes an external URL that the lint rule flag-refused reports, and
+/// values that only a newer release may accept.
 std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, std::vector<std::string>& caveats);
 
 } // namespace halab::convert

@@ -197,6 +197,7 @@ struct DeployedServer {
     /// The unknown or assumed facts that were recorded while reading this server. Use gapsOf() for the complete list.
     std::vector<Gap> gaps = {};
     ServerSyntax syntax = ServerSyntax::Other;
+    std::string subchartKey = {}; ///< If its chart is a dependency of the user's chart, the key of its values there.
 
     /// Returns the flag's value, or nullptr if the flag is not set. If the flag is repeated, the last value wins, as in
     /// the real programs.

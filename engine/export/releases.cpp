@@ -2,13 +2,16 @@
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/options.h"
+#include "base/i18n.h"
 #include "base/regex.h"
 #include "base/release_flag.h"
+#include "base/text.h"
 #include "deploy/sources/programs.h"
+#include "deploy/upstream_releases.h"
 #include "export/plan.h"
-#include "export/versions.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
+#include "lint/unchecked_settings.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/rule_file.h"
 #include "prometheus/flags/release_flags.h"
@@ -34,8 +37,8 @@ deploy::Version oldestVersionForPair(deploy::ServerKind kind)
 std::optional<deploy::Version> emulatedPatchVersionOf(const deploy::DeployedServer& node)
 {
     const int number = ExportRelease{.version = node.version.value_or(deploy::Version{})}.number();
-    if (const ExportRelease newest{.version = newestExportVersion(node.kind)}; newest.number() == number)
-        return newest.version;
+    if (node.version && number >= ExportRelease{.version = deploy::recommendedRelease(node.kind).version}.number())
+        return deploy::lastPatchOf(node.kind, *node.version).value_or(*node.version);
     const std::string version(node.kind == deploy::ServerKind::Prometheus
             ? prometheus::closestRelease(number).version
             : alertmanager::closestRelease(number).version);
@@ -76,17 +79,15 @@ std::optional<UnknownKeyError> parseUnknownKeyError(std::string_view message)
 /// Returns a flag or key of `server` that the newest release has and `release` lacks, or an empty string.
 std::string findNewerSetting(const deploy::DeployedServer& server, const ExportRelease& release)
 {
-    const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
     for (const deploy::ServerFlag& flag : server.flags)
-        if (const auto known = isPrometheus ? prometheus::releaseFlag(flag.name) : alertmanager::releaseFlag(flag.name);
-            known && !known->isLabOnly() && known->since > release.number() &&
-            known->note != ReleaseFlag::Note::Approximate)
+        if (const auto known = deploy::findReleaseFlag(server.kind, flag.name); known && !known->isLabOnly() &&
+            known->since > release.number() && known->note != ReleaseFlag::Note::Approximate)
             return "--" + flag.name;
     const deploy::ServerFile* main = mainConfigFile(server);
     const auto key = main != nullptr ? loadInRelease(main->document.text, release, false).unknownKey : std::nullopt;
     if (!key)
         return {};
-    const ExportRelease newest{.kind = server.kind, .version = newestExportVersion(server.kind)};
+    const ExportRelease newest{.kind = server.kind, .version = deploy::recommendedRelease(server.kind).version};
     const auto other = loadInRelease(main->document.text, newest, false).unknownKey;
     return other && other->line == key->line ? "" : key->key;
 }
@@ -98,6 +99,8 @@ std::string explainUnsuitableRelease(const ServerGroup& group, const ExportRelea
     if (release.version < oldestVersionForPair(group.kind))
         return group.kind == deploy::ServerKind::Prometheus ? "it cannot take its replica label from a variable"
                                                             : "it cannot read a secret URL from a file";
+    if (deploy::isPublished(group.kind, release.version) == deploy::Tristate::No)
+        return "there is no release " + release.imageTag();
     if (hasOperator && group.kind == deploy::ServerKind::Prometheus && release.version < oldestOperatedPrometheus)
         return "prometheus-operator needs 2.45 or later";
     for (const PlannedServer& member : group.members)
@@ -111,11 +114,7 @@ std::string explainUnsuitableRelease(const ServerGroup& group, const ExportRelea
 
 int ExportRelease::number() const { return std::min(version.major, 99) * 100 + std::min(version.minor, 99); }
 
-std::string ExportRelease::imageTag() const
-{
-    return "v" + std::to_string(version.major) + "." + std::to_string(version.minor) + "." +
-        std::to_string(version.patch);
-}
+std::string ExportRelease::imageTag() const { return deploy::formatImageTag(version); }
 
 std::string ExportRelease::name() const
 {
@@ -124,33 +123,45 @@ std::string ExportRelease::name() const
     return lint::kindName(kind, 1) + " " + releaseText(number());
 }
 
+std::string ExportRelease::explainChoice() const
+{
+    const std::string subject = lint::kindName(kind, 1) + " " + imageTag() + " is ";
+    if (source == Source::Default)
+        return subject + std::string(deploy::recommendedRelease(kind).reason) +
+            ". The newest that HA Lab knows of is " + deploy::formatImageTag(deploy::newestPublishedVersion(kind)) +
+            ".";
+    return subject +
+        (source == Source::Input         ? "the release in your input."
+                : source == Source::User ? "the release that you asked for."
+                                         : "the release of the export that this one replaces.");
+}
+
 ExportRelease debianReleaseOf(deploy::ServerKind kind, bool isDebian13)
 {
     return {.kind = kind,
-        .version = kind == deploy::ServerKind::Prometheus ? deploy::Version{.major = 2, .minor = isDebian13 ? 53 : 42}
-                                                          : deploy::Version{.minor = isDebian13 ? 28 : 25},
+        .version = (isDebian13 ? deploy::bundles::debian13 : deploy::bundles::debian12).releaseOf(kind),
         .source = isDebian13 ? ReleaseSource::Debian13 : ReleaseSource::Debian12And13};
-}
-
-deploy::Version newestExportVersion(deploy::ServerKind kind)
-{
-    const std::string tag(kind == deploy::ServerKind::Prometheus ? versions::prometheus : versions::alertmanager);
-    return deploy::versionOfImage("image:" + tag).value_or(deploy::Version{});
 }
 
 Result<deploy::Version> parseExportVersion(deploy::ServerKind kind, const std::string& text)
 {
     static const Regex numbers = *Regex::compileAnchored(R"(v?\d{1,2}\.\d{1,2}(\.\d{1,3})?)");
     const ExportRelease oldest{.kind = kind, .version = oldestVersionForPair(kind)};
-    const ExportRelease newest{.kind = kind, .version = newestExportVersion(kind)};
-    if (text == "newest")
-        return newest.version;
+    const ExportRelease recommended{.kind = kind, .version = deploy::recommendedRelease(kind).version};
+    if (text == "recommended" || text == "newest")
+        return recommended.version;
     const auto version = numbers.matches(text) ? deploy::versionOfImage("image:" + text) : std::nullopt;
-    if (!version || version->major > newest.version.major)
-        return fail(ErrorKind::InvalidInput, "enter a release such as " + newest.imageTag().substr(1) + ", or newest");
+    if (!version || version->major > deploy::newestPublishedVersion(kind).major)
+        return fail(ErrorKind::InvalidInput,
+            "enter a release such as " + recommended.imageTag().substr(1) + ", or recommended");
     if (*version < oldest.version)
         return fail(ErrorKind::InvalidInput, "the pair needs " + oldest.name() + " or later");
-    return *version;
+    const auto lastPatch = deploy::lastPatchOf(kind, *version);
+    if (deploy::isPublished(kind, *version) == deploy::Tristate::No)
+        return fail(ErrorKind::InvalidInput,
+            "there is no release " + text + ", try " +
+                deploy::formatImageTag(lastPatch.value_or(recommended.version)).substr(1));
+    return std::ranges::count(text, '.') == 1 ? lastPatch.value_or(*version) : *version;
 }
 
 ReleaseChoice releasesOf(const deploy::Deployment& deployment)
@@ -173,7 +184,7 @@ ExportRelease chooseRelease(ExportPlan& plan, deploy::ServerKind kind)
                     (plan.inputReleases.needsDebian13 || options.existingReleases.needsDebian13)));
     if (const auto& version = options.releases.of(kind))
         return {.kind = kind, .version = *version, .source = ReleaseSource::User};
-    ExportRelease out{.kind = kind, .version = newestExportVersion(kind)};
+    ExportRelease out{.kind = kind, .version = deploy::recommendedRelease(kind).version};
     if (const auto& version = plan.inputReleases.of(kind); version && !plan.isLab) {
         const ExportRelease input{.kind = kind, .version = *version, .source = ReleaseSource::Input};
         const std::string reason = explainUnsuitableRelease(plan.groupOf(kind), input, plan.platform.hasOperator);
@@ -188,6 +199,18 @@ ExportRelease chooseRelease(ExportPlan& plan, deploy::ServerKind kind)
             plan.changeNotes.push_back(lint::kindName(kind, 1) + " stays at " + out.imageTag() +
                 ", as in the export that this one replaces. To go back, use `--" + programName(kind) + "-release`.");
     }
+    return out;
+}
+
+std::vector<std::string> listReleaseCaveats(const ExportPlan& plan, const deploy::Deployment& exported)
+{
+    std::vector<std::string> out;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (!group->empty() && deploy::isPublished(group->kind, group->release.version) != deploy::Tristate::Yes)
+            out.push_back(formatText(I18n::tr("HA Lab does not know %1. Make sure that this image exists."),
+                {lint::kindName(group->kind, 1) + " " + group->release.imageTag()}));
+    if (auto sentence = lint::summarizeUncheckedSettings(lint::findUncheckedSettings(exported)); !sentence.empty())
+        out.push_back(std::move(sentence));
     return out;
 }
 

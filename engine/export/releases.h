@@ -51,14 +51,15 @@ struct ExportRelease {
     std::string imageTag() const;
     /// Returns a name such as "Prometheus 2.53" or "Debian 12".
     std::string name() const;
+    /// Says why the export has this image. Not for Debian.
+    std::string explainChoice() const;
 };
 
 /// Returns the release of the program's package in Debian 12 or 13.
 ExportRelease debianReleaseOf(deploy::ServerKind kind, bool isDebian13);
-/// Returns the newest release that HA Lab writes files for.
-deploy::Version newestExportVersion(deploy::ServerKind kind);
 
-/// Parses "3.5", "v3.5.1" or "newest". Returns an error for other texts, and for a release that cannot run the pair.
+/// Parses "v3.5.1", "3.5" for its last patch, or "recommended" with its alias "newest". Returns an error for other
+/// texts, and for a release that does not exist or cannot run the pair.
 Result<deploy::Version> parseExportVersion(deploy::ServerKind kind, const std::string& text);
 
 /// Returns the newest releases that the files of `deployment` name.
@@ -68,6 +69,9 @@ struct ExportPlan;
 
 /// Returns the release for the plan's servers of `kind`. Adds a note if it is not that of the input.
 ExportRelease chooseRelease(ExportPlan& plan, deploy::ServerKind kind);
+
+/// Returns sentences about the images and settings of `exported` that are too new for HA Lab to check.
+std::vector<std::string> listReleaseCaveats(const ExportPlan& plan, const deploy::Deployment& exported);
 
 /// Returns true unless the server is known or assumed to run Prometheus 2, as a package does.
 bool runsPrometheus3(const deploy::DeployedServer& server);

@@ -290,6 +290,7 @@ Result<ExportResult> exportDeployment(
         out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});
     addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
     const deploy::DeploymentInput readBack = readExportBack(out);
+    out.releaseCaveats = listReleaseCaveats(*plan, readBack.deployment);
     out.findings = lint::checkDeployment(readBack);
     // The README already lists the lab's webhook as a value to fill in, so this finding would repeat it.
     std::erase_if(

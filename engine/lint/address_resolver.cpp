@@ -1,6 +1,8 @@
 #include "lint/address_resolver.h"
 
+#include "base/ascii.h"
 #include "base/ranges.h"
+#include "base/text.h"
 #include "lint/sockets.h"
 
 #include <algorithm>
@@ -132,6 +134,8 @@ ResolvedAddress AddressResolver::resolve(
     if (!address.known || host.empty())
         return {.port = port, .isKnown = false};
     ResolvedAddress out = resolveHost({.from = from, .host = host, .port = port, .wantedKind = wantedKind});
+    if (const std::string lower = lowerAscii(host); out.servers.empty() && lower != host) // DNS ignores case
+        out = resolveHost({.from = from, .host = lower, .port = port, .wantedKind = wantedKind});
     if (m_deployment.isRunning && out.reach == AddressReach::Nothing) { // Running servers report what works.
         out.reach = AddressReach::Unknown;
         out.obstacle = AddressObstacle::None;

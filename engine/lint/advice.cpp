@@ -18,7 +18,8 @@ std::string chartValuesFor(
         return values.empty() ? std::string() : key + ": {" + std::string(values) + "}";
     };
     const auto isParentChart = [&](const deploy::DeployedServer& other) {
-        return other.site == server.site && other.syntax == deploy::ServerSyntax::PrometheusChart;
+        return other.site == server.site && other.subchartKey == server.subchartKey &&
+            other.syntax == deploy::ServerSyntax::PrometheusChart;
     };
     switch (server.syntax) {
     case deploy::ServerSyntax::StackChart:
@@ -47,7 +48,8 @@ std::string volumeMountPoint(const deploy::DeployedServer& server)
 std::string adviceFor(const LintRule& rule, const deploy::Deployment& deployment, const deploy::DeployedServer& server)
 {
     if (const auto values = chartValuesFor(rule.chartAdvice, deployment, server); !values.empty())
-        return formatText(I18n::tr("In the chart's values, set `%1`."), {values});
+        return formatText(I18n::tr("In the chart's values, set `%1`."),
+            {server.subchartKey.empty() ? values : server.subchartKey + ": {" + values + "}"});
     for (const SyntaxAdvice& advice : rule.syntaxAdvice)
         if (advice.syntax == server.syntax && (advice.kind == deploy::ServerKind::Other || advice.kind == server.kind))
             return formatText(I18n::tr(advice.text), {kindName(server.kind, 1), volumeMountPoint(server)});

@@ -6,6 +6,7 @@
 #include "lint/server_facts.h"
 #include "lint/service_addresses.h"
 #include "lint/uncertainty.h"
+#include "lint/unchecked_settings.h"
 
 #include <algorithm>
 #include <iterator>
@@ -66,6 +67,10 @@ private:
     {
         if (m_view.deployment().isRunning)
             return;
+        const std::vector<FileRejection> none; // loading the files is expensive
+        const auto unchecked =
+            findUncheckedSettings(m_server, findNewerRelease(m_server) ? m_view.fileRejections() : none);
+        m_gaps.insert(m_gaps.end(), unchecked.begin(), unchecked.end());
         const std::string emptyText;
         const ServerFileValidator loader(m_server, emptyText);
         const auto& version = m_server.version;
@@ -76,7 +81,8 @@ private:
                                     : I18n::tr("The release is not known."));
         else if (isLegacyRelease(m_server) || loader.mayBeNewer())
             addGap(deploy::ServerAspect::Release, {}, m_server.location,
-                formatText(I18n::tr("HA Lab does not know %1."), {releaseName(m_server)}));
+                formatText(I18n::tr("HA Lab does not know %1."), {releaseName(m_server)}) +
+                    (unchecked.empty() ? "" : " " + summarizeUncheckedSettings(unchecked)));
         else if (!releaseName(m_server).ends_with(" " + loader.primaryReleaseText()))
             addGap(deploy::ServerAspect::Release, "loader", m_server.location,
                 formatText(I18n::tr("HA Lab reads the files of %1 as release %2 does."),

@@ -5,6 +5,7 @@
 #include "deploy/placeholders.h"
 #include "deploy/setups.h"
 #include "deploy/sources/source.h"
+#include "deploy/upstream_releases.h"
 #include "lint/loaders.h"
 #include "lint/releases.h"
 #include "settings/yaml_values.h"
@@ -74,6 +75,17 @@ const LocatedValue* findOffendingValue(const std::vector<LocatedValue>& locatedV
     };
     const auto best = std::ranges::max_element(locatedValues, {}, rankOf);
     return best == locatedValues.end() || rankOf(*best) == 0 ? nullptr : &*best;
+}
+
+/// Returns the key of `located`, or that of its list if it is an item. Returns nullptr if there is none.
+yaml::Node* findOwningKey(const std::vector<LocatedValue>& locatedValues, const LocatedValue* located)
+{
+    if (located == nullptr)
+        return nullptr;
+    for (const LocatedValue& list : locatedValues)
+        if (std::ranges::any_of(list.value->items, [&](const yaml::Node& item) { return &item == located->value; }))
+            return list.key;
+    return located->key;
 }
 
 bool messageMatches(const LoaderError& error, const Regex& pattern) { return pattern.matches(error.message); }
@@ -167,7 +179,8 @@ public:
     }
 
 private:
-    void addRejection(SourceLocation location, std::string message, Uncertainty uncertainty, bool isKeyError = false)
+    void addRejection(SourceLocation location, std::string message, Uncertainty uncertainty, bool isKeyError = false,
+        std::string_view key = {})
     {
         // Report only the first placeholder of a file.
         const bool isAlreadyReported = uncertainty == Uncertainty::Placeholder &&
@@ -182,7 +195,8 @@ private:
             .isInRuleResource = m_fileKind == ValidatedFileKind::RuleResource,
             .uncertainty = uncertainty == Uncertainty::None && !m_server.receivesFlagsDirectly
                 ? Uncertainty::CompletedAtDeployment
-                : uncertainty});
+                : uncertainty,
+            .key = std::string(key)});
     }
 
     void reportSyntaxError()
@@ -245,22 +259,27 @@ private:
         for (const LoaderError& error : errors) {
             const LocatedValue* located = findOffendingValue(locatedValues, error);
             const bool isKey = !error.unknownKey.empty();
+            if (m_hasRemovedValues && !isKey)
+                return false; // the removal may have caused this error
             const bool isBuiltIn = isKey && mayBeSupportedByBuild(m_server, error.unknownKey);
             const Uncertainty uncertainty =
                 isBuiltIn ? Uncertainty::LaterRelease : uncertaintyOf(error, located, locatedValues);
             const yaml::Node* node = located == nullptr ? nullptr : isKey ? located->key : located->value;
+            yaml::Node* key = findOwningKey(locatedValues, located);
             if (!isBuiltIn)
                 addRejection(
                     node == nullptr ? m_document.location : deploy::locationOf(*node, m_document.location.file),
-                    error.message, uncertainty, isKey || messageMatches(error, aboutKeys));
+                    error.message, uncertainty, isKey || messageMatches(error, aboutKeys),
+                    key != nullptr ? key->scalar : error.unknownKey);
             // Without an image or version, an unknown top-level key suggests that the file is for another program.
             const bool mayBelongToOtherProgram =
                 located != nullptr && located->isTopLevel && m_server.image.empty() && !m_server.version;
             if (uncertainty == Uncertainty::LaterRelease && isKey && mayBelongToOtherProgram)
                 return false;
-            if (uncertainty == Uncertainty::LaterRelease && isKey && located != nullptr) {
-                located->key->part = removalMarker;
-                m_hasRemovedKeys = true;
+            if (key != nullptr &&
+                (uncertainty == Uncertainty::NotEmulated || (uncertainty == Uncertainty::LaterRelease && isKey))) {
+                key->part = removalMarker;
+                (isKey ? m_hasRemovedKeys : m_hasRemovedValues) = true;
             } else if (uncertainty == Uncertainty::Placeholder) {
                 placeholders.emplace_back(&error, located);
             } else {
@@ -270,6 +289,19 @@ private:
         return canRetry && std::ranges::all_of(placeholders, [&](const auto& placeholder) {
             return replacePlaceholders(locatedValues, placeholder.second, *placeholder.first);
         });
+    }
+
+    /// Returns true if the server's release may accept the key or value. No release accepts a file that contradicts
+    /// itself.
+    bool isNotEmulated(const LoaderError& error) const
+    {
+        static const Regex contradiction =
+            *Regex::compile("^(undefined|missing|no) |already|not unique|found multiple|is repeated|must (be "
+                            "set|specify)|greater than scrape|but got v1$");
+        if (runsUnknownRelease(m_server))
+            return !messageMatches(error, contradiction);
+        const auto since = findAnnouncement(m_server.kind, deploy::AnnouncedChange::NewKey, error.unknownKey);
+        return since && findNewerRelease(m_server) >= since;
     }
 
     Uncertainty uncertaintyOf(
@@ -283,6 +315,8 @@ private:
             m_isTemplate = deploy::isTemplateFile(m_document);
         if (*m_isTemplate || isCausedByPlaceholder(error, located, locatedValues))
             return Uncertainty::Placeholder;
+        if (isNotEmulated(error))
+            return Uncertainty::NotEmulated;
         const std::string& key = error.unknownKey;
         const bool isNew = key.empty()
             ? messageMatches(error, unknown)
@@ -302,7 +336,7 @@ private:
     std::vector<FileRejection> m_rejections;
     /// Cached result: whether a templating tool processes the file before deployment.
     std::optional<bool> m_isTemplate;
-    bool m_hasRemovedKeys = false;
+    bool m_hasRemovedKeys = false, m_hasRemovedValues = false;
 };
 
 std::vector<std::pair<const deploy::SourceDocument*, ValidatedFileKind>> filesLoadedBy(

@@ -22,6 +22,9 @@ struct FileRejection {
         /// The error may not occur in the real deployment, because a newer release may support the configuration key or
         /// function.
         LaterRelease,
+        /// The server's release has announced the key, or is newer than all that HA Lab knows. This is a gap and no
+        /// finding.
+        NotEmulated,
         /// The error may not occur in the real deployment, because a wrapper script or additional Helm values may add
         /// what is missing.
         CompletedAtDeployment,
@@ -38,6 +41,7 @@ struct FileRejection {
     bool isInRuleResource = false;
     Uncertainty uncertainty = Uncertainty::None;
     std::vector<const deploy::DeployedServer*> otherServers = {}; ///< These load the same file, and reject it too.
+    std::string key = {}; ///< The key that is unknown, or whose value is refused. May be empty.
 };
 
 /// Validates every file that the servers load. If several servers of the same release share a file, its errors are

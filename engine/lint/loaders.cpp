@@ -4,6 +4,7 @@
 #include "alertmanager/notify/templates.h"
 #include "base/regex.h"
 #include "base/release_flag.h"
+#include "deploy/upstream_releases.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
 #include "prometheus/agent.h"
@@ -118,6 +119,8 @@ std::string ServerFileValidator::primaryReleaseText() const { return releaseText
 std::string ServerFileValidator::cacheKey() const
 {
     std::string out = m_mayBeNewer ? "+" : "";
+    if (const auto version = findNewerRelease(m_server))
+        out += deploy::formatImageTag(*version);
     for (const int release : m_releases)
         out += std::to_string(release) + " ";
     for (const deploy::SourceValue* features : m_server.flagsNamed("enable-feature"))
@@ -135,7 +138,9 @@ Status ServerFileValidator::load(const std::string& text, ValidatedFileKind file
 {
     if (m_server.kind == deploy::ServerKind::Alertmanager) {
         using alertmanager::MatcherMode;
-        const auto& traits = alertmanager::closestRelease(release);
+        auto traits = alertmanager::closestRelease(release);
+        if (m_mayBeNewer && release == m_releases.front()) // accepts announced values, but still reports unknown keys
+            traits.minor = deploy::newestPublishedVersion(m_server.kind).minor;
         if (fileKind == ValidatedFileKind::Template)
             return alertmanager::Templates::check(placeholderFileName, text, traits);
         const auto mode = hasFeature("classic-mode")                ? MatcherMode::Classic

@@ -5,8 +5,10 @@
 #include "alertmanager/options.h"
 #include "base/flags.h"
 #include "base/i18n.h"
+#include "base/text.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/programs.h"
+#include "deploy/upstream_releases.h"
 #include "lint/server_facts.h"
 #include "lint/typos.h"
 #include "prometheus/flags/options.h"
@@ -34,8 +36,7 @@ std::optional<ReleaseFlag> findUpstreamFlag(deploy::ServerKind kind, std::string
 {
     if (std::ranges::find(helpFlags, name) != helpFlags.end())
         return ReleaseFlag{.name = name};
-    const auto flag =
-        kind == deploy::ServerKind::Prometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
+    const auto flag = deploy::findReleaseFlag(kind, name);
     return flag && !flag->isLabOnly() && flag->note != ReleaseFlag::Note::DebianOnly ? flag : std::nullopt;
 }
 
@@ -50,18 +51,8 @@ std::string formatMajorMinor(const deploy::Version& version)
     return std::to_string(version.major) + "." + std::to_string(version.minor);
 }
 
-/// Returns the newest release whose flags and keys we know completely.
-deploy::Version newestKnownVersion(deploy::ServerKind kind)
-{
-    auto out = versionFromReleaseNumber(kind == deploy::ServerKind::Prometheus ? prometheus::newestRelease().number
-                                                                               : alertmanager::newestRelease().minor);
-    out.patch = 999;
-    return out;
-}
-
-/// Parses `flag` with HA Lab's flag parser, and returns the error if the value is an invalid duration. Otherwise
-/// returns an empty string. Other errors are ignored, because the real server may accept values that HA Lab rejects.
-std::string durationFlagError(
+/// Parses `flag` with the flag parser of HA Lab's node.
+Status parseAsNodeFlag(
     const deploy::DeployedServer& server, const deploy::Version& version, const deploy::ServerFlag& flag)
 {
     if (!flag.value.known || flag.value.value.empty())
@@ -82,11 +73,41 @@ std::string durationFlagError(
     Status status = flags.parse(arguments);
     if (status && server.kind == deploy::ServerKind::Alertmanager)
         status = alertmanager::checkRelease(alertmanagerOptions);
+    return status;
+}
+
+/// Returns the error if the value of `flag` is an invalid duration, or else an empty string. Other errors are ignored,
+/// because the real server may accept values that HA Lab rejects.
+std::string durationFlagError(
+    const deploy::DeployedServer& server, const deploy::Version& version, const deploy::ServerFlag& flag)
+{
+    const Status status = parseAsNodeFlag(server, version, flag);
     const auto errorContains = [&](std::string_view text) {
         return status.error().message.find(text) != std::string::npos;
     };
     return !status && (errorContains(" duration ") || errorContains("must be positive")) ? status.error().message + "."
                                                                                          : std::string();
+}
+
+/// Returns why `version` rejects `flag` according to release notes, or an empty string.
+std::string announcedRejectionReason(
+    deploy::ServerKind kind, const deploy::Version& version, const deploy::ServerFlag& flag)
+{
+    using enum deploy::AnnouncedChange;
+    if (const auto since = findAnnouncement(kind, NewFlag, flag.name); since && version < *since)
+        return formatText(I18n::tr("It was added in %1."), {formatImageTag(*since).substr(1)});
+    for (const std::string& feature : splitAt(flag.name == "enable-feature" ? flag.value.value : "", ','))
+        if (const auto until = findAnnouncement(kind, RemovedFeature, feature); until && version >= *until)
+            return formatText(I18n::tr("The feature %1 was removed in %2."), {feature, formatMajorMinor(*until)});
+    return {};
+}
+
+bool isKnownFeature(deploy::ServerKind kind, const std::string& name)
+{
+    return kind == deploy::ServerKind::Prometheus
+        ? prometheus::featureSupport(name, prometheus::closestRelease(ReleaseFlag::never)) !=
+            prometheus::FeatureSupport::Unknown
+        : alertmanager::featuresOf({name}, alertmanager::newestRelease()).has_value();
 }
 
 /// Keys that no Prometheus release accepts at the top level of prometheus.yml.
@@ -116,6 +137,32 @@ std::optional<deploy::Version> releaseOf(const deploy::DeployedServer& server)
     return isLatest ? std::optional(latestTagVersion) : server.version;
 }
 
+std::optional<deploy::Version> findNewerRelease(const deploy::DeployedServer& server)
+{
+    const bool isNewer = server.version && server.kind != deploy::ServerKind::Other &&
+        knowledgeOf(server.kind, *server.version) != deploy::ReleaseKnowledge::Complete;
+    return isNewer ? server.version : std::nullopt;
+}
+
+bool runsUnknownRelease(const deploy::DeployedServer& server)
+{
+    const auto version = findNewerRelease(server);
+    return version && knowledgeOf(server.kind, *version) == deploy::ReleaseKnowledge::None;
+}
+
+bool isFlagUnchecked(const deploy::DeployedServer& server, const deploy::ServerFlag& flag)
+{
+    const auto version = releaseOf(server);
+    if (!version || !server.receivesFlagsDirectly ||
+        knowledgeOf(server.kind, *version) == deploy::ReleaseKnowledge::Complete ||
+        !flagRejectionReason(server, flag).empty())
+        return false;
+    if (flag.name == "enable-feature")
+        return !std::ranges::all_of(
+            splitAt(flag.value.value, ','), [&](const std::string& name) { return isKnownFeature(server.kind, name); });
+    return !findUpstreamFlag(server.kind, flag.name) || !parseAsNodeFlag(server, *version, flag);
+}
+
 std::string releaseName(const deploy::DeployedServer& server)
 {
     return std::string(server.kind == deploy::ServerKind::Prometheus ? "Prometheus" : "Alertmanager") +
@@ -137,14 +184,19 @@ std::string flagRejectionReason(const deploy::DeployedServer& server, const depl
     const bool isPrometheus = server.kind == deploy::ServerKind::Prometheus;
     if (flag.hasOneDash)
         return I18n::tr("Flags begin with two dashes.");
-    const std::string name = flag.name.starts_with("no-") ? flag.name.substr(3) : flag.name;
-    const auto known = findUpstreamFlag(server.kind, name);
+    if (auto reason = announcedRejectionReason(server.kind, *version, flag); !reason.empty())
+        return reason;
+    const auto known = findUpstreamFlag(server.kind, flag.name);
+    if (runsUnknownRelease(server) && (!known || known->until == ReleaseFlag::never))
+        return {};
     if (!known) {
         const deploy::ServerKind other =
             isPrometheus ? deploy::ServerKind::Alertmanager : deploy::ServerKind::Prometheus;
-        if (findUpstreamFlag(other, name))
+        if (findUpstreamFlag(other, flag.name))
             return formatText(I18n::tr("This is a flag of %1."), {isPrometheus ? "Alertmanager" : "Prometheus"});
-        return *version <= newestKnownVersion(server.kind) ? I18n::tr("There is no such flag.") : std::string();
+        return knowledgeOf(server.kind, *version) == deploy::ReleaseKnowledge::Complete
+            ? I18n::tr("There is no such flag.")
+            : std::string();
     }
     const auto since = versionFromReleaseNumber(known->since), until = versionFromReleaseNumber(known->until);
     if (*version < since && known->note != ReleaseFlag::Note::Approximate)

@@ -16,6 +16,15 @@ bool isReleaseAssumed(const deploy::DeployedServer& server);
 /// Returns the release that the server runs, or std::nullopt for a custom image or an unknown release. "latest" yields
 /// a version above all known ones.
 std::optional<deploy::Version> releaseOf(const deploy::DeployedServer& server);
+/// Returns the numbered release of the server if HA Lab does not know it completely. "latest" has no number.
+std::optional<deploy::Version> findNewerRelease(const deploy::DeployedServer& server);
+
+/// Returns true if the server has a numbered release whose notes HA Lab does not know, so that it may accept anything.
+bool runsUnknownRelease(const deploy::DeployedServer& server);
+
+/// Returns true if HA Lab does not know the flag or its value, and the server's release is so new that it may.
+bool isFlagUnchecked(const deploy::DeployedServer& server, const deploy::ServerFlag& flag);
+
 /// Returns a name such as "Prometheus 3.5", without the version if it is unknown.
 std::string releaseName(const deploy::DeployedServer& server);
 

@@ -55,7 +55,7 @@ FindingMessage describeObstacle(
     case AddressObstacle::NotSelected:
         return describe(I18n::tr("%1 leads to no pod, because the selector of the Service does not match."));
     case AddressObstacle::NoServicePort:
-        return describe(I18n::tr("The Service does not have the port of %1."));
+        return describe(I18n::tr("The Service does not have the port of %1, or its pods lack the targetPort."));
     }
     return describe(I18n::tr("These files contain no server for %1."));
 }
@@ -75,7 +75,7 @@ std::string adviceForObstacle(const std::string& address, const ResolvedAddress&
     case AddressObstacle::NotSelected:
         return I18n::tr("Make the selector of the Service match the labels of the pods.");
     case AddressObstacle::NoServicePort:
-        return I18n::tr("Use a port that the Service lists.");
+        return I18n::tr("Use a port that the Service lists, with a targetPort that the pods have.");
     default:
         return {};
     }

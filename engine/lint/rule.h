@@ -18,7 +18,8 @@ namespace halab::lint {
 
 struct LintRule;
 
-/// Collects the findings of one rule. Keeps only the first finding at each location.
+/// Collects the findings of one rule. Of those at one location that differ only in their subjects, such as the
+/// replicas that share a file, it keeps the first.
 class RuleReporter {
 public:
     RuleReporter(const LintRule& rule, std::vector<CheckFinding>& findings)
@@ -37,7 +38,7 @@ public:
 private:
     const LintRule& m_rule;
     std::vector<CheckFinding>& m_findings;
-    std::set<SourceLocation> m_locations;
+    std::set<std::pair<SourceLocation, std::string>> m_statements; ///< The messages, without their subjects.
     /// A dummy finding that is never reported. add() returns it for a duplicate, so that the caller can still assign to
     /// the result.
     CheckFinding m_discardedDuplicate;

@@ -1,4 +1,5 @@
 #include "base/i18n.h"
+#include "base/text.h"
 #include "lint/extra_rules.h"
 #include "lint/rule.h"
 #include "lint/rule_table.h"
@@ -24,7 +25,11 @@ CheckFinding& RuleReporter::add(const SourceLocation& location, FindingMessage m
         .fix = m_rule.fix.empty() ? std::string() : I18n::tr(m_rule.fix.data()),
         .repair = {},
         .subjects = std::move(message.subjects)};
-    if (!m_locations.insert(location).second) {
+    std::string statement = finding.message;
+    for (const std::string& subject : finding.subjects)
+        if (!subject.empty())
+            replaceAll(statement, subject, "");
+    if (!m_statements.emplace(location, std::move(statement)).second) {
         m_discardedDuplicate = std::move(finding);
         return m_discardedDuplicate;
     }

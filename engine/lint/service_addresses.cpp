@@ -50,7 +50,15 @@ std::vector<deploy::Gap> findUnconfirmedPorts(const AddressResolver& addresses, 
     std::vector<deploy::Gap> out;
     const auto check = [&](const deploy::SourceValue& address, deploy::AlertingImpact impact) {
         const ResolvedAddress resolved = resolveForAnyKind(addresses, server, address);
-        if (resolved.reach != AddressReach::Unknown || resolved.frontend != nullptr || resolved.servers.size() != 1)
+        if (const auto* service = resolved.frontend; service != nullptr && service->servers.empty() &&
+            !service->isProxy && server.dockerNetworks.empty() && impact != deploy::AlertingImpact::None)
+            out.push_back({.location = service->location,
+                .text = formatText(
+                    I18n::tr("The Service %1 selects no pod in these files, so notifications to it may fail."),
+                    {service->names.front()}),
+                .impact = service->areServersKnown ? impact : deploy::AlertingImpact::None});
+        if (server.dockerNetworks.empty() || resolved.reach != AddressReach::Unknown || resolved.frontend != nullptr ||
+            resolved.servers.size() != 1)
             return;
         const deploy::DeployedServer& container = *resolved.servers.front();
         const bool isByOwnName = !container.machineNames.contains(parseHostAndPort(address.value).host);
@@ -62,9 +70,9 @@ std::vector<deploy::Gap> findUnconfirmedPorts(const AddressResolver& addresses, 
                     {container.name, std::to_string(resolved.port)}),
                 .impact = impact});
     };
-    if (server.dockerNetworks.empty())
-        return out;
-    for (std::size_t i = 0; server.prometheus && i < server.prometheus->jobs.size(); ++i)
+
+    for (std::size_t i = 0; server.prometheus && !server.dockerNetworks.empty() && i < server.prometheus->jobs.size();
+         ++i)
         for (const deploy::SourceValue& target : server.prometheus->jobs[i].targets.staticTargets)
             check(target, deploy::AlertingImpact::None);
     for (std::size_t i = 0; server.alertmanager && i < server.alertmanager->receivers.size(); ++i)

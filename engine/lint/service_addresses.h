@@ -17,7 +17,7 @@ ResolvedAddress resolveForAnyKind(
 std::optional<deploy::SourceValue> findRemoteAddress(const deploy::DeployedIntegration& integration);
 
 /// Returns a gap for each target or receiver of `server` in a container whose definition names only other ports. The
-/// program there may still listen on the port.
+/// program there may still listen on the port. Likewise for a receiver whose Service selects no pod.
 std::vector<deploy::Gap> findUnconfirmedPorts(const AddressResolver& addresses, const deploy::DeployedServer& server);
 
 } // namespace halab::lint

@@ -7,6 +7,7 @@
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/service_addresses.h"
+#include "lint/unchecked_settings.h"
 
 #include <algorithm>
 #include <map>
@@ -170,6 +171,10 @@ std::vector<DrillDoubt> findDoubts(const deploy::Deployment& deployment, const s
             out.push_back({.text = I18n::tr("The value of an external label is not known."),
                 .promises = {drill::DrillPromise::Once},
                 .location = server.prometheus->location});
+    for (const deploy::Gap& gap : lint::findUncheckedSettings(deployment))
+        if (gap.impact == AlertingImpact::Delivery)
+            out.push_back(
+                {.text = gap.text, .promises = promisesAffectedBy(AlertingImpact::Delivery), .location = gap.location});
     const lint::AddressResolver addresses(deployment);
     for (const deploy::DeployedServer& server : deployment.servers)
         for (const deploy::Gap& gap : lint::findUnconfirmedPorts(addresses, server))

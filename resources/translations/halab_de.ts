@@ -4382,8 +4382,8 @@
         <translation>Sein Image wird aus %1 gebaut, das nicht unter den Dateien ist.</translation>
     </message>
     <message>
-        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
-        <translation>HA Lab nimmt die Vorgaben von kube-prometheus-stack 88.5.3. Von den eigenen Regeln und Scrape-Jobs des Charts kennt es nur den Alarm Watchdog, und dass die Server gescrapt werden.</translation>
+        <source>HA Lab takes the defaults of %1. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
+        <translation>HA Lab nimmt die Vorgaben von %1. Von den eigenen Regeln und Scrape-Jobs des Charts kennt es nur den Alarm Watchdog, und dass die Server gescrapt werden.</translation>
     </message>
     <message>
         <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
@@ -11259,10 +11259,6 @@
         <translation>%1 führt zu keinem Pod, denn der Selektor des Service passt nicht.</translation>
     </message>
     <message>
-        <source>The Service does not have the port of %1.</source>
-        <translation>Der Service hat den Port von %1 nicht.</translation>
-    </message>
-    <message>
         <source>These files contain no server for %1.</source>
         <translation>Diese Dateien enthalten keinen Server für %1.</translation>
     </message>
@@ -11281,10 +11277,6 @@
     <message>
         <source>Make the selector of the Service match the labels of the pods.</source>
         <translation>Passe den Selektor des Service an die Labels der Pods an.</translation>
-    </message>
-    <message>
-        <source>Use a port that the Service lists.</source>
-        <translation>Nimm einen Port, den der Service aufführt.</translation>
     </message>
     <message>
         <source>The target is always down.</source>
@@ -13161,6 +13153,62 @@ hochverfügbar</translation>
     <message>
         <source>**The warning.**</source>
         <translation>**Die Warnung.**</translation>
+    </message>
+    <message>
+        <source>That is too long: a line or a paste has at most %1 KiB.</source>
+        <translation>Das ist zu lang: Eine Zeile oder ein eingefügter Text hat höchstens %1 KiB.</translation>
+    </message>
+    <message>
+        <source>the log entry of %1 lists other alerts of this group, so this may be a repeat</source>
+        <translation>der Log-Eintrag von %1 nennt andere Alerts dieser Gruppe, also kann das eine Wiederholung sein</translation>
+    </message>
+    <message>
+        <source>With runAsNonRoot, this image needs a runAsUser such as 65534. Unless your cluster assigns one, the pods do not start.</source>
+        <translation>Mit runAsNonRoot braucht dieses Image einen runAsUser wie 65534. Wenn dein Cluster keinen vergibt, starten die Pods nicht.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 and %3 had received different alerts of the group.</source>
+        <translation>%1 kam, weil %2 und %3 verschiedene Alerts der Gruppe erhalten hatten.</translation>
+    </message>
+    <message>
+        <source>Alertmanagers do not share alerts. Each misses its own alerts in the other&apos;s log entry, so it notifies again at every group_interval. A load balancer in front of them spreads alerts like this.</source>
+        <translation>Alertmanager teilen keine Alerts. Jeder vermisst seine Alerts im Log-Eintrag des anderen und benachrichtigt deshalb nach jedem group_interval erneut. Ein Load Balancer vor ihnen verteilt Alerts so.</translation>
+    </message>
+    <message>
+        <source>List every Alertmanager in each Prometheus, without a load balancer.</source>
+        <translation>Trage jeden Alertmanager in jedem Prometheus ein, ohne Load Balancer.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know %1. Make sure that this image exists.</source>
+        <translation>HA Lab kennt %1 nicht. Prüfe, ob es dieses Image gibt.</translation>
+    </message>
+    <message>
+        <source>The feature %1 was removed in %2.</source>
+        <translation>Das Feature %1 wurde in %2 entfernt.</translation>
+    </message>
+    <message>
+        <source>The Service does not have the port of %1, or its pods lack the targetPort.</source>
+        <translation>Der Service hat den Port von %1 nicht, oder seinen Pods fehlt der targetPort.</translation>
+    </message>
+    <message>
+        <source>Use a port that the Service lists, with a targetPort that the pods have.</source>
+        <translation>Verwende einen Port des Service, dessen targetPort die Pods haben.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set forceEnableClusterMode: true.</source>
+        <translation>Setze in der Spec der Ressource %1 forceEnableClusterMode: true.</translation>
+    </message>
+    <message>
+        <source>The Service %1 selects no pod in these files, so notifications to it may fail.</source>
+        <translation>Der Service %1 wählt in diesen Dateien keinen Pod aus, also können Benachrichtigungen an ihn scheitern.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know this use of %1, which %2 may accept.</source>
+        <translation>HA Lab kennt diese Verwendung von %1 nicht, die %2 vielleicht annimmt.</translation>
+    </message>
+    <message>
+        <source>Your release is newer than HA Lab, so these settings are not checked: %1.</source>
+        <translation>Deine Version ist neuer als HA Lab, deshalb sind diese Einstellungen nicht geprüft: %1.</translation>
     </message>
 </context>
 <context>
@@ -18039,10 +18087,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <translation>Version von %1</translation>
     </message>
     <message>
-        <source>Enter a release, or newest. By default, the export keeps the release in your files.</source>
-        <translation>Gib eine Version oder newest ein. Ohne Angabe behält der Export die Version aus deinen Dateien.</translation>
-    </message>
-    <message>
         <source>Only for Debian 13</source>
         <translation>Nur für Debian 13</translation>
     </message>
@@ -18053,6 +18097,10 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>default release</source>
         <translation>Standardversion</translation>
+    </message>
+    <message>
+        <source>Enter a release, or recommended. By default, the export keeps the release in your files.</source>
+        <translation>Gib eine Version oder recommended ein. Sonst behält der Export die Version aus deinen Dateien.</translation>
     </message>
 </context>
 <context>

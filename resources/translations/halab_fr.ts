@@ -4382,8 +4382,8 @@
         <translation>Son image est construite à partir de %1, qui n&apos;est pas dans les fichiers.</translation>
     </message>
     <message>
-        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
-        <translation>HA Lab prend les valeurs par défaut de kube-prometheus-stack 88.5.3. Des règles et des jobs propres au chart, il ne connaît que l&apos;alerte Watchdog, et le scrape des serveurs.</translation>
+        <source>HA Lab takes the defaults of %1. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
+        <translation>HA Lab prend les valeurs par défaut de %1. Des règles et des jobs propres au chart, il ne connaît que l&apos;alerte Watchdog, et le scrape des serveurs.</translation>
     </message>
     <message>
         <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
@@ -11259,10 +11259,6 @@
         <translation>%1 ne mène à aucun pod, car le sélecteur du Service ne correspond pas.</translation>
     </message>
     <message>
-        <source>The Service does not have the port of %1.</source>
-        <translation>Le Service n&apos;a pas le port de %1.</translation>
-    </message>
-    <message>
         <source>These files contain no server for %1.</source>
         <translation>Ces fichiers ne contiennent aucun serveur pour %1.</translation>
     </message>
@@ -11281,10 +11277,6 @@
     <message>
         <source>Make the selector of the Service match the labels of the pods.</source>
         <translation>Faites correspondre le sélecteur du Service aux labels des pods.</translation>
-    </message>
-    <message>
-        <source>Use a port that the Service lists.</source>
-        <translation>Utilisez un port que le Service déclare.</translation>
     </message>
     <message>
         <source>The target is always down.</source>
@@ -13161,6 +13153,62 @@ en haute disponibilité</translation>
     <message>
         <source>**The warning.**</source>
         <translation>**L’avertissement.**</translation>
+    </message>
+    <message>
+        <source>That is too long: a line or a paste has at most %1 KiB.</source>
+        <translation>C&apos;est trop long : une ligne ou un texte collé fait au plus %1 Kio.</translation>
+    </message>
+    <message>
+        <source>the log entry of %1 lists other alerts of this group, so this may be a repeat</source>
+        <translation>l&apos;entrée de journal de %1 cite d&apos;autres alertes de ce groupe, c&apos;est donc peut-être une répétition</translation>
+    </message>
+    <message>
+        <source>With runAsNonRoot, this image needs a runAsUser such as 65534. Unless your cluster assigns one, the pods do not start.</source>
+        <translation>Avec runAsNonRoot, cette image a besoin d&apos;un runAsUser tel que 65534. Si votre cluster n&apos;en attribue pas, les pods ne démarrent pas.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 and %3 had received different alerts of the group.</source>
+        <translation>%1 est arrivée parce que %2 et %3 avaient reçu des alertes différentes du groupe.</translation>
+    </message>
+    <message>
+        <source>Alertmanagers do not share alerts. Each misses its own alerts in the other&apos;s log entry, so it notifies again at every group_interval. A load balancer in front of them spreads alerts like this.</source>
+        <translation>Les Alertmanagers ne partagent pas les alertes. Aucun ne trouve les siennes dans l&apos;entrée de journal de l&apos;autre, et chacun notifie donc à chaque group_interval. Un répartiteur de charge devant eux disperse ainsi les alertes.</translation>
+    </message>
+    <message>
+        <source>List every Alertmanager in each Prometheus, without a load balancer.</source>
+        <translation>Listez chaque Alertmanager dans chaque Prometheus, sans répartiteur de charge.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know %1. Make sure that this image exists.</source>
+        <translation>HA Lab ne connaît pas %1. Vérifiez que cette image existe.</translation>
+    </message>
+    <message>
+        <source>The feature %1 was removed in %2.</source>
+        <translation>La fonctionnalité %1 a été retirée dans %2.</translation>
+    </message>
+    <message>
+        <source>The Service does not have the port of %1, or its pods lack the targetPort.</source>
+        <translation>Le Service n&apos;a pas le port de %1, ou ses pods n&apos;ont pas le targetPort.</translation>
+    </message>
+    <message>
+        <source>Use a port that the Service lists, with a targetPort that the pods have.</source>
+        <translation>Utilisez un port du Service dont les pods ont le targetPort.</translation>
+    </message>
+    <message>
+        <source>In the spec of the %1 resource, set forceEnableClusterMode: true.</source>
+        <translation>Dans la spec de la ressource %1, mettez forceEnableClusterMode: true.</translation>
+    </message>
+    <message>
+        <source>The Service %1 selects no pod in these files, so notifications to it may fail.</source>
+        <translation>Le Service %1 ne sélectionne aucun pod dans ces fichiers, donc les notifications vers lui peuvent échouer.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know this use of %1, which %2 may accept.</source>
+        <translation>HA Lab ne connaît pas cet usage de %1, que %2 accepte peut-être.</translation>
+    </message>
+    <message>
+        <source>Your release is newer than HA Lab, so these settings are not checked: %1.</source>
+        <translation>Votre version est plus récente que HA Lab, donc ces réglages ne sont pas vérifiés : %1.</translation>
     </message>
 </context>
 <context>
@@ -18039,10 +18087,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <translation>Version de %1</translation>
     </message>
     <message>
-        <source>Enter a release, or newest. By default, the export keeps the release in your files.</source>
-        <translation>Saisissez une version, ou newest. Par défaut, l&apos;export garde la version de vos fichiers.</translation>
-    </message>
-    <message>
         <source>Only for Debian 13</source>
         <translation>Seulement pour Debian 13</translation>
     </message>
@@ -18053,6 +18097,10 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>default release</source>
         <translation>version par défaut</translation>
+    </message>
+    <message>
+        <source>Enter a release, or recommended. By default, the export keeps the release in your files.</source>
+        <translation>Saisissez une version, ou recommended. Par défaut, l&apos;export garde la version de vos fichiers.</translation>
     </message>
 </context>
 <context>

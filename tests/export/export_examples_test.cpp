@@ -2,8 +2,8 @@
 // the export of HA Lab 1.1, and examples/current/ the files that differ today.
 
 #include "base/text.h"
+#include "deploy/upstream_releases.h"
 #include "export/export_support.h"
-#include "export/versions.h"
 #include "support/examples.h"
 #include "support/registry.h"
 
@@ -50,8 +50,10 @@ private Q_SLOTS:
         QCOMPARE(std::erase_if(texts, isOwnRules), std::erase_if(expectedFiles, isOwnRules));
         expectedFiles[".gitignore"] = "secrets/\n";
         for (auto& [name, expected] : expectedFiles) {
-            replaceAll(expected, "v3.13.2", exports::versions::prometheus);
-            replaceAll(expected, "v0.34.0", exports::versions::alertmanager);
+            replaceAll(expected, "v3.13.2",
+                deploy::formatImageTag(deploy::recommendedRelease(deploy::ServerKind::Prometheus).version));
+            replaceAll(expected, "v0.34.0",
+                deploy::formatImageTag(deploy::recommendedRelease(deploy::ServerKind::Alertmanager).version));
             QVERIFY2(texts.contains(name), (name + " is not written").c_str());
             const auto mismatch = firstDifference(withoutComments(expected), withoutComments(texts[name]));
             QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());

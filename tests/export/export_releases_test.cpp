@@ -63,9 +63,11 @@ private Q_SLOTS:
 
     static void rejectsInvalidRelease()
     {
-        for (const char* text : {"", "3", "three", "2.20", "9.0", "3.5.1\nimage: x", "3.5-rc"})
+        for (const char* text : {"", "3", "three", "2.20", "9.0", "2.56", "3.4.9", "3.5.1\nimage: x", "3.5-rc"})
             QVERIFY2(!exports::parseExportVersion(ServerKind::Prometheus, text), text);
     }
+
+    static void completesTheLastPatch() { QCOMPARE(prometheusVersion("2.55").patch, 1); }
 
     static void debian13KeepsNewerReceiver()
     {

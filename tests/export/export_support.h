@@ -4,6 +4,7 @@
 
 #include "convert/lab_folder.h"
 #include "deploy/sources/source.h"
+#include "deploy/upstream_releases.h"
 #include "export/target.h"
 #include "host/world.h"
 
@@ -42,8 +43,8 @@ inline exports::ExportOptions newestReleases(std::string_view target)
 {
     exports::ExportOptions out;
     if (target != "debian")
-        out.releases = {.prometheus = exports::newestExportVersion(deploy::ServerKind::Prometheus),
-            .alertmanager = exports::newestExportVersion(deploy::ServerKind::Alertmanager)};
+        out.releases = {.prometheus = deploy::recommendedRelease(deploy::ServerKind::Prometheus).version,
+            .alertmanager = deploy::recommendedRelease(deploy::ServerKind::Alertmanager).version};
     return out;
 }
 

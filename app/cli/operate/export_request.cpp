@@ -79,7 +79,7 @@ void ExportRequest::registerFlags(Flags& flags)
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes. A secret URL is written to "
         "secrets/.");
     flags.string("prometheus-release", m_prometheusRelease,
-        "The release of Prometheus, such as 3.5.0, or newest. Empty: that of the input, if it can run the pair. "
+        "The release of Prometheus, such as 3.5.0, or recommended. Empty: that of the input, if it can run the pair. "
         "Not for the target debian.");
     flags.string("alertmanager-release", m_alertmanagerRelease, "Likewise for Alertmanager, such as 0.28.1.");
     flags.string("debian-release", m_debianRelease,

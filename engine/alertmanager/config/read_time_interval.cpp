@@ -85,6 +85,9 @@ Result<InclusiveRange> weekdayRange(const std::string& text)
     return r;
 }
 
+/// Since 0.35, a range may wrap around the week: "friday:monday".
+Result<InclusiveRange> wrappingWeekdayRange(const std::string& text) { return range(text, weekday); }
+
 Result<InclusiveRange> dayRange(const std::string& text)
 {
     auto r = range(text, number);
@@ -228,7 +231,9 @@ TimeInterval readTimeInterval(const yaml::Node& node, ConfigErrors& errors)
     };
     ranges("times", "[]timeinterval.TimeRange", interval.times,
         [&errors](const yaml::Node& item) { return readTimeRange(item, errors); });
-    ranges("weekdays", "[]timeinterval.WeekdayRange", interval.weekdays, ofText(weekdayRange));
+    const bool wrapsWeekdays = errors.traits().isFutureRelease || errors.traits().isAtLeast(35);
+    ranges("weekdays", "[]timeinterval.WeekdayRange", interval.weekdays,
+        ofText(wrapsWeekdays ? wrappingWeekdayRange : weekdayRange));
     ranges("days_of_month", "[]timeinterval.DayOfMonthRange", interval.daysOfMonth, ofText(dayRange));
     ranges("months", "[]timeinterval.MonthRange", interval.months, ofText(monthRange));
     ranges("years", "[]timeinterval.YearRange", interval.years, ofText(yearRange));

@@ -10,7 +10,10 @@ namespace {
 
 bool anyContains(const Ranges& ranges, int value)
 {
-    return !ranges || std::ranges::any_of(*ranges, [&](const auto& r) { return value >= r.begin && value <= r.end; });
+    return !ranges || std::ranges::any_of(*ranges, [&](const auto& r) {
+        const bool wraps = r.begin > r.end;
+        return wraps ? value >= r.begin || value <= r.end : value >= r.begin && value <= r.end;
+    });
 }
 
 bool timesContain(const Ranges& times, int minute)

@@ -3,6 +3,7 @@
 #include "alertmanager/config/config.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "base/file_path.h"
+#include "base/release_flag.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "exercise/exercise.h"
@@ -64,8 +65,9 @@ std::vector<NotificationEndpoint> collectEndpoints(
     const std::string& alertmanagerYml, const NodeSpec& node, const std::string& configPath)
 {
     std::vector<NotificationEndpoint> out;
-    const auto config = alertmanager::loadConfig(
-        alertmanagerYml, "alertmanager.yml", alertmanager::newestRelease()); // supports the most integrations
+    // A future release supports the most integrations, and skips unknown keys.
+    const auto config =
+        alertmanager::loadConfig(alertmanagerYml, "alertmanager.yml", alertmanager::closestRelease(ReleaseFlag::never));
     if (!config)
         return out;
     for (const auto& receiver : config->receivers) {

@@ -38,7 +38,10 @@ bool mayLackAccessToData(const ComposeService& service, const DeployedServer& se
         return (volume.type == ContainerVolume::Type::Bind || volume.type == ContainerVolume::Type::Tmpfs) &&
             (server.storage.path + "/").starts_with(normalizePath(volume.target) + "/");
     };
-    return !user.empty() && user != "root" && user != "0" && user != "nobody" && user != "65534" &&
+    const bool isImageUser = server.image.find("-distroless") != std::string::npos
+        ? user == "nonroot" || user == "65532"
+        : user == "nobody" || user == "65534";
+    return !user.empty() && user != "root" && user != "0" && !isImageUser &&
         std::ranges::none_of(service.volumes, holdsData);
 }
 

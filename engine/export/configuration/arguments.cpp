@@ -3,6 +3,7 @@
 #include "alertmanager/options.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "deploy/upstream_releases.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
 #include "prometheus/flags/release_flags.h"
@@ -66,12 +67,6 @@ constexpr auto alertmanagerFlagRules = std::to_array<FlagRule>({
     {"web.ui-path", FlagRule::Action::Obsolete},
     {"cluster.", FlagRule::Action::DropIfLab, true},
 });
-
-std::optional<ReleaseFlag> findReleaseFlag(deploy::ServerKind kind, std::string_view flag)
-{
-    const auto name = flag.substr(flag.starts_with("no-") ? 3 : 0);
-    return kind == deploy::ServerKind::Prometheus ? prometheus::releaseFlag(name) : alertmanager::releaseFlag(name);
-}
 
 FlagRule findFlagRule(deploy::ServerKind kind, std::string_view flag)
 {

@@ -90,9 +90,9 @@ std::string describeReleases(const ExportPlan& plan)
     std::vector<std::string> releases;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         if (!group->empty())
-            releases.push_back(lint::kindName(group->kind, 1) + " " + group->release.imageTag());
-    return "These files are for " + lint::joinWithAnd(releases) +
-        ". HA Lab has not run these images. Its own tests let Prometheus 2.53 and 3.5 and Alertmanager 0.28 and 0.33 "
+            releases.push_back(group->release.explainChoice());
+    return joined(releases, " ") +
+        " HA Lab has not run these images. Its own tests let Prometheus 2.53 and 3.5 and Alertmanager 0.28 and 0.33 "
         "check files and flags like these." +
         (plan.platform.hasOperator
                 ? " They also apply such files with prometheus-operator 0.87.1, without running the pods."

@@ -154,6 +154,8 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
     if (exported.notifiesNobody)
         out.push_back({Tone::Error, I18n::tr("These servers can notify nobody.")});
     summarizeTrial(exported, out);
+    for (const std::string& caveat : exported.releaseCaveats)
+        out.push_back({Tone::Warning, caveat});
     if (!exported.omittedServices.empty())
         out.push_back({Tone::Warning,
             formatText(I18n::tr("The export leaves these services behind: %1"),

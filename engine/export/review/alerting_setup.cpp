@@ -2,6 +2,7 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
+#include "deploy/upstream_releases.h"
 #include "export/plan.h"
 #include "export/review/matcher_examples.h"
 #include "export/targets/yaml_nodes.h"
@@ -20,7 +21,7 @@ ExportRelease assumedReleaseOf(const deploy::DeployedServer& server)
 {
     if (server.version)
         return {.version = *server.version};
-    return runsPrometheus3(server) ? ExportRelease{.version = newestExportVersion(server.kind)}
+    return runsPrometheus3(server) ? ExportRelease{.version = deploy::recommendedRelease(server.kind).version}
                                    : debianReleaseOf(server.kind, true);
 }
 

@@ -1,7 +1,7 @@
 // The export target for Docker Compose on one machine.
 
+#include "deploy/upstream_releases.h"
 #include "export/targets/writers.h"
-#include "export/versions.h"
 
 namespace halab::exports {
 
@@ -154,7 +154,7 @@ void writeCompose(const ExportPlan& plan, ExportResult& out)
         }
     if (usesLabReceiver(plan))
         text += fillPlaceholders(
-            composeReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(versions::busybox)}});
+            composeReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(deploy::busyboxTag)}});
     addGeneratedFile(out, "compose.yaml", text + volumes);
     addConfigFiles(plan, out);
     addReceiverScript(plan, out);

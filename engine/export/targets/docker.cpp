@@ -1,8 +1,8 @@
 // The export target for plain Docker: a script with the workshop's `docker run` commands.
 
 #include "base/text.h"
+#include "deploy/upstream_releases.h"
 #include "export/targets/writers.h"
-#include "export/versions.h"
 
 namespace halab::exports {
 
@@ -178,7 +178,7 @@ void writeDocker(const ExportPlan& plan, ExportResult& out)
     const std::string receiver = usesLabReceiver(plan) ? " " + plan.platform.namePrefix + plan.labReceiverHost : "";
     if (!receiver.empty())
         text += fillPlaceholders(
-            dockerReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(versions::busybox)}});
+            dockerReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(deploy::busyboxTag)}});
     const std::string& prefix = plan.platform.namePrefix;
     addGeneratedFile(
         out, "start.sh", fillPlaceholders(text, {{"NETWORK", plan.platform.name}, {"PREFIX", prefix}}), true);

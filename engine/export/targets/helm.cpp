@@ -2,6 +2,7 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
+#include "deploy/upstream_releases.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
@@ -10,7 +11,6 @@
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
 #include "export/targets/yaml_nodes.h"
-#include "export/versions.h"
 
 #include <algorithm>
 #include <array>
@@ -289,7 +289,7 @@ deploy::AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules, Ex
 void writeHelm(const ExportPlan& plan, ExportResult& out)
 {
     const PlatformTraits& platform = plan.platform;
-    const std::string version(versions::kubePrometheusStack);
+    const std::string version(deploy::bundles::stackChart.version);
     const yaml::Node components = componentValues(plan);
     const bool hasChartRules = memberText(yaml::memberOf(&components, "defaultRules"), "create") != "false";
     deploy::AnnotatedLines values = deploy::linesOf(fillPlaceholders(releaseValuesTemplate,

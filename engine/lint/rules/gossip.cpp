@@ -306,10 +306,10 @@ void checkGossipHalfOpen(const DeploymentView& view, RuleReporter& report)
 void checkClusterSwitchedOff(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups()) {
-        if (!isAlertmanagerCluster(group))
-            continue;
         for (const deploy::DeployedServer* member : group.servers) {
-            if (!isGossipOff(*member))
+            const bool hasPeers =
+                isAlertmanagerCluster(group) || (member->isOperatorManaged && member->flag("cluster.peer") != nullptr);
+            if (!hasPeers || !isGossipOff(*member))
                 continue;
             const SourceLocation& location = member->flag("cluster.listen-address")->location;
             report
@@ -376,6 +376,10 @@ const LintRule gossipHalfOpen{
     .check = checkGossipHalfOpen,
 };
 
+constexpr auto clusterSwitchedOffAdvice = std::to_array<SyntaxAdvice>({
+    {deploy::ServerSyntax::Operator, I18n::trNoop("In the spec of the %1 resource, set forceEnableClusterMode: true.")},
+});
+
 const LintRule clusterSwitchedOff{
     .id = "cluster-switched-off",
     .severity = Severity::Error,
@@ -390,6 +394,9 @@ const LintRule clusterSwitchedOff{
     .requirements = RuleRequirements(
         {needs::alertmanagerCluster, needs::alertmanager(deploy::ServerAspect::Flags, "cluster.listen-address")}),
     .check = checkClusterSwitchedOff,
+
+    .chartAdvice = {.stackAlertmanager = "alertmanagerSpec: {forceEnableClusterMode: true}"},
+    .syntaxAdvice = clusterSwitchedOffAdvice,
 };
 
 const LintRule duplicatePeerKeyInHelmValues{

@@ -54,19 +54,22 @@ private:
 
 void checkFlagRejected(const DeploymentView& view, RuleReporter& report)
 {
-    StartFailures failures;
+    std::map<std::string, StartFailures> failuresByFlag; // several flags may be in one string
     for (const deploy::DeployedServer& server : view.deployment().servers)
         for (const deploy::ServerFlag& flag : server.flags)
             if (const auto reason = flagRejectionReason(server, flag); !reason.empty())
-                failures.add(server, flag.value.location,
+                failuresByFlag[flag.name].add(server, flag.value.location,
                     formatText(I18n::tr("%1 refuses the flag %2. %3", "after “because”"),
                         {releaseName(server), (flag.hasOneDash ? "-" : "--") + flag.name, reason}));
-    failures.report(report);
+    for (const auto& [name, failures] : failuresByFlag)
+        failures.report(report);
 }
 
 void reportFileRejection(const FileRejection& rejection, StartFailures& failures, RuleReporter& report)
 {
     using Uncertainty = FileRejection::Uncertainty;
+    if (rejection.uncertainty == Uncertainty::NotEmulated)
+        return;
     const deploy::DeployedServer& server = *rejection.server;
     const std::string release = releaseName(server), program = kindName(server.kind, 1);
     const auto add = [&](const FindingMessage& message) -> CheckFinding& {
@@ -196,7 +199,7 @@ const LintRule configKeyRejected{
     .severity = Severity::Error,
     .description =
         "A configuration file has a key that the release of its server does not know, or keys that exclude each "
-        "other. If the release may be newer than all that HA Lab knows, an unknown key is a hint.",
+        "other. If the release may be newer than all that HA Lab knows, an unknown key is no error.",
     .consequence =
         "The server does not start, with the error \"field … not found in type\". A running server keeps its old "
         "configuration at a reload.",

@@ -130,7 +130,8 @@ void ExportSettingsForm::addReleaseFields()
     grid->setContentsMargins(0, 6, 0, 0);
     const auto addField = [&](const char* name, const QString& program, int column) {
         auto* field = makeField(name, tr("Release of %1").arg(program), tr("default release"), m_releasesBox);
-        field->setToolTip(tr("Enter a release, or newest. By default, the export keeps the release in your files."));
+        field->setToolTip(
+            tr("Enter a release, or recommended. By default, the export keeps the release in your files."));
         grid->addWidget(makeHeading(program, m_releasesBox), 0, column);
         grid->addWidget(field, 1, column);
         connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);

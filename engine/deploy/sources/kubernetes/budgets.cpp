@@ -63,7 +63,7 @@ WorkloadBudgets readBudgets(
 /// every eviction, and whether they allow all pods to be evicted at once.
 void evaluateDrains(ClusterContext& site, const PodGroup& pods, WorkloadResource& resource)
 {
-    auto allPods = modelPods(site, pods);
+    auto allPods = modelPods(pods);
     if (!resource.replicas && allPods.size() == 1)
         allPods.push_back(allPods.front());
     const auto ownCount = allPods.size();
@@ -76,7 +76,7 @@ void evaluateDrains(ClusterContext& site, const PodGroup& pods, WorkloadResource
     for (const PodGroup& other : site.podGroups) {
         if (found.budgets.empty() || !seenSpecs.insert(other.spec).second)
             continue;
-        for (const k8s::Pod& pod : modelPods(site, other)) {
+        for (const k8s::Pod& pod : modelPods(other)) {
             if (std::ranges::none_of(
                     found.budgets, [&](const k8s::PodDisruptionBudget& budget) { return budget.covers(pod); }))
                 continue;

@@ -5,6 +5,7 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/upstream_releases.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -273,8 +274,9 @@ void addChartRules(const HelmRelease& release, ManifestCluster& cluster)
         add("general.rules", values, parseSnippetAt(watchdogRuleYaml, values));
     cluster.gaps.push_back({.reason = Gap::Reason::Skipped,
         .location = release.location,
-        .text = I18n::tr("HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart's own rules and "
-                         "scrape jobs it knows only the Watchdog alert, and that the servers are scraped."),
+        .text = formatText(I18n::tr("HA Lab takes the defaults of %1. Of the chart's own rules and scrape jobs it "
+                                    "knows only the Watchdog alert, and that the servers are scraped."),
+            {bundles::stackChart.title()}),
         .key = memberText(rules, "create") == "false" ? "" : "defaultRules"});
 }
 

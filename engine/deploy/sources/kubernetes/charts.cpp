@@ -205,9 +205,12 @@ bool renderRelease(DeploymentInput& input, const HelmRelease& release, ManifestC
         return false;
     const std::size_t first = cluster.objects.size();
     cluster.addObjectsOfFile(input, output);
-    for (Manifest& manifest : std::span(cluster.objects).subspan(first))
+    for (Manifest& manifest : std::span(cluster.objects).subspan(first)) {
         if (manifest.nameSpace.empty())
             manifest.nameSpace = release.nameSpace;
+        if (release.subcharts.size() == 1)
+            manifest.subchartKey = release.subcharts.front().valuesKey;
+    }
     cluster.gaps.insert(cluster.gaps.end(), release.gaps.begin(), release.gaps.end());
     return true;
 }
@@ -272,8 +275,11 @@ void installRelease(DeploymentInput& input, HelmRelease release, ManifestCluster
     for (const Subchart& subchart : release.subcharts) {
         HelmRelease subRelease = subchartRelease(release, subchart);
         const HelmRelease merged = mergeLayers(subRelease, {});
+        const std::size_t first = cluster.objects.size();
         if (memberText(&merged.values, "enabled") != "false")
             installSingleChart(std::move(subRelease), cluster, ignored);
+        for (Manifest& manifest : std::span(cluster.objects).subspan(first))
+            manifest.subchartKey = subchart.valuesKey;
     }
     if (release.subcharts.empty())
         installSingleChart(std::move(release), cluster, ignored);

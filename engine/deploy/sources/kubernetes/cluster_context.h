@@ -26,6 +26,8 @@ struct PodGroup {
     std::vector<std::size_t> serverIndexes;
     std::size_t resourceIndex = 0; ///< Index into `Deployment::resources`; valid only if `hasResource`.
     bool hasResource = false;
+    /// For each of `serverIndexes`, the labels that its controller gives only this pod.
+    std::vector<std::map<std::string, std::string>> ownLabels = {};
 
     /// Returns the number of a named port, or 0 if there is none.
     std::uint16_t portNamed(const yaml::Node* name) const;

@@ -1,6 +1,8 @@
 #include "deploy/sources/kubernetes/container.h"
 
+#include "base/i18n.h"
 #include "deploy/paths.h"
+#include "deploy/sources/programs.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -20,10 +22,7 @@ SourceValue resolveFieldRef(const PodIdentity& pod, const std::string& path, con
     constexpr std::string_view labels = "metadata.labels['";
     if (path.starts_with(labels) && path.ends_with("']")) {
         const std::string name = path.substr(labels.size(), path.size() - labels.size() - 2);
-        if (name == "apps.kubernetes.io/pod-index" && pod.index)
-            return known(std::to_string(*pod.index));
-        if (name == "statefulset.kubernetes.io/pod-name" && pod.index)
-            return known(pod.name);
+
         if (const auto label = pod.labels.find(name); label != pod.labels.end() && !isTemplate(label->second))
             return known(label->second);
     }
@@ -159,6 +158,24 @@ ContainerCommand commandOf(
     out.usesImageDefaults = program.empty() && arguments.empty();
     out.hasEntrypoint = !program.empty();
     return out;
+}
+
+std::vector<Gap> findUnverifiableUser(
+    const yaml::Node* pod, const yaml::Node* container, const std::string& image, const std::string& file)
+{
+    const auto findSetting = [&](std::string_view path) {
+        const yaml::Node* own = memberAt(container, path);
+        return own != nullptr ? own : memberAt(pod, path);
+    };
+    const yaml::Node* nonRoot = findSetting("securityContext.runAsNonRoot");
+    const yaml::Node* user = findSetting("securityContext.runAsUser");
+    const bool namesItsUser = hasDirectEntrypoint(image) && image.find("-distroless") == std::string::npos;
+    if (!isTrue(nonRoot) || (user != nullptr ? user->scalar != "0" : !namesItsUser))
+        return {};
+    return {{.location = locationOf(*nonRoot, file),
+        .text = I18n::tr("With runAsNonRoot, this image needs a runAsUser such as 65534. Unless your cluster assigns "
+                         "one, the pods do not start."),
+        .impact = AlertingImpact::Delivery}};
 }
 
 } // namespace halab::deploy::kubernetes

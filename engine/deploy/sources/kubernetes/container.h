@@ -44,4 +44,9 @@ struct ContainerCommand {
 ContainerCommand commandOf(
     const yaml::Node& container, const ContainerEnvironment& environment, const std::string& file);
 
+/// Returns a gap if runAsNonRoot is set without a user ID, for an image that names its user. The kubelet refuses that.
+/// `container` may be nullptr.
+std::vector<Gap> findUnverifiableUser(
+    const yaml::Node* pod, const yaml::Node* container, const std::string& image, const std::string& file);
+
 } // namespace halab::deploy::kubernetes

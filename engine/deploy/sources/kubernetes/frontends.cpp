@@ -1,6 +1,7 @@
 // Converts Services and Ingresses to frontends of the deployment.
 
 #include "deploy/sources/kubernetes/cluster_context.h"
+#include "deploy/sources/kubernetes/model.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -11,12 +12,25 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Resolves a port number or a named container port. Returns 0 if it is unknown.
-std::uint16_t resolvePort(const yaml::Node* port, const PodGroup& pods)
+/// Returns the port of `pods` that a port of a Service leads to, or 0 if it is unknown. Returns std::nullopt if the
+/// pods have no port of that name and protocol, so that Kubernetes makes no endpoint for it.
+std::optional<std::uint16_t> resolveTargetPort(
+    const ClusterContext& site, const yaml::Node& servicePort, const PodGroup& pods)
 {
-    if (const auto number = numberOf(port))
-        return static_cast<std::uint16_t>(*number);
-    return pods.portNamed(port);
+    const auto* target =
+        memberOf(&servicePort, memberOf(&servicePort, "targetPort") != nullptr ? "targetPort" : "port");
+    if (const auto number = numberOf(target); number || target == nullptr || containsTemplate(target))
+        return static_cast<std::uint16_t>(number.value_or(0));
+    const auto isUdp = [](const yaml::Node& port) { return memberText(&port, "protocol") == "UDP"; };
+    for (const char* list : {"containers", "initContainers"})
+        for (const auto& container : itemsOf(memberOf(pods.spec, list)))
+            for (const auto& port : itemsOf(memberOf(&container, "ports")))
+                if (memberText(&port, "name") == target->scalar && isUdp(port) == isUdp(servicePort))
+                    return static_cast<std::uint16_t>(numberOf(memberOf(&port, "containerPort")).value_or(0));
+    // The operator and the charts add ports that the files do not list.
+    const bool listsAllPorts = site.deployment.servers[pods.serverIndexes.front()].syntax == ServerSyntax::Workload &&
+        !containsTemplate(memberOf(pods.spec, "containers"));
+    return listsAllPorts ? std::nullopt : std::optional(pods.portNamed(target));
 }
 
 /// Records a Service's `port` in the server's gossipIngressPorts. Applies only to the gossip port of an Alertmanager
@@ -35,22 +49,30 @@ void addGossipPort(DeployedServer& server, const PublishedPort& port)
     server.gossipIngressPorts.front().udp = server.gossipIngressPorts.front().udp || port.udp;
 }
 
-/// Returns the pod groups that `service` selects, or std::nullopt if it has no selector or the match is unknown.
-std::optional<std::vector<const PodGroup*>> selectedPods(const ClusterContext& site, const Manifest& service)
+/// Returns the pods that `service` selects, by workload. Returns std::nullopt if the match is unknown, or if the
+/// selector is missing or empty: somebody else then has to supply the endpoints.
+std::optional<std::vector<PodGroup>> selectedPods(const ClusterContext& site, const Manifest& service)
 {
-    const auto* selector = memberAt(service.root.get(), "spec.selector");
-    if (selector == nullptr)
+    auto required = stringMapOf(memberAt(service.root.get(), "spec.selector"));
+    if (required.empty())
+        required = service.podLabels; // a kustomization fills in the selector
+    if (required.empty() || required.contains("pod-template-hash") || required.contains("controller-revision-hash"))
         return std::nullopt;
-    std::vector<const PodGroup*> out;
-    const auto requiredLabels = stringMapOf(selector);
+    std::vector<PodGroup> out;
     for (const PodGroup& pods : site.podGroups) {
         if (!mayBeSameNamespace(pods.nameSpace, service.nameSpace))
             continue;
-        const Tristate isSelected = matchesLabels(requiredLabels, pods.labels);
-        if (isSelected == Tristate::Unknown)
-            return std::nullopt;
-        if (isSelected == Tristate::Yes)
-            out.push_back(&pods);
+        const auto replicas = modelPods(pods);
+        std::vector<std::size_t> selected;
+        for (std::size_t i = 0; i < replicas.size(); ++i) {
+            const Tristate isSelected = matchesLabels(required, replicas[i].labels);
+            if (isSelected == Tristate::Unknown)
+                return std::nullopt;
+            if (isSelected == Tristate::Yes)
+                selected.push_back(pods.serverIndexes[i]);
+        }
+        if (!selected.empty())
+            out.emplace_back(pods).serverIndexes = std::move(selected);
     }
     return out;
 }
@@ -81,25 +103,27 @@ void addServiceFrontend(ClusterContext& site, const Manifest& manifest)
     // A chart's Service is only imitated, and may have more ports.
     frontend.areServersKnown = backends && site.cluster.isComplete && manifest.document != nullptr;
     frontend.arePortsKnown = frontend.areServersKnown && !isHeadless && !backends->empty();
-    for (const PodGroup* pods : backends.value_or(std::vector<const PodGroup*>{})) {
-        for (const auto index : pods->serverIndexes)
+    for (const PodGroup& pods : backends.value_or(std::vector<PodGroup>())) {
+        for (const auto index : pods.serverIndexes)
             frontend.servers.push_back(site.deployment.servers[index].name);
         for (const auto& port : itemsOf(memberOf(spec, "ports"))) {
-            const auto* target = memberOf(&port, "targetPort");
+
             const auto servicePort = numberOf(memberOf(&port, "port"));
-            const auto targetPort = resolvePort(target != nullptr ? target : memberOf(&port, "port"), *pods);
+            const auto targetPort = resolveTargetPort(site, port, pods);
+            if (!targetPort)
+                continue;
             if (!servicePort || targetPort == 0) {
                 frontend.arePortsKnown = false;
                 continue;
             }
             if (!isHeadless)
-                frontend.ports[static_cast<std::uint16_t>(*servicePort)] = targetPort;
+                frontend.ports[static_cast<std::uint16_t>(*servicePort)] = *targetPort;
             const bool isUdp = memberText(&port, "protocol") == "UDP";
             const int externalPort =
                 type == "NodePort" ? numberOf(memberOf(&port, "nodePort")).value_or(0) : *servicePort;
             if (type == "NodePort" || type == "LoadBalancer")
-                publishPort(site, *pods,
-                    {.port = targetPort,
+                publishPort(site, pods,
+                    {.port = *targetPort,
                         .address = {},
                         .hostPort = static_cast<std::uint16_t>(externalPort),
                         .tcp = !isUdp,

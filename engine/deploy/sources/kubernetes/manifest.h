@@ -36,6 +36,7 @@ struct Manifest {
     std::shared_ptr<const yaml::Node> chartValues = {};
     /// For the workload of another chart, the user's values that do not become part of it. Otherwise nullptr.
     std::shared_ptr<const yaml::Node> unreadValues = {};
+    std::string subchartKey = {}; ///< If a dependency of the user's chart made this object, the key of its values.
 };
 
 /// Returns the data of a ConfigMap or Secret by key. Encrypted values are marked as unknown.

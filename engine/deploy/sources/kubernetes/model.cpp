@@ -21,16 +21,18 @@ bool containsTemplate(const yaml::Node* node)
     }) || std::ranges::any_of(node->members, [](const auto& member) { return containsTemplate(&member.value); }));
 }
 
-std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods)
+std::map<std::string, std::string> statefulPodLabels(const std::string& podName, int ordinal)
+{
+    return {{k8s::podNameLabel, podName}, {"apps.kubernetes.io/pod-index", std::to_string(ordinal)}};
+}
+
+std::vector<k8s::Pod> modelPods(const PodGroup& pods)
 {
     std::vector<k8s::Pod> replicas(
         pods.serverIndexes.size(), {.nameSpace = pods.nameSpace, .labels = pods.labels, .ports = pods.ports});
     for (std::size_t i = 0; i < replicas.size(); ++i) {
-        const DeployedServer& server = site.deployment.servers[pods.serverIndexes[i]];
-        if (server.isOperatorManaged || server.resource.starts_with("statefulset/"))
-            replicas[i].labels.emplace(k8s::podNameLabel, server.name);
-        if (server.isOperatorManaged && !server.shard.empty())
-            replicas[i].labels["operator.prometheus.io/shard"] = server.shard;
+        for (const auto& [name, value] : pods.ownLabels.at(i))
+            replicas[i].labels[name] = value;
     }
     return replicas;
 }

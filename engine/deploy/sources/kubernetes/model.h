@@ -15,7 +15,10 @@ namespace halab::deploy::kubernetes {
 bool containsTemplate(const yaml::Node* node);
 
 /// Builds a k8s::Pod for each server of the Kubernetes workload `pods`. The pods' scheduling rules are left unset.
-std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods);
+std::vector<k8s::Pod> modelPods(const PodGroup& pods);
+
+/// Returns the labels that the StatefulSet controller adds to a pod.
+std::map<std::string, std::string> statefulPodLabels(const std::string& podName, int ordinal);
 
 /// Adds `gap`, a record of missing information, to each server of the workload `pods`.
 void addWorkloadGap(ClusterContext& site, const PodGroup& pods, const Gap& gap);

@@ -5,10 +5,13 @@
 #include "deploy/fields/tables.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/kubernetes/charts.h"
+#include "deploy/sources/kubernetes/container.h"
+#include "deploy/sources/kubernetes/model.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/probes.h"
 #include "deploy/sources/kubernetes/volumes.h"
 #include "deploy/sources/programs.h"
+#include "deploy/upstream_releases.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -221,24 +224,23 @@ void addUnsupportedFieldGaps(const Manifest& manifest, const std::string& progra
     std::ranges::move(table.findGaps(spec, file), std::back_inserter(server.gaps));
 }
 
-/// Sets the server's image and version. The defaults are those of kube-prometheus-stack 88.5.3 or prometheus-operator
-/// 0.93.
+/// Sets the server's image and version. The defaults are those of the chart or the operator.
 void setImageAndVersion(const Manifest& manifest, const std::string& program, DeployedServer& server)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");
     const auto chart = manifest.labels.find("chart");
     const bool isFromChart = chart != manifest.labels.end() && chart->second.starts_with("kube-prometheus-stack");
-    const bool isPrometheus = program == "prometheus";
+    const UpstreamBundle& bundle = isFromChart ? bundles::stackChart : bundles::prometheusOperator;
     std::string version = memberText(spec, "version");
     server.image = memberText(spec, "image");
     if (version.empty() && (server.image.empty() || (isFromChart && server.image.find(':') == std::string::npos))) {
-        version = isFromChart ? (isPrometheus ? "v3.14.0" : "v0.34.0") : (isPrometheus ? "v3.13.1" : "v0.33.1");
-        if (!isFromChart || !chart->second.ends_with("-88.5.3"))
+        version = formatImageTag(program == "prometheus" ? bundle.prometheus : bundle.alertmanager);
+        if (!isFromChart || !chart->second.ends_with("-" + std::string(bundle.version)))
             server.gaps.push_back({.reason = Gap::Reason::Assumed,
                 .aspect = ServerAspect::Release,
                 .location = server.location,
                 .text = formatText(I18n::tr("The files do not name the release. HA Lab assumes %1, the default of %2."),
-                    {version, isFromChart ? "kube-prometheus-stack 88.5.3" : "prometheus-operator 0.93"})});
+                    {version, bundle.title()})});
     }
     if (server.image.empty())
         server.image = "quay.io/prometheus/" + program + ":" + version;
@@ -326,6 +328,9 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         replicaCountGaps(memberOf(spec, "shards"), shards, manifest.location.file), std::back_inserter(prototype.gaps));
     addUnsupportedFieldGaps(manifest, program, prototype);
     setImageAndVersion(manifest, program, prototype);
+    if (!manifest.chartValues) // the chart's defaults have a user ID
+        std::ranges::move(findUnverifiableUser(spec, nullptr, prototype.image, manifest.location.file),
+            std::back_inserter(prototype.gaps));
     if (mayRunOnOldOperator(spec, kind, prototype))
         pods.labels.try_emplace("app", program);
     if (isPrometheus)
@@ -342,6 +347,7 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         server.kind = kind;
         server.isOperatorManaged = true;
         server.syntax = syntaxOf(manifest);
+        server.subchartKey = manifest.subchartKey;
         server.mayHaveSidecars = true; // the operator adds one that reloads the configuration
         setUniqueName(server, site, name, manifest.nameSpace);
         server.site = site.cluster.site;
@@ -354,6 +360,9 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         server.storage = storageOf(site, spec, manifest.nameSpace + "/" + name, server.location);
         server.storage.path = "/" + program;
         addToFrontend(site, manifest, service, server.name);
+        pods.ownLabels.push_back(statefulPodLabels(name, i / shards));
+        if (isPrometheus)
+            pods.ownLabels.back()["operator.prometheus.io/shard"] = std::to_string(shard);
         pods.serverIndexes.push_back(site.deployment.servers.size());
         site.deployment.servers.push_back(std::move(server));
     }

@@ -46,7 +46,7 @@ void addTopologyKeyGaps(ClusterContext& site, const PodGroup& pods, const std::v
 Workload readWorkload(ClusterContext& site, const PodGroup& pods)
 {
     Workload workload{
-        .podGroup = &pods, .resource = &site.deployment.resources[pods.resourceIndex], .pods = modelPods(site, pods)};
+        .podGroup = &pods, .resource = &site.deployment.resources[pods.resourceIndex], .pods = modelPods(pods)};
     std::vector<k8s::ManifestError> errors;
     auto rules = k8s::readSchedulingRules(k8s::ManifestField::forUserDeployment(pods.spec, errors));
     addFieldGaps(site, pods, errors, workload.resource->location.file, ServerAspect::Placement);

@@ -54,10 +54,10 @@ std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
 PortFilter evaluatePolicies(
     ClusterContext& site, const PodGroup& senders, const PodGroup& alertmanagers, Direction direction, int port)
 {
-    const k8s::Pod from = modelPods(site, senders).back(), to = modelPods(site, alertmanagers).front();
+    const k8s::Pod from = modelPods(senders).back(), to = modelPods(alertmanagers).front();
     const bool isIngress = direction == &k8s::NetworkPolicy::ingress;
     const PodGroup& pods = isIngress ? alertmanagers : senders;
-    const auto replicas = modelPods(site, pods);
+    const auto replicas = modelPods(pods);
     PortFilter filter;
     std::vector<k8s::NetworkPolicy> policies;
     for (const Manifest& manifest : site.cluster.objects) {

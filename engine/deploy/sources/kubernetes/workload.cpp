@@ -4,6 +4,7 @@
 #include "deploy/fields/tables.h"
 #include "deploy/paths.h"
 #include "deploy/sources/kubernetes/cluster_context.h"
+#include "deploy/sources/kubernetes/model.h"
 #include "deploy/sources/kubernetes/probes.h"
 #include "deploy/sources/kubernetes/volumes.h"
 #include "deploy/sources/programs.h"
@@ -188,7 +189,7 @@ void addUnmodelledFieldGaps(
     const auto* workload = manifest.kind == "Pod" ? nullptr : memberOf(manifest.root.get(), "spec");
     for (const auto& gaps : {fields::workloadSpec().findGaps(workload, file), fields::podSpec().findGaps(&pod, file),
              fields::serverContainer().findGaps(&container, file), findStrayProbes(container, file, server),
-             findSelectorMismatch(manifest)})
+             findSelectorMismatch(manifest), findUnverifiableUser(&pod, &container, server.image, file)})
         server.gaps.insert(server.gaps.end(), gaps.begin(), gaps.end());
 }
 
@@ -276,11 +277,15 @@ void addPods(ClusterContext& site, const Manifest& manifest, const yaml::Node& p
         out.hasResource = true;
     }
     for (int i = 0; i < count.pods; ++i) {
-        const auto identity = identityOf(manifest, i, labels);
+        auto identity = identityOf(manifest, i, labels);
+        const auto& ownLabels = out.ownLabels.emplace_back(
+            identity.index ? statefulPodLabels(identity.name, *identity.index) : std::map<std::string, std::string>());
+        identity.labels.insert(ownLabels.begin(), ownLabels.end());
         DeployedServer server = makePodServer(site, manifest, pod, container, identity, volumes);
         server.gaps.insert(server.gaps.end(), count.gaps.begin(), count.gaps.end());
         server.names = podDnsNames(site, manifest, &pod, identity);
         server.syntax = syntaxOf(manifest);
+        server.subchartKey = manifest.subchartKey;
         if (isTrue(memberOf(&pod, "hostNetwork")))
             server.names.emplace_back("localhost"); // it shares the network of its machine
         if (out.hasResource)
