@@ -1,5 +1,6 @@
 // The program: `halab [LAB]` and `halab FILE…` open the window, `halab SUBCOMMAND …` works on the command line.
 
+#include "base/word_wrap.h"
 #include "cli/operate/server_query.h"
 #include "cli/commands.h"
 #include "cli/operate/draw.h"
@@ -17,6 +18,7 @@
 #include <algorithm>
 #include <clocale>
 #include <iterator>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -69,11 +71,13 @@ bool isSubcommand(std::string_view word)
 
 std::string helpPage()
 {
+    // A terminal gets each entry as one line, which is then wrapped to its width.
+    const std::string lineBreak = halab::app::terminal::columns() ? " " : "\n" + std::string(37, ' ');
     std::string out = "usage: halab [LAB] [flags]           open the window, and the lab if you name one\n"
-                      "       halab FILE|FOLDER... [flags]  open the cluster that your files describe: configurations,\n"
-                      "                                     a compose file, scripts, systemd units, Kubernetes manifests\n"
-                      "       halab http://SERVER... [flags]  copy running servers into your own cluster, to rehearse\n"
-                      "                                     a failure. They are only read\n"
+                      "       halab FILE|FOLDER... [flags]  open the cluster that your files describe: configurations," + lineBreak +
+                      "a compose file, scripts, systemd units, Kubernetes manifests\n"
+                      "       halab http://SERVER... [flags]  copy running servers into your own cluster, to rehearse" + lineBreak +
+                      "a failure. They are only read\n"
                       "       halab 'LINK' [flags]          open a link that somebody has copied in HA Lab\n"
                       "       halab SUBCOMMAND [flags]      work on the command line\n"
                       "       halab help SUBCOMMAND         show what a subcommand does, and its flags\n\n"
@@ -148,6 +152,13 @@ int completeFirstWord(const Arguments& arguments)
 /// Returns a suggestion for a mistyped first argument, or an empty string.
 std::string suggestFirstWord(const std::string& word)
 {
+    // What other tools call our subcommands.
+    static const std::map<std::string, std::string> synonyms{{"list", "labs"}, {"ls", "labs"}, {"search", "labs"},
+        {"play", "run"}, {"start", "run"}, {"validate", "check"}, {"verify", "check"}, {"init", "new"}};
+    if (const auto synonym = synonyms.find(word); synonym != synonyms.end())
+        return " (did you mean '" + synonym->second + "'?)";
+    if (word == "--json" || word.starts_with("--format"))
+        return " (check, drill, explain and watch take --format=json)";
     QStringList known{QStringLiteral("help"), QStringLiteral("--help"), QStringLiteral("--version")};
     for (const auto& subcommand : subcommands)
         known << QString::fromLatin1(subcommand.name);
@@ -218,5 +229,7 @@ int dispatch(int argc, char** argv)
 int main(int argc, char** argv)
 {
     halab::app::terminal::initialize();
+    if (const auto columns = halab::app::terminal::columns())
+        halab::limitWrapColumns(std::size_t(*columns));
     return halab::app::terminal::finish(dispatch(argc, argv));
 }

@@ -208,7 +208,6 @@ int runLab(const Arguments& arguments)
         "With --demo, --slides or --present, a track (hour, half-day, two-days) or several labs make one talk.");
     addLabCompletions(flags, labs);
     const double defaultSpeed = std::exchange(options.speed, 0); // the flag cannot be 0
-    terminal::enableWrapping();
     if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportRunError(status.error().toString() + ", try --help");
     const bool hasSpeed = options.speed > 0;

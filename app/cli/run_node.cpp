@@ -67,15 +67,14 @@ void printLog(Trace& trace, const NodeProgram& program)
         if (logLevelRank(event.fieldText("level")) < logLevelRank(levelNow ? levelNow() : level))
             return;
         const auto line = logLine(event, json, style) + "\n";
-        terminal::errorPage(line);
+        terminal::errorVerbatim(line);
     };
     trace.subscribe(print, kind::log); // nobody hears the rest, which therefore costs next to nothing
 }
 
 } // namespace
 
-std::optional<int> parseNodeFlags(
-    Flags& flags, const Arguments& arguments, const std::string& program,
+std::optional<int> parseNodeFlags(Flags& flags, const Arguments& arguments, const std::string& program,
     const std::function<std::string()>& version, int wrongValueCode)
 {
     if (const auto parsed = flags.parse(arguments); !parsed) {

@@ -9,6 +9,29 @@ namespace halab::app {
 
 namespace {
 
+/// Rewrites each word or value in single quotes with double quotes, which the matcher parser reads.
+std::string withDoubleQuotes(const std::string& text)
+{
+    std::string out;
+    bool isInDoubleQuotes = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const bool opens = text[i] == '\'' && !isInDoubleQuotes && (i == 0 || text[i - 1] == ' ' || text[i - 1] == '=');
+        if (const auto end = opens ? text.find('\'', i + 1) : std::string::npos; end != std::string::npos) {
+            std::string value = text.substr(i + 1, end - i - 1);
+            replaceAll(value, "\\", "\\\\");
+            replaceAll(value, "\"", "\\\"");
+            out += '"' + value + '"';
+            i = end;
+        } else if (text[i] == '\\') {
+            out += text.substr(i++, 2);
+        } else {
+            isInDoubleQuotes = isInDoubleQuotes != (text[i] == '"');
+            out += text[i];
+        }
+    }
+    return out;
+}
+
 Status addLabels(std::string_view text, AlertLabels& labels)
 {
     // The parser would keep any other kind of quote as a part of the value.
@@ -52,8 +75,9 @@ Result<AlertLabels> readNamedAlert(const std::string& text)
         *Regex::compileAnchored(R"re(\s*(?:"([^"=]+)"|([^\s"={}]+))(?:\s*\{(.*)\}|\s+(.*))?\s*)re");
     static const Regex word = *Regex::compile(R"(((?:[^\s"]|"(?:[^"\\]|\\.)*")+)\s*)");
     static const Regex quotedPair = *Regex::compile(R"(^"(\w+)=)"); // "team=db ops", as in a shell
+    const std::string line = withDoubleQuotes(text);
     std::string name, pairs;
-    if (!command.expandFirst(text, "${1}${2}", name) || !command.expandFirst(text, "${3}${4}", pairs))
+    if (!command.expandFirst(line, "${1}${2}", name) || !command.expandFirst(line, "${3}${4}", pairs))
         return fail(ErrorKind::InvalidInput, "the name of the alert must come first");
     AlertLabels labels;
     for (const auto& pair : splitAt(word.replaceAll(pairs, "${1}\n"), '\n'))

@@ -7,6 +7,28 @@
 
 namespace halab::app {
 
+namespace {
+
+/// Returns the --format flag that other tools write as "--json" or "-o json", if `arguments` have that and the command
+/// has this format. Changes the values of `flags`.
+std::optional<std::string> findIntendedFormat(Flags& flags, const std::vector<std::string>& arguments)
+{
+    for (const std::string format : {"json", "junit", "sarif", "html", "pdf"})
+        for (std::size_t i = 0; i < arguments.size(); ++i) {
+            const std::string& word = arguments[i];
+            const std::string pair = i + 1 < arguments.size() ? word + "=" + arguments[i + 1] : word;
+            const auto isOutput = [&](const std::string& text) {
+                return text == "-o=" + format || text == "--output=" + format;
+            };
+            const bool isSwitch = std::ranges::is_permutation(word, "--" + format) || word == "-o" + format;
+            if ((isSwitch || isOutput(word) || isOutput(pair)) && flags.parse({"--format=" + format}))
+                return "--format=" + format;
+        }
+    return std::nullopt;
+}
+
+} // namespace
+
 Status parseCommandLine(
     Flags& flags, std::vector<std::string> arguments, const std::map<std::string, std::string>& aliases)
 {
@@ -22,6 +44,9 @@ Status parseCommandLine(
     }
     constexpr std::string_view unknownFlag = "unknown long flag '";
     auto status = flags.parse(arguments);
+    if (!status && status.error().message.starts_with("unknown "))
+        if (const auto format = findIntendedFormat(flags, arguments))
+            return fail(ErrorKind::InvalidInput, status.error().message + " (did you mean '" + *format + "'?)");
     if (status || !status.error().message.starts_with(unknownFlag))
         return status;
     auto& message = status.error().message;

@@ -23,7 +23,6 @@ namespace {
 
 int stdoutErrno = 0; ///< The errno of the first failed write to standard output, or 0.
 std::FILE* statusStream = nullptr; ///< The stream that shows a status line, or nullptr.
-bool isWrappingEnabled = false;
 
 std::function<void()>& beforeOutputCallback()
 {
@@ -41,16 +40,11 @@ std::optional<int> columnsOf(int descriptor)
     return isKnown ? std::max(int(size.ws_col), columnsMin) : defaultColumns;
 }
 
-/// Returns the escaped `text` with a line break, wrapped if the terminal at `descriptor` needs that.
-std::string finishLine(const std::string& text, int descriptor)
+/// Returns the escaped `text`, wrapped if `descriptor` is a terminal.
+std::string fitToTerminal(const std::string& text, int descriptor)
 {
-    const auto width = isWrappingEnabled ? columnsOf(descriptor) : std::nullopt;
-    if (!width)
-        return text + '\n';
-    std::string out;
-    for (const auto& part : wrapText(text, *width, int(std::min(text.find_first_not_of(' '), text.size())) + 2))
-        out += part + '\n';
-    return out;
+    const auto width = columnsOf(descriptor);
+    return width ? wrapPage(text, *width) : text;
 }
 
 /// Returns a status line that leaves the last column free. One that wrapped could not be erased.
@@ -87,8 +81,8 @@ std::string prefixLines(
     std::string out;
     for (std::size_t at = 0; at <= text.size();) {
         const auto end = std::min(text.find('\n', at), text.size());
-        out += finishLine(
-            std::string(at == 0 ? firstPrefix : otherPrefix) + escapeLineForDisplay(text.substr(at, end - at)),
+        out += fitToTerminal(
+            std::string(at == 0 ? firstPrefix : otherPrefix) + escapeLineForDisplay(text.substr(at, end - at)) + '\n',
             descriptor);
         at = end + 1;
     }
@@ -121,14 +115,12 @@ void initialize()
     std::signal(SIGXFSZ, SIG_IGN); // Exceeding the file size limit also becomes a write error.
 }
 
-void enableWrapping() { isWrappingEnabled = true; }
-
 void setBeforeOutput(std::function<void()> callback) { beforeOutputCallback() = std::move(callback); }
 
 void line(std::string_view text)
 {
     clearStatusLine();
-    write(stdout, finishLine(escapeLineForDisplay(text), STDOUT_FILENO));
+    write(stdout, fitToTerminal(escapeLineForDisplay(text) + '\n', STDOUT_FILENO));
 }
 
 void lines(std::string_view indent, std::string_view text)
@@ -140,7 +132,19 @@ void lines(std::string_view indent, std::string_view text)
 void page(std::string_view text)
 {
     clearStatusLine();
+    write(stdout, fitToTerminal(escapeForDisplay(text), STDOUT_FILENO));
+}
+
+void verbatim(std::string_view text)
+{
+    clearStatusLine();
     write(stdout, escapeForDisplay(text));
+}
+
+void verbatimLine(std::string_view text)
+{
+    clearStatusLine();
+    write(stdout, escapeLineForDisplay(text) + '\n');
 }
 
 void fileContent(std::string_view bytes)
@@ -172,15 +176,25 @@ void errorPage(std::string_view text)
 {
     if (statusStream == stderr)
         clearStatusLine();
+    write(stderr, fitToTerminal(escapeForDisplay(text), STDERR_FILENO));
+}
+
+void errorVerbatim(std::string_view text)
+{
+    if (statusStream == stderr)
+        clearStatusLine();
     write(stderr, escapeForDisplay(text));
 }
 
-void colouredErrorPage(std::string_view text) { write(stderr, escapeExceptColours(text)); }
+void colouredErrorPage(std::string_view text)
+{
+    write(stderr, fitToTerminal(escapeExceptColours(text), STDERR_FILENO));
+}
 
 void colouredPage(std::string_view text)
 {
     clearStatusLine();
-    write(stdout, escapeExceptColours(text));
+    write(stdout, fitToTerminal(escapeExceptColours(text), STDOUT_FILENO));
 }
 
 bool supportsColour()

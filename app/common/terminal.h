@@ -5,6 +5,8 @@
 // External text (alert names, responses of receivers, lab titles) is untrusted. Control characters are escaped with
 // base/display_escape.h, and an embedded newline cannot forge an output line. Write errors are tracked, because a
 // program whose output was lost has not succeeded.
+//
+// On a terminal, long lines are wrapped between words. Pipes and files get them unchanged.
 
 #include <functional>
 #include <optional>
@@ -18,8 +20,6 @@ namespace halab::app::terminal {
 /// that descriptor.
 void initialize();
 
-/// Makes line() and lines() wrap at spaces from now on, if standard output is a terminal.
-void enableWrapping();
 /// Sets a function that is called before each write, so that a prompt can get out of the way. nullptr removes it.
 void setBeforeOutput(std::function<void()> callback);
 
@@ -29,6 +29,9 @@ void line(std::string_view text);
 void lines(std::string_view indent, std::string_view text);
 /// Prints preformatted multi-line text, such as help or a test report, to standard output.
 void page(std::string_view text);
+/// Prints like page(), but never wraps. For what users copy or parse: JSON, XML, YAML, paths.
+void verbatim(std::string_view text);
+void verbatimLine(std::string_view text); ///< Likewise for line().
 /// Prints the content of a file, such as a patch, to standard output. Escapes it only if that is a terminal.
 void fileContent(std::string_view bytes);
 /// Shows a temporary status line, which the next output replaces. It is cut to one row. Call it only if standard output
@@ -40,9 +43,11 @@ void statusOnStderr(std::string_view text);
 
 /// Prints `halab run: error: message` to standard error, with secrets redacted and continuation lines indented.
 void error(std::string_view program, std::string_view message);
-/// Prints preformatted multi-line text, such as test failures or a node's log, to standard error. The caller must
+/// Prints preformatted multi-line text, such as test failures, to standard error. The caller must
 /// escape newlines within values.
 void errorPage(std::string_view text);
+/// Prints like errorPage(), but never wraps. For a command or a node's log.
+void errorVerbatim(std::string_view text);
 /// Prints preformatted multi-line text to standard error. Keeps the ANSI codes for five colours, bold, faint
 /// and reset, and escapes all other control sequences.
 void colouredErrorPage(std::string_view text);

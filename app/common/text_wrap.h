@@ -15,6 +15,9 @@ int displayWidth(std::string_view text);
 /// start with `hangingIndent` spaces. A line that fits is returned unchanged.
 std::vector<std::string> wrapText(std::string_view text, int width, int hangingIndent = 0);
 
+/// Wraps each line of `text`. A row of a table continues below its last column, and a list item below its text.
+std::string wrapPage(std::string_view text, int width);
+
 /// Returns `text`, cut to `width` columns with a final "…" if it is longer.
 std::string elideText(std::string_view text, int width);
 

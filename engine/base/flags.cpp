@@ -273,7 +273,7 @@ std::string Flags::help() const
         out += wrapWithPrefix({}, m_about) + "\n";
     out += "Flags:\n";
     const auto line = [&](const std::string& head, std::string_view text) {
-        constexpr std::size_t indent = 34;
+        const std::size_t indent = wrapColumns() < 70 ? 10 : 34;
         auto prefix = head;
         if (head.size() >= indent || text.empty())
             out += std::exchange(prefix, {}) + "\n";

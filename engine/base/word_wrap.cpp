@@ -5,9 +5,17 @@
 
 namespace halab {
 
+namespace {
+std::size_t processWrapColumns = wrapColumnsMax;
+} // namespace
+
+void limitWrapColumns(std::size_t columns) { processWrapColumns = std::min(columns, wrapColumnsMax); }
+
+std::size_t wrapColumns() { return processWrapColumns; }
+
 std::string wrapWithPrefix(const std::string& prefix, std::string_view text, std::optional<std::size_t> indent)
 {
-    constexpr std::size_t columns = 100;
+    const std::size_t columns = wrapColumns();
     std::string out, line, margin = prefix;
     while (!text.empty()) {
         const auto word = text.substr(0, text.find_first_of(" \n"));

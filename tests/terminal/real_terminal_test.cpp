@@ -192,6 +192,35 @@ private Q_SLOTS:
         WAIT_FOR(QStringLiteral("restored, %1").arg(code));
     }
 
+    static void refusesAHugePaste_data()
+    {
+        QTest::addColumn<bool>("isBracketed");
+        QTest::newRow("bracketed") << true;
+        QTest::newRow("as keys") << false;
+    }
+
+    void refusesAHugePaste()
+    {
+        QFETCH(const bool, isBracketed);
+        start("yes quit | head -c 300000 >paste; halab run 1 --runtime=simulated");
+        WAIT_FOR("Step 1 of 4");
+        WAIT_FOR_END("halab>");
+        m_terminal->pasteFile("paste", isBracketed);
+        WAIT_FOR("at most 16 KiB.");
+        WAIT_FOR_END("halab>");
+        m_terminal->enter("silence alertmanager-2 team='db ops");
+        WAIT_FOR("A closing ' is missing.");
+    }
+
+    void helpAndErrorsFitTheTerminal()
+    {
+        start("halab --help; halab help run; halab check --explain single; halab list; halab check --json");
+        WAIT_FOR("restored, 2");
+        WAIT_FOR("did you mean 'labs'?");
+        WAIT_FOR("did you mean '--format=json'?");
+        verifyNoRowIsWrapped(80, "usage: halab [LAB]");
+    }
+
     void demoAndSolutionFitANarrowTerminal()
     {
         m_terminal->resize(60);

@@ -40,6 +40,11 @@ public:
         type(line);
         press("Enter");
     }
+    void pasteFile(const QString& name, bool isBracketed)
+    {
+        tmux({"load-buffer", filePath(name)});
+        tmux({"paste-buffer", isBracketed ? "-dp" : "-d"});
+    }
     void resize(int columns) { tmux({"resize-window", "-x", QString::number(columns), "-y", "24"}); }
 
     QString screen() { return tmux({"capture-pane", "-p"}).trimmed(); }

@@ -1,5 +1,6 @@
 #include "cli/console/command_reader.h"
 
+#include "base/regex.h"
 #include "base/text.h"
 #include "base/text_file.h"
 #include "host/standard_input.h"
@@ -71,6 +72,15 @@ template <class Predicate> std::size_t findUnquoted(const std::string& line, con
     return line.size();
 }
 
+/// Returns true if an apostrophe after `wordStart` opens a quotation: at the start of a word, of a value, or after
+/// another quotation. Elsewhere it is text, as in it's or ['a'].
+bool opensSingleQuote(std::string_view wordStart)
+{
+    static const Regex name = *Regex::compileAnchored(R"(|\{?[\w.-]+(=~?|![=~])|'.*['"]|[\w.-]+=~?'.*['"])");
+    constexpr std::size_t nameBytesMax = 256;
+    return wordStart.size() <= nameBytesMax && name.matches(wordStart);
+}
+
 bool isBlankOrEnd(const std::string& line, std::size_t at)
 {
     return at == line.size() || line[at] == ' ' || line[at] == '\t';
@@ -94,18 +104,33 @@ std::size_t findCommandPipe(const std::string& line)
     });
 }
 
-std::vector<std::string> splitCommandWords(const std::string& line)
+CommandWords splitCommandWords(const std::string& line)
 {
-    std::vector<std::string> out;
-    bool isQuoted = false, isInWord = false;
-    for (const char c : line) {
-        const bool isSeparator = !isQuoted && (c == ' ' || c == '\t');
-        if (!std::exchange(isInWord, !isSeparator) && !isSeparator)
-            out.emplace_back();
-        if (c == '"')
-            isQuoted = !isQuoted;
-        else if (!isSeparator)
-            out.back() += c;
+    CommandWords out;
+    std::optional<std::size_t> wordStart;
+    char& quote = out.openQuote;
+    for (std::size_t i = 0; i < line.size(); ++i) {
+        if (quote == 0 && isBlankOrEnd(line, i)) {
+            wordStart.reset();
+            continue;
+        }
+        if (!wordStart) {
+            wordStart = i;
+            out.words.emplace_back();
+        }
+        const char c = line[i];
+        if (c == '\\' && quote != '\'' && i + 1 < line.size()) {
+            const char next = line[++i];
+            const bool isEscape = next == '"' || (quote == 0 && (next == ' ' || next == '\''));
+            out.words.back() += isEscape ? std::string{next} : std::string{c, next};
+        } else if (quote != 0 && c == quote) {
+            quote = 0;
+        } else if (quote == 0 &&
+            (c == '"' || (c == '\'' && opensSingleQuote(std::string_view(line).substr(*wordStart, i - *wordStart))))) {
+            quote = c;
+        } else {
+            out.words.back() += c;
+        }
     }
     return out;
 }

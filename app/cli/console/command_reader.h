@@ -39,8 +39,14 @@ private:
 /// starts a comment, so that "#alerts" remains a value.
 std::string stripCommandComment(const std::string& line);
 
-/// Splits `line` at spaces and tabs, except within double quotes. Removes the quotes.
-std::vector<std::string> splitCommandWords(const std::string& line);
+struct CommandWords {
+    std::vector<std::string> words;
+    char openQuote = 0; ///< The quote that the line does not close, or 0.
+};
+
+/// Splits `line` at spaces and tabs, and removes quotes, as a shell does. A backslash escapes only a quote or a space,
+/// so that a regular expression needs no quotes.
+CommandWords splitCommandWords(const std::string& line);
 
 /// Returns the position of the first pipe, or the size of `line`. A "|" in quotes or inside a word, as in a regular
 /// expression, is none.

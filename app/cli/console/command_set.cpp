@@ -107,7 +107,11 @@ CommandResponse CommandCall::perform(const lab::LabCommand& move) const
     return toCommandResponse(session.perform(move, lab::Actor::Student));
 }
 
-std::string CommandCall::textAfterNode() const { return splitFirstWord(text).second; }
+std::string CommandCall::textAfterNode() const
+{
+    const std::string rest = splitFirstWord(text).second;
+    return rest.starts_with('\'') ? joined(splitCommandWords(rest).words, " ") : rest;
+}
 
 std::vector<std::string> ConsoleCommand::nodeNames(const lab::Exercise& exercise) const
 {
@@ -156,11 +160,14 @@ CommandResponse CommandSet::execute(
     const auto* command = find(name);
     if (command != nullptr && command->revealsCause && session.exercise().incident)
         return rejectCommand(closedDuringIncidentText());
+    auto [words, openQuote] = splitCommandWords(arguments);
+    if (command != nullptr && openQuote != 0)
+        return rejectCommand(std::string("A closing ") + openQuote + " is missing.");
     if (command != nullptr)
         return command->run({.command = *command,
             .session = session,
             .text = arguments,
-            .words = splitCommandWords(arguments),
+            .words = std::move(words),
             .rules = rules,
             .isPiped = isPiped});
     return fail(ErrorKind::NotFound, "There is no command “" + name + "”." + suggestWord(name, complete(session, {})));
@@ -170,7 +177,7 @@ std::vector<std::string> CommandSet::complete(const lab::Session& session, const
 {
     using enum ConsoleCommand::Completion;
     const auto& exercise = session.exercise();
-    const auto words = splitCommandWords(lineStart);
+    const auto words = splitCommandWords(lineStart).words;
     const auto* command = words.empty() ? nullptr : find(words.front());
     if (!words.empty() && command == nullptr)
         return {};

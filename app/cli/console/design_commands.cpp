@@ -81,7 +81,8 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
     Flags flags("export", "Writes the cluster as files for real servers.");
     request.registerFlags(flags);
     flags.arguments("TARGET FOLDER", words, "How the servers will run, and the folder to write to.");
-    if (const auto status = parseCommandLine(flags, splitCommandWords(arguments), {{"--timings", "--timing"}}); !status)
+    if (const auto status = parseCommandLine(flags, splitCommandWords(arguments).words, {{"--timings", "--timing"}});
+        !status)
         return rejectCommand(status.error().toString() + ".");
     if (flags.helpWanted())
         return flags.help();

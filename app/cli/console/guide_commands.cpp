@@ -136,7 +136,7 @@ CommandResponse answerQuestion(lab::Session& session, const lab::GuideQuestionVi
     std::ranges::replace_if(
         spaced, [](char c) { return c == ',' || c == ')' || c == '.'; }, ' ');
     std::vector<std::string> chosen;
-    for (const auto& word : splitCommandWords(spaced)) {
+    for (const auto& word : splitCommandWords(spaced).words) {
         const auto label = std::ranges::find(choiceLabels, word);
         chosen.push_back(
             label == choiceLabels.end() ? "" : question.choices[std::size_t(label - choiceLabels.begin())]);

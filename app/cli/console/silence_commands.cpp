@@ -40,9 +40,7 @@ Result<model::Matcher> parseMatcherWord(std::string_view word)
                                              : Equal;
     if (at == 0 || (type == Equal && !rest.starts_with('=')))
         return rejectCommand("“" + std::string(word) + "” is no matcher. Write it like alertname=InstanceDown.");
-    auto value = rest.substr(type == Equal ? 1 : 2);
-    if (value.size() >= 2 && value.starts_with('\'') && value.ends_with('\''))
-        value = value.substr(1, value.size() - 2);
+    const auto value = rest.substr(type == Equal ? 1 : 2);
     auto matcher = model::Matcher::make(type, std::string(word.substr(0, at)), std::string(value));
     return matcher ? matcher : rejectCommand("In “" + std::string(word) + "”: " + matcher.error().message + ".");
 }

@@ -1,8 +1,8 @@
 #include "cli/lesson/line_editor.h"
 
 #include "base/display_escape.h"
+#include "base/i18n.h"
 #include "base/text.h"
-#include "cli/console/command_reader.h"
 #include "common/terminal.h"
 
 #include <array>
@@ -72,6 +72,7 @@ void onEditorSignal(int signal)
 
 LineEditor::LineEditor(Completer completer)
     : m_completer(std::move(completer))
+    , m_paste(STDIN_FILENO)
 {
     assert(activeEditor == nullptr);
     activeEditor = this;
@@ -86,6 +87,8 @@ LineEditor::LineEditor(Completer completer)
     rl_erase_empty_line = 1;
     rl_completer_word_break_characters = wordBreaks.data();
     rl_attempted_completion_function = onComplete;
+    rl_getc_function = readKey;
+    rl_input_available_hook = [] { return int(activeEditor->hasKey(std::chrono::milliseconds{100})); };
     stifle_history(historyLinesMax);
     rl_callback_handler_install("", onLine);
     // Both would wait for a key, and stop the lab meanwhile. They are set after the user's .inputrc has been read.
@@ -122,15 +125,34 @@ void LineEditor::show(const std::string& prompt)
         m_prompt = prompt;
         rl_set_prompt(m_prompt.c_str());
     }
-    if (!std::exchange(m_isVisible, true))
+    if (!m_paste.isDiscarding() && !std::exchange(m_isVisible, true))
         rl_forced_update_display();
+}
+
+bool LineEditor::hasKey(std::chrono::milliseconds timeout) const
+{
+    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+    return m_paste.hasBytes() || ::poll(&input, 1, int(timeout.count())) > 0;
 }
 
 bool LineEditor::hasInput(std::chrono::milliseconds timeout) const
 {
-    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    return !m_lines.empty() || hasInterrupt != 0 || hasResize != 0 || hasContinued != 0 ||
-        ::poll(&input, 1, int(timeout.count())) != 0;
+    const auto hasSignal = [] { return hasInterrupt != 0 || hasResize != 0 || hasContinued != 0; };
+    return !m_lines.empty() || m_paste.isDiscarding() || hasSignal() || hasKey(timeout) || hasSignal();
+}
+
+int LineEditor::readKey(std::FILE* stream)
+{
+    const auto pasted = activeEditor->m_paste.takeByte();
+    return pasted ? static_cast<unsigned char>(*pasted) : rl_getc(stream);
+}
+
+void LineEditor::discardTypedText()
+{
+    m_lines.clear();
+    rl_callback_sigcleanup();
+    hide();
+    rl_replace_line("", 1);
 }
 
 std::optional<std::string> LineEditor::readLine()
@@ -148,19 +170,24 @@ std::optional<std::string> LineEditor::readLine()
     }
     if (hasInterrupt != 0) {
         hasInterrupt = 0;
-        m_hasEnded = rl_end == 0;
-        m_lines.clear();
-        rl_callback_sigcleanup();
-        hide();
-        rl_replace_line("", 1);
+        m_hasEnded = rl_end == 0 && !m_paste.hasBytes();
+        m_paste = PasteGuard(STDIN_FILENO);
+        discardTypedText();
+        return std::nullopt;
+    }
+    if (m_paste.isDiscarding() && !m_paste.hasBytes()) {
+        m_paste.discardSome();
         return std::nullopt;
     }
     constexpr int keysPerCallMax = 1000; // Keeps endless input from starving the lab.
-    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    for (int i = 0; i < keysPerCallMax && m_lines.empty() && !m_hasEnded && ::poll(&input, 1, 0) > 0; ++i) {
+    for (int i = 0; i < keysPerCallMax && m_lines.empty() && !m_hasEnded && hasKey(); ++i) {
         rl_callback_read_char();
-        if (std::size_t(rl_end) > CommandReader::lineBytesMax)
-            rl_replace_line("", 1);
+        if (m_paste.takeRefusal() || std::size_t(rl_end) > PasteGuard::pasteBytesMax) {
+            discardTypedText();
+            terminal::line(formatText(I18n::tr("That is too long: a line or a paste has at most %1 KiB."),
+                {std::to_string(PasteGuard::pasteBytesMax / 1024)}));
+            break;
+        }
     }
     if (m_lines.empty())
         return std::nullopt;

@@ -6,7 +6,10 @@
 // Readline has global state, so only one instance may exist. Standard input and output must be a terminal. Its settings
 // are restored by the destructor, on Ctrl+Z, and by a fatal signal.
 
+#include "cli/lesson/paste_guard.h"
+
 #include <chrono>
+#include <cstdio>
 #include <deque>
 #include <functional>
 #include <optional>
@@ -42,9 +45,13 @@ private:
     static void onLine(char* line);
     static char** onComplete(const char* word, int start, int end);
     static char* nextCompletion(const char* word, int index);
+    static int readKey(std::FILE* stream);
+    bool hasKey(std::chrono::milliseconds timeout = {}) const;
+    void discardTypedText();
     void hide();
 
     Completer m_completer;
+    PasteGuard m_paste;
     std::vector<std::string> m_completions;
     std::deque<std::string> m_lines; ///< A paste can complete several lines at once.
     std::string m_prompt;

@@ -185,7 +185,7 @@ int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<l
     if (isText)
         printTextFindings(findings, coverage, output.isVerbose);
     else
-        terminal::page(formatter->print(findings, coverage));
+        terminal::verbatim(formatter->print(findings, coverage));
     if (!suppressed.accepted.empty() && isText)
         terminal::line("Accepted in " + suppressed.acceptFileName + ": " + suppressed.accepted + ".");
     if (!suppressed.intentional.empty() && isText)

@@ -115,7 +115,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
         return reportDrawError(bytes.error().toString());
     if (const auto status = writeOutputFile(outputPath, outputKind, *bytes); !status)
         return reportDrawError(status.error().toString());
-    terminal::line(outputPath);
+    terminal::verbatimLine(outputPath);
     return drawn->lacksBrokenFile ? exitFail : exitPass;
 }
 

@@ -293,7 +293,10 @@ int runDrill(const DrillArguments& request)
     const auto saved = request.recordingFolder.empty() || !scenario
         ? Status()
         : saveRecordings(*scenario, request.recordingFolder, output);
-    terminal::page(output.render(request.format) + (request.format == "text" ? suggestPair(drill.input().source) : ""));
+    if (request.format == "text")
+        terminal::page(output.render(request.format) + suggestPair(drill.input().source));
+    else
+        terminal::verbatim(output.render(request.format));
     const int code = output.exitCode();
     if (code == exitUnknown && output.isInterrupted)
         reportDrillError("interrupted");

@@ -149,7 +149,8 @@ std::string formatFindingGroup(const DrillOutput& output, const std::vector<std:
 /// Returns the first `count` lines of `text`, each cut to the width of the report. An ellipsis marks each cut.
 std::string clipLines(const std::string& text, std::size_t count)
 {
-    constexpr int columns = 100;
+    constexpr int columns = wrapColumnsMax;
+    count = (count * wrapColumnsMax + wrapColumns() - 1) / wrapColumns(); // a narrow terminal shows as much text
     auto lines = edit::splitLines(text);
     if (lines.size() > count) {
         lines.resize(count);

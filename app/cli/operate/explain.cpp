@@ -99,7 +99,7 @@ int explainMessages(const Arguments& arguments)
     explain::MultipartJsonWriter jsonWriter;
     explain::explainInParts(*logs, [&](const explain::DiagnosisReport& report, const explain::LogPart& part) {
         if (format == "json")
-            return terminal::line(jsonWriter.add(report, part));
+            return terminal::verbatimLine(jsonWriter.add(report, part));
         for (const auto& line : explain::writeHeading(part))
             terminal::line(line);
         for (const auto& line : explain::writeText(report))

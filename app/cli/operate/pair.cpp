@@ -57,12 +57,12 @@ void printRolloutCommand(const std::string& command)
     char quote = 0;
     for (const std::string& word : splitAt(escapeLineForDisplay(command), ' ')) {
         if (width && quote == 0 && displayWidth(line + word) + 3 > *width)
-            terminal::errorPage(std::exchange(line, "      ") + " \\\n");
+            terminal::errorVerbatim(std::exchange(line, "      ") + " \\\n");
         line += " " + word;
         for (const char c : word)
             quote = c == quote ? '\0' : quote == 0 && (c == '\'' || c == '"') ? c : quote;
     }
-    terminal::errorPage(line + "\n");
+    terminal::errorVerbatim(line + "\n");
 }
 
 void printPairSummary(const pairing::PairResult& result, const FilePatch& patch)
@@ -156,7 +156,6 @@ int pairDeployment(const Arguments& arguments)
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes.");
     fileOptions.registerDeploymentFlag(flags);
     flags.arguments("FOLDER", paths, "The folder with your deployment.");
-    terminal::enableWrapping();
     if (const auto status = parseCommandLine(flags, arguments); !status)
         return reportPairError(status.error().toString() + ", try --help", 2);
     if (flags.helpWanted()) {

@@ -65,7 +65,7 @@ int testNotifications(const Arguments& arguments)
     if (!suites)
         return reportError("--run: " + suites.error().message);
     if (format == "junit")
-        terminal::page(prometheus::junitReport(*suites));
+        terminal::verbatim(prometheus::junitReport(*suites));
     if (const auto status = junitFile.empty()
             ? Status()
             : writeOutputFile(junitFile, OutputKind::JUnit, prometheus::junitReport(*suites));

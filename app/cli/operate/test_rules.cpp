@@ -147,7 +147,7 @@ int testRules(const Arguments& arguments)
     if (!suites)
         return reportUsageError("--run: " + suites.error().message);
     if (format == "junit")
-        terminal::page(prometheus::junitReport(*suites));
+        terminal::verbatim(prometheus::junitReport(*suites));
     if (!junitFile.empty())
         if (const auto written = writeOutputFile(junitFile, OutputKind::JUnit, prometheus::junitReport(*suites));
             !written) {

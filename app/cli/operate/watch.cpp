@@ -99,7 +99,7 @@ public:
         const auto columns = observe::serverNameWidth(watch.watcher());
         for (const auto& event : watch.takeEvents()) {
             if (m_arguments.isJson)
-                terminal::line(observe::formatWatchEventJson(event));
+                terminal::verbatimLine(observe::formatWatchEventJson(event));
             else if (const auto text = observe::formatWatchEvent(event, columns))
                 terminal::line(*text);
         }
@@ -121,7 +121,7 @@ private:
     void printState(const observe::ClusterWatcher& watcher) const
     {
         if (m_arguments.isJson)
-            return terminal::line(observe::formatClusterStateJson(watcher));
+            return terminal::verbatimLine(observe::formatClusterStateJson(watcher));
         for (const auto& line : observe::formatClusterState(watcher))
             terminal::line(line);
         if (!m_arguments.isOnce)

@@ -91,7 +91,7 @@ bool printMissingTranslations(const Disk& disk, const std::string& name, const s
     }
     const auto missing = lab::findMissingTranslations(translation->get(), *source.texts);
     if (!missing.empty())
-        terminal::page(lab::formatTranslationStubs(missing, language, *translation == nullptr));
+        terminal::verbatim(lab::formatTranslationStubs(missing, language, *translation == nullptr));
     return true;
 }
 

@@ -94,7 +94,12 @@ int runWindow(const Arguments& arguments)
     }
 
     if (!hasDisplay()) {
-        terminal::error("halab", "no display found; to play a lab on the command line, use `halab run LAB`");
+        terminal::error("halab",
+            "no display found; to play a lab on the command line, use `halab run LAB`\n"
+            "halab run 1         play the first exercise\n"
+            "halab labs          list the labs\n"
+            "halab check FOLDER  check your own files\n"
+            "halab --help        show all commands");
         return 1;
     }
 

@@ -67,12 +67,12 @@ private Q_SLOTS:
     void parsesAlertInScriptSyntax()
     {
         const AlertLabels expected{{"alertname", "Full"}, {"a", "b"}, {"team", "db, 'ops'"}};
-        for (const char* text :
-            {"Full a=b team=\"db, 'ops'\"", "Full a=\"b\", team=\"db, 'ops'\"", "Full{a=\"b\",team=\"db, 'ops'\"}",
-                "Full { a=b , team=\"db, 'ops'\" } ", "\"Full\" a=b c= \"team=db, 'ops'\""})
+        for (const char* text : {"'Full' a='b' team=\"db, 'ops'\"", "Full a=b team=\"db, 'ops'\"",
+                 "Full a=\"b\", team=\"db, 'ops'\"", "Full{a=\"b\",team=\"db, 'ops'\"}",
+                 "Full { a=b , team=\"db, 'ops'\" } ", "\"Full\" a=b c= \"team=db, 'ops'\""})
             QVERIFY2(readNamedAlert(text) == expected, text);
         for (const char* text :
-            {"", "a=b", "Full a", "Full a='b'", "Full a=“b”", "Full a=~b", "Full a!=b", "Full a=\"b"})
+            {"", "a=b", "Full a", "Full a='b", "Full a=“b”", "Full a=~b", "Full a!=b", "Full a=\"b"})
             QVERIFY2(!readNamedAlert(text), text);
     }
 

@@ -38,7 +38,7 @@ std::string withoutExtension(const std::string& path)
 Status saveAndPrintPath(const std::string& path, OutputKind outputKind, const QByteArray& bytes)
 {
     HALAB_TRY(writeOutputFile(path, outputKind, {bytes.constData(), std::size_t(bytes.size())}));
-    terminal::line(path);
+    terminal::verbatimLine(path);
     return {};
 }
 

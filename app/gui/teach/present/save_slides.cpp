@@ -212,7 +212,7 @@ int writeSlides(const Arguments& arguments)
     if (const auto codes = writer.unprintable(); !codes.isEmpty())
         terminal::errorPage("halab run: warning: no font can print " + codes.toStdString() +
             ", so the PDF has boxes or gaps; install a font that has them\n");
-    terminal::line(request->path);
+    terminal::verbatimLine(request->path);
     return exitPass;
 }
 

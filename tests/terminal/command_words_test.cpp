@@ -1,0 +1,36 @@
+// Tests quoting at the prompt, and the wrapping of pages.
+
+#include "base/text.h"
+#include "cli/console/command_reader.h"
+#include "common/text_wrap.h"
+#include "support/registry.h"
+
+#include <QTest>
+
+using namespace halab;
+
+class CommandWordsTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void splitsAsAShellDoes()
+    {
+        using Case = std::pair<const char*, std::string>;
+        for (const auto& [line, words] : {Case{"team='db ops' 1h", "team=db ops|1h"}, {"'a=b' ''", "a=b|"},
+                 {R"(a\ b "c\"d" 'e"f')", R"(a b|c"d|e"f)"}, {R"('it'\''s')", "it's"},
+                 {R"(job=~a\.b it's ['x'])", R"(job=~a\.b|it's|['x'])"}}) {
+            const auto split = app::splitCommandWords(line);
+            QVERIFY2(joined(split.words, "|") == words && split.openQuote == 0, line);
+        }
+        QCOMPARE(app::splitCommandWords("team='db 1h").openQuote, '\'');
+    }
+
+    static void continuesRowsAndItemsBelowTheirText()
+    {
+        QCOMPARE(QString::fromStdString(app::wrapPage("  run  play a lab here now\n\n  - one two three four\nend", 20)),
+            "  run  play a lab\n       here now\n\n  - one two three\n    four\nend");
+    }
+};
+
+HALAB_TEST(CommandWordsTest, "command_words")
+#include "command_words_test.moc"
