@@ -67,7 +67,7 @@ private Q_SLOTS:
             QVERIFY2(!exports::parseExportVersion(ServerKind::Prometheus, text), text);
     }
 
-    static void completesTheLastPatch() { QCOMPARE(prometheusVersion("2.55").patch, 1); }
+    static void completesTheLastPatch() { QVERIFY(prometheusVersion("2.55") == prometheusVersion("2.55.1")); }
 
     static void debian13KeepsNewerReceiver()
     {

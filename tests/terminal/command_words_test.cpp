@@ -16,9 +16,12 @@ private Q_SLOTS:
     static void splitsAsAShellDoes()
     {
         using Case = std::pair<const char*, std::string>;
-        for (const auto& [line, words] : {Case{"team='db ops' 1h", "team=db ops|1h"}, {"'a=b' ''", "a=b|"},
-                 {R"(a\ b "c\"d" 'e"f')", R"(a b|c"d|e"f)"}, {R"('it'\''s')", "it's"},
-                 {R"(job=~a\.b it's ['x'])", R"(job=~a\.b|it's|['x'])"}}) {
+        // NOLINTBEGIN(modernize-raw-string-literal): moc cannot read these as raw strings
+        const std::vector<Case> cases{{"team='db ops' 1h", "team=db ops|1h"}, {"'a=b' ''", "a=b|"},
+            {"a\\ b \"c\\\"d\" 'e\"f'", "a b|c\"d|e\"f"}, {"'it'\\''s'", "it's"},
+            {"job=~a\\.b it's ['x']", "job=~a\\.b|it's|['x']"}};
+        // NOLINTEND(modernize-raw-string-literal)
+        for (const auto& [line, words] : cases) {
             const auto split = app::splitCommandWords(line);
             QVERIFY2(joined(split.words, "|") == words && split.openQuote == 0, line);
         }
