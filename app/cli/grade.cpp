@@ -3,13 +3,13 @@
 #include "base/flags.h"
 #include "base/html.h"
 #include "cli/commands.h"
-#include "cli/lab_play.h"
 #include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/lab_opening.h"
-#include "common/output_file.h"
+#include "cli/lab_play.h"
 #include "common/recording_file.h"
+#include "common/output_file.h"
 #include "common/terminal.h"
 #include "host/disk.h"
 #include "lab/checks/judge.h"
@@ -41,9 +41,8 @@ std::string suite(const Run& run)
     for (const auto& step : run.result.guide.steps) {
         for (const auto& check : step.checks) {
             ++count;
-            cases += "    <testcase classname=\"" + escapeXml(run.lab + "." + run.runtime + "." + run.timing) +
-                "\" name=\"" + escapeXml(step.id + "." + check.id) + "\" time=\"" +
-                std::to_string(seconds(check.elapsed)) + "\"";
+            cases += "    <testcase classname=\"" + escapeXml(run.lab + "." + run.runtime + "." + run.timing) + "\" name=\""
+                + escapeXml(step.id + "." + check.id) + "\" time=\"" + std::to_string(seconds(check.elapsed)) + "\"";
             const auto says = escapeXml(check.text.empty() ? check.title : check.text);
             if (check.verdict == lab::ExerciseVerdict::Pass) {
                 cases += "/>\n";
@@ -58,12 +57,10 @@ std::string suite(const Run& run)
     }
     if (run.result.code == exitUnknown && count == 0) {
         count = errors = 1;
-        cases += "    <testcase classname=\"" + escapeXml(run.lab) + "\" name=\"open\"><error message=\"" +
-            escapeXml(run.result.why) + "\"/></testcase>\n";
+        cases += "    <testcase classname=\"" + escapeXml(run.lab) + "\" name=\"open\"><error message=\"" + escapeXml(run.result.why) + "\"/></testcase>\n";
     }
-    return "  <testsuite name=\"" + escapeXml(run.name()) + "\" tests=\"" + std::to_string(count) + "\" failures=\"" +
-        std::to_string(failures) + "\" errors=\"" + std::to_string(errors) + "\" time=\"" +
-        std::to_string(seconds(run.result.took)) + "\">\n" + cases + "  </testsuite>\n";
+    return "  <testsuite name=\"" + escapeXml(run.name()) + "\" tests=\"" + std::to_string(count) + "\" failures=\"" + std::to_string(failures)
+        + "\" errors=\"" + std::to_string(errors) + "\" time=\"" + std::to_string(seconds(run.result.took)) + "\">\n" + cases + "  </testsuite>\n";
 }
 
 std::string junitText(const std::vector<Run>& runs)
@@ -108,8 +105,7 @@ void print(const Run& run)
         terminal::lines(indent, run.result.why);
     for (const auto& step : run.result.guide.steps) {
         for (const auto& check : step.checks) {
-            if ((run.result.code != exitPass && check.verdict != lab::ExerciseVerdict::Pass) ||
-                check.verdict == lab::ExerciseVerdict::Unknown)
+            if ((run.result.code != exitPass && check.verdict != lab::ExerciseVerdict::Pass) || check.verdict == lab::ExerciseVerdict::Unknown)
                 terminal::line(std::string(indent) + step.id + "." + check.id +
                     (check.verdict == lab::ExerciseVerdict::Fail ? " failed: " : " could not be judged: ") +
                     (check.text.empty() && !check.running ? "its step or its anchor was never reached" : check.text));
@@ -124,14 +120,13 @@ std::string quickTiming(const lab::Exercise& exercise)
     return std::find(all.begin(), all.end(), "classroom") != all.end() ? "classroom" : all.front();
 }
 
-void gradeLab(const std::string& folder, const std::string& runtime, const lab::SessionOptions& asked,
-    std::vector<Run>& runs, const std::function<void(const Run&)>& onGraded)
+void gradeLab(const std::string& folder, const std::string& runtime, const lab::SessionOptions& asked, std::vector<Run>& runs,
+    const std::function<void(const Run&)>& onGraded)
 {
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), folder, asked.timing);
     if (!exercise) {
-        runs.push_back(
-            {.lab = folder, .runtime = {}, .timing = {}, .result = {.why = exercise.error().toString(), .guide = {}}});
+        runs.push_back({.lab = folder, .runtime = {}, .timing = {}, .result = {.why = exercise.error().toString(), .guide = {}}});
         return onGraded(runs.back());
     }
     if (exercise->isCluster()) {
@@ -178,9 +173,7 @@ Run judgeRecording(const std::string& path)
     run.timing = recording->lab.timing;
     run.result.guide = (*grade)->guide();
     const auto& guide = run.result.guide;
-    run.result.code = guide.verdict == lab::ExerciseVerdict::Pass ? exitPass
-        : guide.verdict == lab::ExerciseVerdict::Fail             ? exitFail
-                                                                  : exitUnknown;
+    run.result.code = guide.verdict == lab::ExerciseVerdict::Pass ? exitPass : guide.verdict == lab::ExerciseVerdict::Fail ? exitFail : exitUnknown;
     if (!guide.finished)
         run.result.why = "the recording was saved before the exercise was finished";
     else if (guide.score != recording->result.score)
@@ -205,11 +198,9 @@ int concluded(const std::vector<Run>& runs)
     const auto failed = count(exitFail), unknown = count(exitUnknown);
     if (failed == 0 && unknown == 0)
         return exitPass;
-    const auto& first = *std::find_if(runs.begin(), runs.end(),
-        [&](const Run& run) { return run.result.code == (failed > 0 ? exitFail : exitUnknown); });
+    const auto& first = *std::find_if(runs.begin(), runs.end(), [&](const Run& run) { return run.result.code == (failed > 0 ? exitFail : exitUnknown); });
     const auto many = std::to_string(failed > 0 ? failed : unknown) + " of " + std::to_string(runs.size());
-    complain(many + (failed > 0 ? " did not pass: " : " could not be judged: ") + first.name() +
-        (first.result.why.empty() ? "" : ": " + first.result.why));
+    complain(many + (failed > 0 ? " did not pass: " : " could not be judged: ") + first.name() + (first.result.why.empty() ? "" : ": " + first.result.why));
     return failed > 0 ? exitFail : exitUnknown;
 }
 
@@ -227,8 +218,7 @@ int gradeLabs(const Arguments& arguments)
         "Exit code: 0 all checks passed, 1 a check failed, 2 a lab could not be judged. "
         "For recordings: 0 passed, 1 not passed.");
     flags.choice("runtime", runtime, {"each", "loopback", "simulated", "binaries"},
-        "The runtime to play on, or each one that the lab names. With binaries, the real Prometheus and Alertmanager "
-        "run.");
+        "The runtime to play on, or each one that the lab names. With binaries, the real Prometheus and Alertmanager run.");
     flags.string("timing", options.timing, "One of the lab's timings. Empty: classroom, if the lab has it.");
     flags.number("speed", options.speed, lab::speedMin, lab::speedMax,
         "How fast lab time runs on the loopback runtime, 0.1 to 50.");

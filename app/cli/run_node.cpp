@@ -74,7 +74,8 @@ void printLog(Trace& trace, const NodeProgram& program)
 
 } // namespace
 
-std::optional<int> parseNodeFlags(Flags& flags, const Arguments& arguments, const std::string& program,
+std::optional<int> parseNodeFlags(
+    Flags& flags, const Arguments& arguments, const std::string& program,
     const std::function<std::string()>& version, int wrongValueCode)
 {
     if (const auto parsed = flags.parse(arguments); !parsed) {
