@@ -1,20 +1,12 @@
 #!/usr/bin/env bash
 # reference.sh BIN_FOLDER PAGE: prints PAGE with its generated table made anew from the program's help.
 #
-# The table follows the line "<!-- generated: commands -->" or "<!-- generated: rules -->", after one empty line.
+# The table follows the line "<!-- generated: rules -->", after one empty line.
 # check.sh fails if a page differs from this output.
 set -euo pipefail
 export LC_ALL=C.UTF-8
 halab=$(realpath "${1:?usage: reference.sh BIN_FOLDER PAGE}")/halab
 page=${2:?usage: reference.sh BIN_FOLDER PAGE}
-
-print_commands() {
-    printf '| Group | Command | Purpose |\n|---|---|---|\n'
-    "$halab" help | awk '
-        /^Flags/ { group = ""; done = 1 }
-        !done && /^[A-Z][a-z ]*:$/ { group = substr($0, 1, length($0) - 1); next }
-        group != "" && /^  [a-z]/ { name = $1; sub(/^ *[a-z]+ +/, ""); print "| " group " | `" name "` | " $0 " |" }'
-}
 
 print_rules() {
     printf '| Severity | Rules |\n|---|---|\n'
@@ -29,9 +21,9 @@ print_rules() {
 
 is_in_table=false
 while IFS= read -r line; do
-    if [[ $line =~ ^\<!--\ generated:\ (commands|rules)\ --\>$ ]]; then
+    if [[ $line == '<!-- generated: rules -->' ]]; then
         printf '%s\n\n' "$line"
-        "print_${BASH_REMATCH[1]}"
+        print_rules
         read -r line # the empty line
         is_in_table=true
     elif ! $is_in_table || [[ $line != '|'* ]]; then

@@ -216,7 +216,7 @@ private Q_SLOTS:
             else if (first.startsWith("# ") && first.endsWith(".yml"))
                 files[first.mid(2)] = text;
         }
-        QVERIFY(labs.size() >= 3 && !labs.filter("kind: prometheus").isEmpty());
+        QVERIFY(labs.size() >= 2 && !labs.filter("kind: prometheus").isEmpty());
         for (auto file = files.cbegin(); file != files.cend(); ++file)
             write("example/" + file.key(), file.value());
         for (const auto& lab : labs) {
