@@ -21,7 +21,6 @@ bool isEditAction(const Action& action)
 /// node that the rest of the solution would not make load its changes.
 std::vector<Action> withOwnEdits(std::vector<Action> solution, const std::vector<LabCommand>& edits)
 {
-
     const auto firstEdit = std::ranges::find_if(solution, isEditAction);
     const auto position = firstEdit == solution.end() ? 0 : firstEdit - solution.begin();
     std::erase_if(solution, isEditAction);
@@ -66,7 +65,10 @@ Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, 
     if (m_steps.size() == run.steps.size())
         m_hints = run.shownHints;
     m_isFinished = m_steps.empty() && m_hints.empty();
-    m_withholdsPoints = m_steps.size() == run.steps.size() && run.hasFailedWithEdits && !run.hasEditsInFinishedSteps();
+    const bool hasFinishedRepair = std::ranges::any_of(std::span(exercise.steps).first(m_steps.size()),
+        [](const auto& step) { return std::ranges::any_of(step.solve, isEditAction); });
+    m_withholdsPoints = m_steps.size() == run.steps.size() && run.hasFailedWithEdits &&
+        !run.hasEditsInFinishedSteps() && hasFinishedRepair;
     m_note = describeFiles(run);
 }
 

@@ -122,6 +122,18 @@ private Q_SLOTS:
         }
     }
 
+    static void discardedEditCostsNothingBeforeAnyRepair()
+    {
+        const QString lab = "one-label-too-many";
+        const Sitting first(lab);
+        QVERIFY(lt::advanceToStep(first.run(), "repair"));
+        auto saved = first.leave();
+        saved.hasFailedWithEdits = true;
+        const Sitting second(lab, saved);
+        QVERIFY(lt::playSolved(second.run(), 5min));
+        QCOMPARE(second.run().runner().score(), 100);
+    }
+
     static void solutionEarnsNoPointsForFailedStep()
     {
         const QString lab = "one-label-too-many";
