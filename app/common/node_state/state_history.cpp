@@ -114,7 +114,6 @@ TopologyState StateHistory::forMoment(const lab::DecidingMoment& moment, lab::Gu
 
 TopologyState StateHistory::forAudience(const lab::Snapshot& snapshot, int step, Time seenUntil) const
 {
-
     auto out = forStep(snapshot, snapshot.guide, step, Viewer::Audience);
     for (auto& [name, card] : out.cards)
         if (card.phone && seenUntil < out.stepStart && out.stepStart != m_roundStart)

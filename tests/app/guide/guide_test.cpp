@@ -33,6 +33,17 @@ class GuideTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    static void tellsOfMissingEditsBeforeTheReplay()
+    {
+        PanelFixture window;
+        auto guide = guideAtStep(0);
+        guide.mode = lab::LabMode::Resuming;
+        guide.resumeNote = "Your edits are missing.";
+        window.show(guide);
+        const auto* label = window.find<WrapLabel>("waitingText");
+        QVERIFY(label && label->text().startsWith("Your edits are missing."));
+    }
+
     void messageOfPassedCheckReplacesBareTime()
     {
         for (const std::string message : {"", "Each entry arrived in time."}) {

@@ -53,6 +53,7 @@ QFrame* GuideNotices::makeWaitingCard()
     m_waitingTitle = new QLabel(m_waitingCard);
     m_waitingTitle->setFont(Theme::font(1.0, QFont::DemiBold));
     m_waitingText = new WrapLabel(m_waitingCard);
+    m_waitingText->setObjectName(QStringLiteral("waitingText"));
     m_waitingText->setProperty("role", "muted");
     texts->addWidget(m_waitingTitle);
     texts->addWidget(m_waitingText);
@@ -90,10 +91,11 @@ void GuideNotices::show(const lab::GuideView& guide)
     const auto waiting = sanitizeText(guide.waitingFor);
     const bool isResuming = guide.isCatchingUp();
     m_waitingTitle->setText(isResuming ? tr("Restoring your progress") : tr("Getting ready"));
-    m_waitingText->setText(guide.stepsToResume > 0 && guide.ready
-            ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)
-            : waiting.isEmpty() ? tr("The cluster is starting.")
-                                : tr("Waiting until: %1").arg(waiting));
+    const QString progress = guide.stepsToResume > 0 && guide.ready
+        ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)
+        : waiting.isEmpty() ? tr("The cluster is starting.")
+                            : tr("Waiting until: %1").arg(waiting);
+    m_waitingText->setText(QString(QString::fromStdString(guide.resumeNote) + u' ' + progress).trimmed());
     m_waitingCard->setVisible((!guide.ready || isResuming) && !guide.finished);
     const auto previousText = m_problemText->text();
     showObstacles(guide);

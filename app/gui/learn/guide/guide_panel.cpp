@@ -151,7 +151,6 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
     }
     m_finishCard->setExplainedTerms(explained);
     m_helpButtons->setIncident(guide.incident.has_value());
-    Q_EMIT rebuilt();
 }
 
 void GuidePanel::resizeEvent(QResizeEvent* event)

@@ -74,7 +74,6 @@ Q_SIGNALS:
     void sliderMoved(int step, int value);
     /// Emitted when the guide displays `step`. The index is zero-based, and the result page counts as an extra step.
     void stepShown(int step);
-    void rebuilt(); ///< the step cards and their controls were recreated
     /// Reports the zero-based index of the finished step being shown, or -1 when the current step is shown.
     void finishedStepShown(int step);
     /// Asks to focus the topology view, because the student carries out the new step there.
