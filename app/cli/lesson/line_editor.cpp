@@ -88,7 +88,10 @@ LineEditor::LineEditor(Completer completer)
     rl_completer_word_break_characters = wordBreaks.data();
     rl_attempted_completion_function = onComplete;
     rl_getc_function = readKey;
-    rl_input_available_hook = [] { return int(activeEditor->hasKey(std::chrono::milliseconds{100})); };
+    rl_input_available_hook = [] {
+        const int microseconds = rl_set_keyboard_input_timeout(-1); // a negative value only reads it
+        return int(activeEditor->hasKey(std::chrono::milliseconds{microseconds / 1000}));
+    };
     stifle_history(historyLinesMax);
     rl_callback_handler_install("", onLine);
     // Both would wait for a key, and stop the lab meanwhile. They are set after the user's .inputrc has been read.
@@ -132,7 +135,7 @@ void LineEditor::show(const std::string& prompt)
 bool LineEditor::hasKey(std::chrono::milliseconds timeout) const
 {
     pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    return m_paste.hasBytes() || ::poll(&input, 1, int(timeout.count())) > 0;
+    return m_paste.hasBytes() || (!m_paste.isDiscarding() && ::poll(&input, 1, int(timeout.count())) > 0);
 }
 
 bool LineEditor::hasInput(std::chrono::milliseconds timeout) const
