@@ -9,9 +9,9 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the --format flag that other tools write as "--json" or "-o json", if `arguments` have that and the command
-/// has this format. Changes the values of `flags`.
-std::optional<std::string> findIntendedFormat(Flags& flags, const std::vector<std::string>& arguments)
+/// Returns an error that suggests --format, if `arguments` ask for one of the command's formats as other tools take it:
+/// "--json" or "-o json". Changes the values of `flags`.
+Status rejectForeignFormatFlag(Flags& flags, const std::vector<std::string>& arguments)
 {
     for (const std::string format : {"json", "junit", "sarif", "html", "pdf"})
         for (std::size_t i = 0; i < arguments.size(); ++i) {
@@ -21,10 +21,13 @@ std::optional<std::string> findIntendedFormat(Flags& flags, const std::vector<st
                 return text == "-o=" + format || text == "--output=" + format;
             };
             const bool isSwitch = std::ranges::is_permutation(word, "--" + format) || word == "-o" + format;
-            if ((isSwitch || isOutput(word) || isOutput(pair)) && flags.parse({"--format=" + format}))
-                return "--format=" + format;
+            if (!isSwitch && !isOutput(word) && !isOutput(pair))
+                continue;
+            const std::string intended = "--format=" + format;
+            if (const auto status = flags.parse({isOutput(pair) ? pair : word}); !status && flags.parse({intended}))
+                return fail(ErrorKind::InvalidInput, status.error().message + " (did you mean '" + intended + "'?)");
         }
-    return std::nullopt;
+    return {};
 }
 
 } // namespace
@@ -44,9 +47,8 @@ Status parseCommandLine(
     }
     constexpr std::string_view unknownFlag = "unknown long flag '";
     auto status = flags.parse(arguments);
-    if (!status && status.error().message.starts_with("unknown "))
-        if (const auto format = findIntendedFormat(flags, arguments))
-            return fail(ErrorKind::InvalidInput, status.error().message + " (did you mean '" + *format + "'?)");
+    if (!status)
+        HALAB_TRY(rejectForeignFormatFlag(flags, arguments));
     if (status || !status.error().message.starts_with(unknownFlag))
         return status;
     auto& message = status.error().message;
