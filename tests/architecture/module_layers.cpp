@@ -40,7 +40,7 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"journal", "demo"}, {"recording", "pilot"}, {"live"}}},
         {"engine/deploy/", "deploy/",
             {{"annotated_line", "paths", "yaml_block"}, {"yaml_editor", "gaps"},
-                {"placeholders", "platform_settings", "fields"}, {"deployment"}, {"sources"},
+                {"placeholders", "platform_settings", "fields"}, {"deployment"}, {"upstream_releases"}, {"sources"},
                 {"setups", "referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}}},
         {"engine/alertmanager/", "alertmanager/",
             {

@@ -128,7 +128,7 @@ std::vector<LintReportCase> configLoadingCases()
             "^conf/prometheus.yml:6: error: .*field tide not found", matchesNothing},
         {"a key of tomorrow, later release",
             withReplacement(makePairFiles("v3.99.0"), prometheusPath, "rule_files:", "tide: {}\nrule_files:"),
-            "prometheus.yml:6: hint: .*field tide not found"},
+            "gap: conf/prometheus.yml:6: .*does not know this use of tide"},
         {"a fault behind a key of tomorrow",
             withReplacement(
                 withReplacement(pairWithLatestTags(), alertmanagerPath, "route:\n  rec", "tide: {}\nroute:\n  rec"),
@@ -337,7 +337,7 @@ std::vector<LintReportCase> verdictCases()
                 "spec: {forceEnableClusterMode: true, additionalPeers: ['horn.example.org:9094']}\n"),
             "gap: .*horn.example.org", "\\[single\\]"},
         {"a peer without gossip", alertmanagerResourceFiles("spec: {additionalPeers: ['horn.example.org:9094']}\n"),
-            "\\[single\\]"},
+            "single.\n(?s:.*)error: .*cluster-switched-off", matchesNothing},
         {"a policy", alertmanagerResourceFiles("spec: {replicas: 2}\n" + policy), "all.yaml:8: error: .*NetworkPolicy",
             "finds no peer"},
     };

@@ -52,7 +52,8 @@ private Q_SLOTS:
     {
         QFETCH(const QByteArray, result);
         const test::Ran ran = runOn(QTest::currentDataTag(), "v0.77.0", "--web.enable-lifecycle", "telepathy: true");
-        const QByteArray text = (ran.out + ran.err).simplified();
+        const bool printsPatch = ran.out.startsWith("--- "); // whose rules warn of servers that would not start
+        const QByteArray text = (printsPatch ? ran.err : ran.out + ran.err).simplified();
         for (const char* expected :
             {result.constData(), "--storage.crystal", "foresight", "--web.enable-lifecycle", "telepathy"})
             QVERIFY2(text.contains(expected), text.constData());

@@ -197,7 +197,8 @@ private Q_SLOTS:
             << withGroup("{record: gust, expr: wind}") << "Fog; HA Lab leaves out";
         auto later = withRoutes(webhook + "\n  title: a");
         replaceAll(later["compose.yaml"], "prom/alertmanager", "prom/alertmanager:v0.99.0");
-        QTest::newRow("key of a later release") << later << "Fog; <end>";
+        QTest::newRow("key of a later release")
+            << later << "Fog; Your release is newer than HA Lab, so these settings are not checked: title.<end>";
         const Files loose = changed(stack, {{"compose.yaml", ""}});
         const std::string broken = stack.at("eye/prometheus.yml") + "global: {scrape_interval: often}\n";
         QTest::newRow("broken copy") << changed(loose, {{"eye/a.yml", broken}}) << "drill is of eye/prometheus.yml";

@@ -394,7 +394,6 @@ const LintRule clusterSwitchedOff{
     .requirements = RuleRequirements(
         {needs::alertmanagerCluster, needs::alertmanager(deploy::ServerAspect::Flags, "cluster.listen-address")}),
     .check = checkClusterSwitchedOff,
-
     .chartAdvice = {.stackAlertmanager = "alertmanagerSpec: {forceEnableClusterMode: true}"},
     .syntaxAdvice = clusterSwitchedOffAdvice,
 };
