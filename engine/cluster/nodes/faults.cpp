@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "base/ordinary_forms.h"
 #include "base/ranges.h"
+#include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/move_rules.h"
 #include "exercise/snapshot.h"
