@@ -68,7 +68,7 @@ tests:
     - {labels: '{alertname="PrometheusReloadFailed"}', value: 1}
     - {labels: '{alertname="PrometheusRulesFail"}', value: 1}
   alert_rule_test:
-  - eval_time: 25m
+  - eval_time: 12m # within the 15 minutes that the drill allows
     alertname: PrometheusCannotNotify
     exp_alerts:
     - exp_labels: {severity: page, job: prometheus, instance: "prometheus-1:9090", alertmanager: "http://alertmanager-1:9093/api/v2/alerts"}

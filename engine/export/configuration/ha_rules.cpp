@@ -101,7 +101,7 @@ constexpr std::string_view prometheusRulesTemplate = R"(  - alert: PrometheusMis
     expr: |-
       rate(prometheus_notifications_errors_total{@PROMETHEUS@}[5m]) > 0
       @UNLESS-MEMBER-MISSING@
-    for: 15m
+    for: 10m
     labels:
       severity: @SEVERITY@
     annotations:

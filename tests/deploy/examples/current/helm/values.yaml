@@ -172,7 +172,7 @@ additionalPrometheusRulesMap:
         expr: |-
           rate(prometheus_notifications_errors_total{namespace="monitoring", pod=~"prometheus-monitoring-kube-prometheus-prometheus-[0-9]+", endpoint="http-web"}[5m]) > 0
           unless on () min(alertmanager_cluster_members{namespace="monitoring", pod=~"alertmanager-monitoring-kube-prometheus-alertmanager-[0-9]+", endpoint="http-web"}) < 3
-        for: 15m
+        for: 10m
         labels:
           severity: page
         annotations:

@@ -145,7 +145,7 @@ spec:
       expr: |-
         rate(prometheus_notifications_errors_total{job="prometheus", instance=~"prometheus-ha-0.prometheus-operated:9090|prometheus-ha-1.prometheus-operated:9090"}[5m]) > 0
         unless on () min(alertmanager_cluster_members{job="prometheus", instance=~"alertmanager-ha-0.alertmanager-operated:9093|alertmanager-ha-1.alertmanager-operated:9093|alertmanager-ha-2.alertmanager-operated:9093"}) < 3
-      for: 15m
+      for: 10m
       labels:
         severity: page
       annotations:
