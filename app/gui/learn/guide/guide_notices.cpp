@@ -95,7 +95,7 @@ void GuideNotices::show(const lab::GuideView& guide)
         ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)
         : waiting.isEmpty() ? tr("The cluster is starting.")
                             : tr("Waiting until: %1").arg(waiting);
-    m_waitingText->setText(QString(QString::fromStdString(guide.resumeNote) + u' ' + progress).trimmed());
+    m_waitingText->setText(QString(sanitizeText(guide.resumeNote) + u' ' + progress).trimmed());
     m_waitingCard->setVisible((!guide.ready || isResuming) && !guide.finished);
     const auto previousText = m_problemText->text();
     showObstacles(guide);
