@@ -5,6 +5,10 @@
 #include "common/terminal.h"
 #include "common/user_labs.h"
 
+/// Replaces the function of Emscripten, which under Node.js takes even a pipe for a terminal, and then throws when
+/// asked for its width.
+extern "C" int isatty(int /*descriptor*/) { return 0; }
+
 int main(int argc, char** argv)
 {
     // Without this variable, the path of the user's labs folder is read from the settings. In WebAssembly, Qt's
