@@ -10348,6 +10348,10 @@
         <translation>Zwei Adressen beanspruchen einen Peer-Namen. Nach einem Neustart ist das harmlos. Hält es an, gib jedem Alertmanager einen eigenen --cluster.peer-name.</translation>
     </message>
     <message>
+        <source>The silences and the notification log are too large for a full exchange, so a restarted peer does not get them. Alertmanager 0.35 fixes this error.</source>
+        <translation>Die Silences und das Benachrichtigungsprotokoll sind zu groß für einen vollständigen Abgleich, daher bekommt ein neu gestarteter Peer sie nicht. Alertmanager 0.35 behebt diesen Fehler.</translation>
+    </message>
+    <message>
         <source>Other warnings and errors, each at its first line:</source>
         <translation>Weitere Warnungen und Fehler, jeweils mit ihrer ersten Zeile:</translation>
     </message>

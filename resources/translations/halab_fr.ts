@@ -10348,6 +10348,10 @@
         <translation>Deux adresses revendiquent un même nom de pair. C&apos;est sans gravité après un redémarrage. Si cela dure, donnez à chaque Alertmanager son propre --cluster.peer-name.</translation>
     </message>
     <message>
+        <source>The silences and the notification log are too large for a full exchange, so a restarted peer does not get them. Alertmanager 0.35 fixes this error.</source>
+        <translation>Les silences et le journal des notifications sont trop volumineux pour un échange complet : un pair redémarré ne les reçoit pas. Alertmanager 0.35 corrige cette erreur.</translation>
+    </message>
+    <message>
         <source>Other warnings and errors, each at its first line:</source>
         <translation>Autres avertissements et erreurs, chacun à sa première ligne&#xa0;:</translation>
     </message>

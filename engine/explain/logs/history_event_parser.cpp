@@ -283,7 +283,7 @@ std::optional<HistoryEvent> parseMemberlistMessage(std::string_view text)
 }
 
 /// Parses "… * Failed to join 10.0.0.2:9094: dial tcp …", logged at startup and on each retry. Matches the error field,
-/// because the message differs between releases.
+/// because the message differs between releases. A failed refresh of a peer counts even if it names no error.
 std::optional<HistoryEvent> readJoinFailure(const LogLine& line)
 {
     const auto error = line.text("err");
@@ -299,7 +299,14 @@ std::optional<HistoryEvent> readJoinFailure(const LogLine& line)
         event.source.message = std::string(prefix) + "…";
         return event;
     }
-    return std::nullopt;
+    if (line.text("msg") != "refresh" || line.text("result") != "failure" || line.text("addr").empty())
+        return std::nullopt;
+    HistoryEvent event;
+    event.kind = HistoryEventKind::JoinFailed;
+    event.peer = line.text("addr");
+    event.text = error.empty() ? "result=failure" : redact::redactLogText(error);
+    event.source.message = "refresh";
+    return event;
 }
 
 } // namespace

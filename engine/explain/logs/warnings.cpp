@@ -55,6 +55,9 @@ constexpr std::array knownWarnings{
     KnownWarning{"received invalid msgType",
         I18n::trNoop("Another kind of server answers at this address, such as the web port of an Alertmanager. Put "
                      "the cluster port into --cluster.peer: 9094 by default.")},
+    KnownWarning{"user state length (",
+        I18n::trNoop("The silences and the notification log are too large for a full exchange, so a restarted peer "
+                     "does not get them. Alertmanager 0.35 fixes this error.")},
     KnownWarning{failedJoinText,
         I18n::trNoop("This Alertmanager cannot reach a peer. That is harmless if the peer is gone, as after a pod was "
                      "replaced. Otherwise check that no firewall or NetworkPolicy blocks the address.")},
