@@ -11900,8 +11900,8 @@
         <translation>Nach %1 in einer eigenen Simulation bekam er diese Nachricht:</translation>
     </message>
     <message>
-        <source>It gets an alert that always fires, every 5 to 10 minutes. Let it call you after 15 minutes without one.</source>
-        <translation>Er bekommt alle 5 bis 10 Minuten einen Alarm, der immer feuert. Lass dich anrufen, wenn der 15 Minuten ausbleibt.</translation>
+        <source>It gets an alert that always fires, every 5 to 10 minutes. Let it call you after 15 minutes without one. It must accept POST.</source>
+        <translation>Er bekommt alle 5 bis 10 Minuten einen Alarm, der immer feuert. Lass dich anrufen, wenn der 15 Minuten ausbleibt. Er muss POST annehmen.</translation>
     </message>
     <message>
         <source>“%1” is not an address. Write host:port, with a port up to 65535.</source>

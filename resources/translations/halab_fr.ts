@@ -11900,8 +11900,8 @@
         <translation>Après %1 dans une simulation à part, il a reçu ce message&#xa0;:</translation>
     </message>
     <message>
-        <source>It gets an alert that always fires, every 5 to 10 minutes. Let it call you after 15 minutes without one.</source>
-        <translation>Il reçoit toutes les 5 à 10 minutes une alerte toujours active. Faites-vous appeler après 15 minutes sans elle.</translation>
+        <source>It gets an alert that always fires, every 5 to 10 minutes. Let it call you after 15 minutes without one. It must accept POST.</source>
+        <translation>Il reçoit toutes les 5 à 10 minutes une alerte toujours active. Faites-vous appeler après 15 minutes sans elle. Il doit accepter POST.</translation>
     </message>
     <message>
         <source>“%1” is not an address. Write host:port, with a port up to 65535.</source>

@@ -238,7 +238,7 @@ std::vector<FormField> listReceiverFields(const FormContext& context, const Form
             .label = I18n::tr("Service"),
             .input = FormField::Input::Choice,
             .hint = isHeartbeat ? I18n::tr("It gets an alert that always fires, every 5 to 10 minutes. Let it call you "
-                                           "after 15 minutes without one.")
+                                           "after 15 minutes without one. It must accept POST.")
                                 : I18n::tr("The lab simulates the service. Nothing leaves this machine.")}};
     for (const ReceiverService& entry : receiverServices())
         out.back().choices.push_back({std::string(entry.keyword), I18n::tr(entry.label)});
