@@ -1,5 +1,6 @@
 #include "base/gotext.h"
 #include "gotemplate/executor.h"
+#include "gotemplate/fallback_function.h"
 #include "gotemplate/html/escapers.h"
 
 #include <algorithm>
@@ -16,8 +17,10 @@ const Function* functionNamed(const FunctionMap& functions, const std::string& n
         return &own->second;
     if (const auto builtin = builtins().find(name); builtin != builtins().end())
         return &builtin->second;
-    const auto escaper = html::escapers().find(name);
-    return escaper == html::escapers().end() ? nullptr : &escaper->second;
+    if (const auto escaper = html::escapers().find(name); escaper != html::escapers().end())
+        return &escaper->second;
+    const auto fallback = functions.find(fallbackFunctionName);
+    return fallback == functions.end() ? nullptr : &fallback->second;
 }
 
 bool isIntegerType(const std::string& type)

@@ -1,5 +1,6 @@
 #include "base/gotext.h"
 #include "base/runes.h"
+#include "gotemplate/fallback_function.h"
 #include "gotemplate/parser.h"
 
 #include <algorithm>
@@ -260,7 +261,7 @@ NodePtr Parser::operand()
 
 bool Parser::hasFunction(const std::string& name) const
 {
-    return m_functions.contains(name) || builtins().contains(name);
+    return m_functions.contains(name) || builtins().contains(name) || m_functions.contains(fallbackFunctionName);
 }
 
 NodePtr Parser::term()

@@ -175,6 +175,9 @@ public:
             reportSyntaxError();
         else
             validateYaml();
+        if (m_document.root && m_fileKind == ValidatedFileKind::Configuration &&
+            m_server.kind == deploy::ServerKind::Alertmanager && findNewerRelease(m_server))
+            reportNewFunctionsBelow(*m_document.root);
         return std::move(m_rejections);
     }
 
@@ -206,12 +209,43 @@ private:
                 fault->message, Uncertainty::None);
     }
 
+    /// Reports each function of the template `text` that a newer release may have added, like an unknown key.
+    /// Returns the text with a known function in their places.
+    std::string reportNewFunctions(std::string text, const SourceLocation& start)
+    {
+        static const Regex unknownFunction = *Regex::compile(R"re(FILE:(\d+): function "(\w+)" not defined$)re");
+        for (int pass = 0; pass < validationPassesMax; ++pass) {
+            const auto errors = m_validator.validate(text, ValidatedFileKind::Template);
+            std::string line, name;
+            if (errors.empty() || !unknownFunction.expandFirst(errors.front().message, "${1}", line) ||
+                !unknownFunction.expandFirst(errors.front().message, "${2}", name))
+                break;
+            addRejection({.file = start.file, .line = std::max(start.line, 1) + std::stoi(line) - 1, .column = 1},
+                errors.front().message, Uncertainty::NotEmulated, true, name);
+            text = Regex::compile("\\b" + name + "\\b")->replaceAll(text, "print");
+        }
+        return text;
+    }
+
+    /// Likewise for the templates in the values of an Alertmanager's configuration.
+    void reportNewFunctionsBelow(const yaml::Node& node)
+    {
+        if (node.scalar.find("{{") != std::string::npos)
+            reportNewFunctions(node.scalar, deploy::locationOf(node, m_document.location.file));
+        for (const yaml::Node& item : node.items)
+            reportNewFunctionsBelow(item);
+        for (const yaml::Member& member : node.members)
+            reportNewFunctionsBelow(member.value);
+    }
+
     void validateTemplate()
     {
         // Double braces belong to the Alertmanager template itself. These patterns belong to Jinja, ERB and Helm.
         static const Regex foreign = *Regex::compile(R"(\{%|<%|[^\w)]\.(Values|Release)\.)");
         static const Regex linePrefix = *Regex::compile(R"(^template: FILE:(\d+):(?s:.*))");
-        for (const LoaderError& error : m_validator.validate(m_document.text, m_fileKind)) {
+        const std::string text =
+            findNewerRelease(m_server) ? reportNewFunctions(m_document.text, m_document.location) : m_document.text;
+        for (const LoaderError& error : m_validator.validate(text, m_fileKind)) {
             const bool isLater = m_validator.mayBeNewer() && error.message.ends_with("not defined");
             SourceLocation at{
                 .file = m_document.location.file, .line = std::max(m_document.location.line, 1), .column = 1};
@@ -292,16 +326,17 @@ private:
     }
 
     /// Returns true if the server's release may accept the key or value. No release accepts a file that contradicts
-    /// itself.
-    bool isNotEmulated(const LoaderError& error) const
+    /// itself. `isPlausible` is false for a key that is misplaced or mistyped.
+    bool isNotEmulated(const LoaderError& error, bool isPlausible) const
     {
         static const Regex contradiction =
             *Regex::compile("^(undefined|missing|no) |already|not unique|found multiple|is repeated|must (be "
                             "set|specify)|greater than scrape|but got v1$");
         if (runsUnknownRelease(m_server))
             return !messageMatches(error, contradiction);
+        const auto release = findNewerRelease(m_server);
         const auto since = findAnnouncement(m_server.kind, deploy::AnnouncedChange::NewKey, error.unknownKey);
-        return since && findNewerRelease(m_server) >= since;
+        return release && !error.unknownKey.empty() && (since ? release >= since : isPlausible);
     }
 
     Uncertainty uncertaintyOf(
@@ -315,12 +350,12 @@ private:
             m_isTemplate = deploy::isTemplateFile(m_document);
         if (*m_isTemplate || isCausedByPlaceholder(error, located, locatedValues))
             return Uncertainty::Placeholder;
-        if (isNotEmulated(error))
-            return Uncertainty::NotEmulated;
         const std::string& key = error.unknownKey;
         const bool isNew = key.empty()
             ? messageMatches(error, unknown)
             : !isInvalidInFutureReleases(m_server.kind, key, located != nullptr && located->isTopLevel);
+        if (isNotEmulated(error, isNew))
+            return Uncertainty::NotEmulated;
         if ((m_validator.mayBeNewer() && isNew) || (m_hasRemovedKeys && messageMatches(error, missing)))
             return Uncertainty::LaterRelease;
         // Secrets are often separate values that are passed when the chart is installed.

@@ -22,8 +22,8 @@ struct FileRejection {
         /// The error may not occur in the real deployment, because a newer release may support the configuration key or
         /// function.
         LaterRelease,
-        /// The server's release has announced the key, or is newer than all that HA Lab knows. This is a gap and no
-        /// finding.
+        /// The server's release is newer than those that HA Lab emulates, and may have this key, value or template
+        /// function. This is a gap and no finding.
         NotEmulated,
         /// The error may not occur in the real deployment, because a wrapper script or additional Helm values may add
         /// what is missing.

@@ -3495,8 +3495,8 @@
         <translation>Prüf die Datei, nachdem sie ausgefüllt ist. Nimm für ein Geheimnis den Schlüssel, der auf _file endet.</translation>
     </message>
     <message>
-        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
-        <translation>%1 %2, die neueste Version, die HA Lab kennt, lehnt das ab: %3</translation>
+        <source>%1 %2, the newest release that HA Lab simulates, refuses this: %3</source>
+        <translation>%1 %2, die neueste Version, die HA Lab simuliert, lehnt das ab: %3</translation>
     </message>
     <message>
         <source>Check the spelling. A later release may accept it.</source>

@@ -3495,8 +3495,8 @@
         <translation>Vérifiez le fichier une fois rempli. Pour un secret, utilisez la clé qui se termine par _file.</translation>
     </message>
     <message>
-        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
-        <translation>%1 %2, la version la plus récente que HA Lab connaît, refuse ceci : %3</translation>
+        <source>%1 %2, the newest release that HA Lab simulates, refuses this: %3</source>
+        <translation>%1 %2, la version la plus récente que HA Lab simule, refuse ceci : %3</translation>
     </message>
     <message>
         <source>Check the spelling. A later release may accept it.</source>

@@ -13,8 +13,8 @@ class FutureReleaseTest : public QObject {
     Q_OBJECT
 
     /// An "@" in `command` stands for a folder with single servers.
-    static test::Ran runOn(
-        QString command, const std::string& release, const std::string& flag, const std::string& settings)
+    static test::Ran runOn(QString command, const std::string& release, const std::string& flag,
+        const std::string& settings, const std::string& ownTemplate = {})
     {
         const QTemporaryDir folder;
         test::writeTexts(
@@ -32,9 +32,10 @@ class FutureReleaseTest : public QObject {
                     "scrape_configs:\n- job_name: door\n  static_configs:\n  - targets: ['door.example:80']\n"},
                 {"in/c/rules.yml", "groups:\n- name: a\n  rules:\n  - alert: Down\n    expr: up == 0\n    for: 1m\n"},
                 {"in/c/alertmanager.yml",
-                    "route:\n  receiver: crew\nreceivers:\n- name: crew\n"
+                    "templates: [/c/own.tmpl]\nroute:\n  receiver: crew\nreceivers:\n- name: crew\n"
                     "  webhook_configs:\n  - url: http://pager.example/\n" +
-                        settings + "\n"}},
+                        settings + "\n"},
+                {"in/c/own.tmpl", "{{ define \"own\" }}" + ownTemplate + "{{ end }}\n"}},
             folder.path());
         return test::run(test::ourProgram(), command.replace('@', folder.path()).split(' '));
     }
@@ -58,6 +59,26 @@ private Q_SLOTS:
             {result.constData(), "--storage.crystal", "foresight", "--web.enable-lifecycle", "telepathy"})
             QVERIFY2(text.contains(expected), text.constData());
         QVERIFY2(!text.contains("refuses") && !text.contains("not start"), text.constData());
+    }
+
+    static void namesKeysAndFunctionsThatTheNotesMayOmit_data() { namesWhatItDidNotCheck_data(); }
+    static void namesKeysAndFunctionsThatTheNotesMayOmit()
+    {
+        QFETCH(const QByteArray, result);
+        const test::Ran ran = runOn(QTest::currentDataTag(), "v0.35.1", "--log.level=info",
+            "  slack_configs:\n  - {api_url: 'http://chat.example/', text: '{{ .Status | shout }}', telepathy: true}",
+            "{{ addDuration \"-30m\" now }} {{ whisper }}");
+        const QByteArray text = (ran.out.startsWith("--- ") ? ran.err : ran.out + ran.err).simplified();
+        for (const char* expected : {result.constData(), "addDuration", "shout", "telepathy", "whisper"})
+            QVERIFY2(text.contains(expected), text.constData());
+        QVERIFY2(!text.contains("refuses this") && !text.contains("not start") && !text.contains("not defined"),
+            text.constData());
+    }
+
+    static void findsAMistakeBehindAnUnknownFunction()
+    {
+        const QByteArray text = runOn("check @/in", "v0.77.0", "--log.level=info", "", "{{ shout }} {{ if }}").out;
+        QVERIFY2(text.contains("missing value for if"), text.constData());
     }
 
     static void drillDoesNotJudgeWithoutAnUnknownValue()

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "base/timezone.h"
 #include "base/url.h"
+#include "gotemplate/fallback_function.h"
 #include "gotemplate/html.h"
 #include "gotemplate/humanize.h"
 #include "gotemplate/regexps.h"
@@ -253,6 +254,10 @@ gotemplate::FunctionMap notificationFunctions(const Traits& traits, std::functio
     for (auto& one : template_functions::allFunctions(now))
         if (traits.isAtLeast(one.since))
             known.emplace(one.name, std::move(one.function));
+    if (traits.isFutureRelease)
+        known[gotemplate::fallbackFunctionName] = {
+            [](const gotemplate::ValueList&) -> Result<gotemplate::Value> { return gotemplate::Value(""); },
+            {"interface {}"}, true};
     return known;
 }
 

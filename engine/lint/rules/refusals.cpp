@@ -83,7 +83,7 @@ void reportFileRejection(const FileRejection& rejection, StartFailures& failures
         finding.fix = I18n::tr("Check the file after it is filled in. For a secret, use the key that ends in _file.");
     } else if (rejection.uncertainty == Uncertainty::LaterRelease) {
         CheckFinding& finding =
-            add(formatText(I18n::tr("%1 %2, the newest release that HA Lab knows, refuses this: %3"),
+            add(formatText(I18n::tr("%1 %2, the newest release that HA Lab simulates, refuses this: %3"),
                 {program, rejection.release, rejection.message}));
         finding.severity = Severity::Hint;
         finding.fix = I18n::tr("Check the spelling. A later release may accept it.");
