@@ -55,6 +55,20 @@ void hideAskedLabels(const lab::GuideView& guide, const lab::StepView& shown, To
                 token.title = token.title.section(QStringLiteral(" · "), 0, 0);
 }
 
+/// Hides which peer a silence or log entry came from, while the step `shown` has an open question.
+void hideOriginsDuringQuestion(const lab::StepView& shown, TopologyState& state)
+{
+    const auto isOpenQuestion = [](const lab::CheckView& check) {
+        return !check.questions.empty() && check.verdict != lab::ExerciseVerdict::Pass;
+    };
+    if (std::ranges::none_of(shown.checks, isOpenQuestion))
+        return;
+    for (auto& [node, card] : state.cards)
+        for (auto* records : {&card.log, &card.silences})
+            if (*records && (*records)->newest)
+                (*records)->newest->isOriginHidden = !(*records)->newest->isLocal;
+}
+
 /// Shows reminders like any other notification. Their name would tell a student the cause that they are looking for.
 void hideReminders(PhoneState& phone)
 {
@@ -155,8 +169,10 @@ TopologyState StateHistory::forStep(
     const Time begin = experimentStart(guide, snapshot.now, step == guide.currentStep - 1 ? step : -1);
     auto out = at(snapshot, parts,
         viewer != Viewer::Window && m_roundStart <= snapshot.now ? std::max(begin, m_roundStart) : begin);
-    if (viewer != Viewer::Audience)
+    if (viewer != Viewer::Audience) {
         hideAskedLabels(guide, *shown, out);
+        hideOriginsDuringQuestion(*shown, out);
+    }
     out.charts = shown->charts;
     for (const auto& counted : guide.steps)
         if (const auto start = m_stepStarts.find(counted.id);

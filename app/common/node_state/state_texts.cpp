@@ -85,6 +85,8 @@ QString StateText::recordSummary(const StoredRecords& records, bool isLog)
         return isLog ? noEntry(records) : noSilence(records);
     if (records.newest->state == StoredRecord::State::Expired)
         return tr("expired", "a silence");
+    if (records.newest->isOriginHidden)
+        return recordTitle(*records.newest);
     return records.newest->isLocal ? tr("written here") : tr("from a peer");
 }
 
@@ -158,9 +160,12 @@ QString StateText::recordOrigin(const StoredRecord& record, Time start)
 {
     if (record.isLocal)
         return withTime(tr("written here"), record.at, start);
+    auto arrival = tr("arrived %1", "a time").arg(labTimeInSeconds(record.at, start));
+    if (record.isOriginHidden)
+        return arrival;
     // The peer may only have passed the record on.
     const auto peer = record.peer.empty() ? tr("from a peer") : tr("via %1").arg(sanitizeLine(record.peer));
-    return peer + QStringLiteral(" · ") + tr("arrived %1", "a time").arg(labTimeInSeconds(record.at, start));
+    return peer + QStringLiteral(" · ") + arrival;
 }
 
 QString StateText::lostGossip(const LostGossip& gossip)

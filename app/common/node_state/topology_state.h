@@ -60,6 +60,7 @@ struct StoredRecord {
     /// True if this silence or notification log entry was stored less than recentHighlightDuration ago.
     bool isNew = false;
     std::string groupKey = {}; ///< For a log entry: the labels in the key of its group, such as {job="app"}.
+    bool isOriginHidden = false; ///< True if the card must not say that it came from a peer.
 
     bool operator==(const StoredRecord&) const = default;
 };

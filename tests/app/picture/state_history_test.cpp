@@ -450,6 +450,31 @@ private Q_SLOTS:
             }
         }
     }
+
+    static void originAppearsOnlyAfterTheAnswer_data()
+    {
+        QTest::addColumn<int>("step");
+        QTest::newRow("silence-sync") << 1;
+        QTest::newRow("lose-one-prometheus") << 2;
+    }
+
+    /// The step asks how a record has reached the second Alertmanager.
+    static void originAppearsOnlyAfterTheAnswer()
+    {
+        QFETCH(const int, step);
+        StateHistory history;
+        QString whileOpen, afterwards;
+        test::playLab(QTest::currentDataTag(), [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            history.add(events);
+            QString& text = snapshot.guide.currentStep > step ? afterwards : whileOpen;
+            if (snapshot.guide.currentStep < step || !text.isEmpty())
+                return;
+            for (const auto& node : snapshot.nodes)
+                text += StateText::accessibleDescription(history.forStep(snapshot, snapshot.guide, step), node);
+        });
+        QVERIFY2(whileOpen.contains("arrived") && !whileOpen.contains("via alertmanager-"), qPrintable(whileOpen));
+        QVERIFY2(afterwards.contains("via alertmanager-"), qPrintable(afterwards));
+    }
 };
 
 HALAB_TEST(StateHistoryTest, "state_history")
