@@ -107,6 +107,16 @@ bool mentionsHostName(const DeployedServer& server, const std::string& host)
         std::ranges::count(server.publishedPorts, host, &deploy::PublishedPort::address) > 0;
 }
 
+/// Returns `host` as a server of `site` spells it, or else in lower case. DNS ignores case, and so does Docker's.
+std::string findSpelling(const deploy::Deployment& deployment, const std::string& site, const std::string& host)
+{
+    for (const DeployedServer& server : deployment.servers)
+        for (const std::string& name : server.names)
+            if (equalIgnoringCase(name, host) && server.site == site)
+                return name;
+    return lowerAscii(host);
+}
+
 } // namespace
 
 AddressResolver::AddressResolver(const deploy::Deployment& deployment)
@@ -134,8 +144,8 @@ ResolvedAddress AddressResolver::resolve(
     if (!address.known || host.empty())
         return {.port = port, .isKnown = false};
     ResolvedAddress out = resolveHost({.from = from, .host = host, .port = port, .wantedKind = wantedKind});
-    if (const std::string lower = lowerAscii(host); out.servers.empty() && lower != host) // DNS ignores case
-        out = resolveHost({.from = from, .host = lower, .port = port, .wantedKind = wantedKind});
+    if (const auto name = out.servers.empty() ? findSpelling(m_deployment, from.site, host) : host; name != host)
+        out = resolveHost({.from = from, .host = name, .port = port, .wantedKind = wantedKind});
     if (m_deployment.isRunning && out.reach == AddressReach::Nothing) { // Running servers report what works.
         out.reach = AddressReach::Unknown;
         out.obstacle = AddressObstacle::None;

@@ -1,4 +1,5 @@
-// Tests how Services are matched against pods, and the findings and advice for charts.
+// Tests how Services are matched against pods, and host names against services. Also tests the findings and advice for
+// charts.
 
 #include "base/text.h"
 #include "lint/coverage.h"
@@ -78,6 +79,21 @@ private Q_SLOTS:
             const QByteArray text = describeCheck({{"all.yaml", edited}});
             QVERIFY2(remark == nullptr ? text == sound : text.contains(remark) && !sound.contains(remark),
                 (to + ("\n" + text)).constData());
+        }
+    }
+
+    static void ignoresTheCaseOfHostNames()
+    {
+        using Case = std::tuple<std::string, std::string, bool>;
+        for (const auto& [service, host, resolves] :
+            {Case{"horn", "HORN", true}, {"Horn", "horn", true}, {"Horn", "hORN", true}, {"Horn", "thorn", false}}) {
+            const QByteArray text =
+                describeCheck({{"compose.yaml",
+                                   "services:\n  eye: {image: prom/prometheus, volumes: ['.:/etc/prometheus']}\n  " +
+                                       service + ": {image: prom/alertmanager}\n"},
+                    {"prometheus.yml",
+                        "alerting: {alertmanagers: [{static_configs: [{targets: ['" + host + ":9093']}]}]}\n"}});
+            QVERIFY2(text.contains("no server for") != resolves, text.constData());
         }
     }
 
