@@ -20,7 +20,8 @@ class PairCommandTest : public QObject {
     /// An "@" in `arguments` stands for the folder.
     Ran runHalab(QString arguments) const
     {
-        return run(ourProgram(), arguments.replace('@', m_folder->path()).split(' '));
+        constexpr int simulationHangLimit = 5 * hangLimit; // sanitizers make the drill about ten times slower
+        return run(ourProgram(), arguments.replace('@', m_folder->path()).split(' '), simulationHangLimit);
     }
     std::string readText(const char* name) const
     {
