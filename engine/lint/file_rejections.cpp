@@ -209,8 +209,8 @@ private:
                 fault->message, Uncertainty::None);
     }
 
-    /// Reports each function of the template `text` that a newer release may have added, like an unknown key.
-    /// Returns the text with a known function in their places.
+    /// Reports the unknown functions in the template `text` as gaps, because a newer release may have them. Returns
+    /// `text` with each of them replaced by `print`, so that the rest of the template can be validated.
     std::string reportNewFunctions(std::string text, const SourceLocation& start)
     {
         static const Regex unknownFunction = *Regex::compile(R"re(FILE:(\d+): function "(\w+)" not defined$)re");
@@ -227,7 +227,7 @@ private:
         return text;
     }
 
-    /// Likewise for the templates in the values of an Alertmanager's configuration.
+    /// Reports the unknown functions of all inline templates below `node` of an Alertmanager's configuration.
     void reportNewFunctionsBelow(const yaml::Node& node)
     {
         if (node.scalar.find("{{") != std::string::npos)
