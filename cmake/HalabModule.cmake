@@ -15,9 +15,9 @@ endfunction()
 # halab_module(NAME [PCH name] [HOT regex...] [COLD regex...] [DEPENDS target...]): the folder engine/NAME as the static
 # library halab_NAME. PCH names its precompiled header, by default pch_core.
 #
-# HOT and COLD select sources by the start of their path in the module. Simulations spend their time in the HOT ones, and
-# the preset `quick` optimises only these. Benchmarks spend little in the COLD ones, and the preset `install` optimises
-# all others. "Build times" in docs/benchmarks.md says how to find both.
+# HOT and COLD select sources by the start of their path in the module. Simulations and log parsing spend their time in
+# the HOT ones, and the preset `quick` optimises only these. Benchmarks spend little in the COLD ones, and the preset
+# `install` optimises all others. "Build times" in docs/benchmarks.md says how to find both.
 # The libraries follow the floors of ARCHITECTURE.md: a module links only what stands below it.
 function(halab_module name)
     cmake_parse_arguments(ARG "" "PCH" "HOT;COLD;DEPENDS" ${ARGN})
