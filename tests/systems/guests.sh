@@ -80,6 +80,7 @@ guest_on() {
 
 guest_off() {
     local pid
+    ssh -O exit "guest$1" 2>/dev/null || true # the shared connection would outlive the guest
     pid=$(cat "$GUESTS/$1.pid" 2>/dev/null) || return 0
     kill "$pid" 2>/dev/null || true # QEMU ends at once, and the guest is not told
     while [ -e "$GUESTS/$1.pid" ] && kill -0 "$pid" 2>/dev/null; do sleep 0.2; done
@@ -117,8 +118,10 @@ for tool in ssh scp; do
     printf '#!/bin/sh\nexec "%s" -F "%s" "$@"\n' "$(PATH=${PATH#*:} command -v $tool)" "$GUESTS/ssh" >"$GUESTS/bin/$tool"
 done
 chmod +x "$GUESTS"/bin/*
+# All commands for a guest share one connection, because a login takes seconds under emulation.
 printf '%s\n' 'User ops' "IdentityFile \"$cache/key\"" 'StrictHostKeyChecking no' 'UserKnownHostsFile /dev/null' \
-    'LogLevel ERROR' 'BatchMode yes' 'ConnectTimeout 60' 'ServerAliveInterval 30' >"$GUESTS/ssh"
+    'LogLevel ERROR' 'BatchMode yes' 'ConnectTimeout 60' 'ServerAliveInterval 30' \
+    'ControlMaster auto' "ControlPath \"$GUESTS/%n.socket\"" 'ControlPersist yes' >"$GUESTS/ssh"
 
 ip link set lo up
 ip link add lan type bridge
