@@ -81,6 +81,7 @@ private Q_SLOTS:
         add("edit webhook", "webhook has no files.");
         add("1", "There is no open question.");
         add("amtool silence query", "`!amtool …`");
+        add("!missing-amtool alert query", "Without them, use `alerts NODE`");
         add("try", "The real tools need real sockets.");
         add("production", "amtool --alertmanager.url=");
         add("help expire", "expire NODE [ID] Ends a silence.");

@@ -23,6 +23,15 @@ namespace halab::app {
 
 namespace {
 
+std::string describeShellFailure(int exitCode)
+{
+    static constexpr int commandNotFound = 127; // POSIX
+    if (exitCode != commandNotFound)
+        return "The command has ended with " + std::to_string(exitCode) + '.';
+    return "The shell did not find a program. HA Lab does not include amtool, promtool or curl. Without them, use "
+           "`alerts NODE`, `silences NODE`, `peers NODE` or `get NODE PATH`.";
+}
+
 std::string lessonTitle(const lab::Exercise& exercise, const std::string& number)
 {
     const auto& title = exercise.shown(exercise.title);
@@ -144,8 +153,7 @@ CommandResponse TerminalLesson::execute(const std::string& typed)
 {
     if (typed.starts_with('!')) {
         const int code = m_terminal.runShell({QString::fromStdString(typed.substr(1))});
-        return code == 0 ? CommandResponse()
-                         : rejectCommand("The command has ended with " + std::to_string(code) + '.');
+        return code == 0 ? CommandResponse() : rejectCommand(describeShellFailure(code));
     }
     // People copy a command together with the backticks around it.
     const auto line = stripCommandComment(typed.starts_with('`') ? std::string(trimmed(typed, "`")) : typed);
