@@ -86,6 +86,8 @@ private Q_SLOTS:
         QCOMPARE(output, "alertmanager_cluster_members 2\n");
         QCOMPARE(lesson.type(R"(query prometheus-1 count(up{job=~"a | b|monitoring"}))"), "{} 4");
         QVERIFY(lesson.type("log nobody | less").contains("There is no node"));
+        QCOMPARE(lesson.type("nodes | grep nobody"), "");
+        QVERIFY(lesson.type("nodes | missing-amtool").contains("The shell did not find a program."));
         QVERIFY(lesson.type("nodes |").contains("Name a program"));
     }
 

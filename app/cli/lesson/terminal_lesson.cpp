@@ -23,10 +23,11 @@ namespace halab::app {
 
 namespace {
 
+constexpr int commandNotFoundExitCode = 127; // POSIX
+
 std::string describeShellFailure(int exitCode)
 {
-    static constexpr int commandNotFound = 127; // POSIX
-    if (exitCode != commandNotFound)
+    if (exitCode != commandNotFoundExitCode)
         return "The command has ended with " + std::to_string(exitCode) + '.';
     return "The shell did not find a program. HA Lab does not include amtool, promtool or curl. Without them, use "
            "`alerts NODE`, `silences NODE`, `peers NODE` or `get NODE PATH`.";
@@ -180,9 +181,10 @@ CommandResponse TerminalLesson::executePipe(const std::string& line, const std::
     QTemporaryFile input;
     if (!input.open() || input.write(output.data(), qint64(output.size())) < 0 || !input.flush())
         return rejectCommand(input.errorString().toStdString());
-    m_terminal.runShell(
+    const int code = m_terminal.runShell(
         {QStringLiteral(R"(exec <"$1"; )") + QString::fromStdString(reader), QStringLiteral("sh"), input.fileName()});
-    return {};
+    // Other codes are no failure of a filter: grep returns 1 if no line matches.
+    return code == commandNotFoundExitCode ? rejectCommand(describeShellFailure(code)) : CommandResponse();
 }
 
 CommandResponse TerminalLesson::executeLabCommand(std::string line, bool isPiped)
