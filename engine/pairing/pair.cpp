@@ -147,8 +147,10 @@ Status buildPair(PairDraft& draft)
                                                     "Alertmanager, and then its Prometheus.")}};
             else
                 result.rollout = (*platform)->describeRollout();
-            result.rollout.push_back({.text = I18n::tr("Check that each Alertmanager lists its peer, and send a test "
-                                                       "alert. From now on, reload both replicas after a change.")});
+            result.rollout.push_back(
+                {.text = I18n::tr("Check that each Alertmanager lists its peer (amtool cluster show), and send a test "
+                                  "alert (amtool alert add Test). Give amtool the address with --alertmanager.url. "
+                                  "From now on, reload both replicas after a change.")});
         }
     }
     result.headline = describeChanges(draft, singleKinds);

@@ -12427,8 +12427,8 @@ hochverfügbar</translation>
         <translation>Installiere die geänderten Dateien auf einer Maschine nach der anderen. Starte dort Alertmanager neu, dann Prometheus.</translation>
     </message>
     <message>
-        <source>Check that each Alertmanager lists its peer, and send a test alert. From now on, reload both replicas after a change.</source>
-        <translation>Prüfe, ob jeder Alertmanager seinen Peer nennt, und sende einen Testalarm. Lade künftig nach einer Änderung beide Replikate neu.</translation>
+        <source>Check that each Alertmanager lists its peer (amtool cluster show), and send a test alert (amtool alert add Test). Give amtool the address with --alertmanager.url. From now on, reload both replicas after a change.</source>
+        <translation>Prüfe, ob jeder Alertmanager seinen Peer nennt (amtool cluster show), und sende einen Testalarm (amtool alert add Test). Nenne amtool die Adresse mit --alertmanager.url. Lade künftig nach einer Änderung beide Replikate neu.</translation>
     </message>
     <message>
         <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>

@@ -12427,8 +12427,8 @@ en haute disponibilité</translation>
         <translation>Une machine à la fois, installez ses fichiers modifiés. Redémarrez son Alertmanager, puis son Prometheus.</translation>
     </message>
     <message>
-        <source>Check that each Alertmanager lists its peer, and send a test alert. From now on, reload both replicas after a change.</source>
-        <translation>Vérifiez que chaque Alertmanager liste son pair, et envoyez une alerte de test. Désormais, rechargez les deux répliques après une modification.</translation>
+        <source>Check that each Alertmanager lists its peer (amtool cluster show), and send a test alert (amtool alert add Test). Give amtool the address with --alertmanager.url. From now on, reload both replicas after a change.</source>
+        <translation>Vérifiez que chaque Alertmanager liste son pair (amtool cluster show), et envoyez une alerte de test (amtool alert add Test). Donnez l’adresse à amtool avec --alertmanager.url. Désormais, rechargez les deux répliques après une modification.</translation>
     </message>
     <message>
         <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>
