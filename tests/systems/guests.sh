@@ -61,7 +61,8 @@ END
 
 guest_on() {
     local accel=tcg unit line="root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet systemd.hostname=guest$1"
-    [ ! -w /dev/kvm ] || accel=kvm
+    # Without the processor's support, /dev/kvm may be paravirtual (PVM), which does not boot Debian's kernel.
+    if [ -w /dev/kvm ] && grep -qwE 'vmx|svm' /proc/cpuinfo; then accel=kvm; fi
     # The rest saves work under emulation, and keeps a starved guest from running into time limits.
     line+=" mitigations=off norandmaps init_on_alloc=0 transparent_hugepage=never lsm=capability audit=0 cryptomgr.notests"
     line+=" no_timer_check tsc=reliable nowatchdog nvme_core.io_timeout=600 systemd.ssh_auto=no systemd.getty_auto=no"
@@ -89,7 +90,11 @@ guest_off() {
 guest_wait() {
     local end=$((SECONDS + 900))
     until [[ $(ssh -n "guest$1" systemctl is-system-running --wait 2>/dev/null) =~ running|degraded ]]; do
-        ((SECONDS < end)) || { tail "$GUESTS/$1.log" >&2; exit 2; }
+        if ((SECONDS >= end)); then
+            echo "guest$1 has not booted after 15 minutes. The end of its console:" >&2
+            tail "$GUESTS/$1.log" >&2
+            exit 2
+        fi
         sleep 3
     done
 }
