@@ -1,9 +1,9 @@
 #include "common/deployment_files.h"
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "common/render_tools.h"
 #include "deploy/sources/rendering.h"
-#include "export/targets/writers.h"
 #include "host/standard_input.h"
 
 #include <QFileInfo>
@@ -48,7 +48,7 @@ Result<deploy::DeploymentInput> readDeploymentFiles(
     deploy::addReferencedFiles(disk, std::nullopt, *files);
     files->options = {.deploymentName = options.deploymentName,
         .command = options.command,
-        .arguments = joined(paths, " ", exports::quotedForShell)};
+        .arguments = joined(paths, " ", quotedForShell)};
     const std::string withoutRendering = options.command + " " + files->options.arguments;
     // Trying a repair reads the files again, which should not run the tools again.
     const auto outputs = std::make_shared<std::map<std::string, Result<std::string>>>();

@@ -1,5 +1,6 @@
 #include "common/next_command.h"
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "common/deployment_files.h"
 #include "deploy/sources/folders.h"
@@ -7,7 +8,6 @@
 #include "deploy/sources/scraps.h"
 #include "explain/logs/file_names.h"
 #include "explain/logs/files.h"
-#include "export/targets/writers.h"
 #include "host/standard_input.h"
 #include "host/world.h"
 #include "pairing/pair.h"
@@ -52,7 +52,7 @@ std::string formatCommandForFiles(const std::map<std::string, std::string>& file
             continue;
         command = found;
         if (names.size() < namedFilesMax)
-            names.push_back(name == standardInputName ? "-" : exports::quotedForShell(name));
+            names.push_back(name == standardInputName ? "-" : quotedForShell(name));
     }
     return command.empty() ? command : command + " " + joined(names, " ");
 }
@@ -128,8 +128,7 @@ std::string suggestPair(const deploy::DeploymentInput& input)
         std::ranges::any_of(input.deployment.servers, isUnstarted))
         return {};
     const std::string folder = folderOf(deploy::rootFolderOf(input.files));
-    return "To make it a pair in your own files: halab pair " + exports::quotedForShell(folder.empty() ? "." : folder) +
-        "\n";
+    return "To make it a pair in your own files: halab pair " + quotedForShell(folder.empty() ? "." : folder) + "\n";
 }
 
 bool isServerLogFile(const std::string& path)

@@ -9,7 +9,7 @@
 #include "convert/design_deployment.h"
 #include "convert/selection.h"
 #include "convert/server_node.h"
-#include "convert/source_edits.h"
+#include "deploy/editing/source_edits.h"
 #include "deploy/sources/rendering.h"
 #include "lint/deployment_view.h"
 #include "lint/server_facts.h"
@@ -142,7 +142,7 @@ private:
         for (const lab::NodeSpec& node : m_opened.nodes) {
             for (const bool isGossip : {false, true}) {
                 const std::string address = node.name + ":" + std::to_string(isGossip ? 9094 : node.webPort);
-                const auto at = findWholeWord(line, address);
+                const auto at = deploy::findWholeWord(line, address);
                 if (at == std::string::npos || !isServerNode(node) || !serverOf(node) ||
                     (isGossip && node.kind != lab::NodeKind::Alertmanager))
                     continue;
@@ -167,7 +167,7 @@ private:
                 // A word that the replaced lines had is the user's own, even if it is a mistake.
                 auto words = splitAt(*line, ' ');
                 for (std::string& word : words)
-                    if (findWholeWord(replaced, std::string(trimmed(word, "[]'\",\r"))) == std::string::npos)
+                    if (deploy::findWholeWord(replaced, std::string(trimmed(word, "[]'\",\r"))) == std::string::npos)
                         word = withRealAddresses(edit, std::move(word));
                 *line = joined(words, " ");
             }
@@ -189,7 +189,7 @@ private:
                 const bool isChanged = before == edit.opened->files.end() || before->second != text;
                 auto merged = before == edit.opened->files.end() || !file ? std::nullopt
                     : !isChanged                                          ? std::optional(file->document.text)
-                                 : transferChanges(file->document.text, before->second,
+                                 : deploy::transferChanges(file->document.text, before->second,
                                        withRealAddresses(edit, before->second, text));
                 if (merged) {
                     const SourceLocation& location = file->document.location;
@@ -212,7 +212,7 @@ private:
             const auto source = m_texts.find(name);
             auto patched = source == m_texts.end() || deploy::isToolOutput(m_input, name)
                 ? std::nullopt
-                : replaceDocument(source->second, entry.document->text, *entry.texts.begin());
+                : deploy::replaceDocument(source->second, entry.document->text, *entry.texts.begin());
             if (entry.texts.size() > 1)
                 omit(I18n::tr("Several servers share %1, but only some of them were changed."), {name});
             else if (patched)

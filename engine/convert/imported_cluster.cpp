@@ -1,5 +1,6 @@
 #include "convert/imported_cluster.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/hash.h"
 #include "base/ranges.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "convert/design_deployment.h"
 #include "convert/selection.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <set>
@@ -21,16 +21,16 @@ namespace {
 void applyEditedMembers(yaml::Node& original, yaml::Node opened, const yaml::Node& current)
 {
     for (const auto& [key, value] : current.members) {
-        yaml::Node before = exports::takeMember(opened, key.scalar);
+        yaml::Node before = yaml::takeMember(opened, key.scalar);
         if (yaml::canonicalYaml(before) == yaml::canonicalYaml(value))
             continue;
         if (value.members.empty())
-            exports::ensureMember(original, key.scalar) = value;
+            yaml::ensureMember(original, key.scalar) = value;
         else
-            applyEditedMembers(exports::ensureMember(original, key.scalar), std::move(before), value);
+            applyEditedMembers(yaml::ensureMember(original, key.scalar), std::move(before), value);
     }
     for (const yaml::Member& removed : opened.members)
-        exports::takeMember(original, removed.key.scalar);
+        yaml::takeMember(original, removed.key.scalar);
 }
 
 /// Applies the edits of a node's generated prometheus.yml to the operator's. The rest of the node's file names jobs,
@@ -38,8 +38,8 @@ void applyEditedMembers(yaml::Node& original, yaml::Node opened, const yaml::Nod
 std::string applyGeneratedConfigEdits(
     const std::string& original, const std::string& opened, const std::string& current)
 {
-    yaml::Node out = exports::parseResolvedYaml(original), before = exports::parseResolvedYaml(opened),
-               after = exports::parseResolvedYaml(current);
+    yaml::Node out = yaml::parseResolvedYaml(original), before = yaml::parseResolvedYaml(opened),
+               after = yaml::parseResolvedYaml(current);
     if (after.isNull())
         return current;
     std::set<std::string> simulatedJobs;
@@ -48,7 +48,7 @@ std::string applyGeneratedConfigEdits(
     for (const yaml::Node& job : yaml::itemsOf(yaml::memberOf(&out, "scrape_configs")))
         simulatedJobs.erase(yaml::memberText(&job, "job_name"));
     for (yaml::Node* config : {&before, &after})
-        std::erase_if(exports::ensureMember(*config, "scrape_configs").items,
+        std::erase_if(yaml::ensureMember(*config, "scrape_configs").items,
             [&](const yaml::Node& job) { return simulatedJobs.contains(yaml::memberText(&job, "job_name")); });
     applyEditedMembers(out, std::move(before), after);
     return yaml::formatYaml(out);

@@ -1,5 +1,6 @@
 #include "convert/placeholder_values.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "deploy/placeholders.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "lint/file_rejections.h"
 #include "redact/patterns.h"
 
@@ -89,9 +89,7 @@ void addMissingGlobalSecret(deploy::DeployedServer& server, std::set<std::string
             return;
         deploy::DeployedServer completed = server;
         editConfiguration(completed, [&](yaml::Node& root) {
-            deploy::kubernetes::setScalar(
-                deploy::kubernetes::ensureMember(deploy::kubernetes::ensureMember(root, "global"), key),
-                *standInValueFor(key, {}));
+            yaml::setScalar(yaml::ensureMember(yaml::ensureMember(root, "global"), key), *standInValueFor(key, {}));
         });
         if (canStart(completed)) {
             server = std::move(completed);

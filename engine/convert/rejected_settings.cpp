@@ -1,11 +1,11 @@
 #include "convert/rejected_settings.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "convert/configuration_edits.h"
 #include "convert/server_node.h"
 #include "deploy/setups.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/source.h"
 #include "drill/texts.h"
 #include "lint/file_rejections.h"
@@ -91,11 +91,11 @@ bool containsLocation(const yaml::Node& node, const SourceLocation& location)
 bool eraseRuleAt(yaml::Node& root, const SourceLocation& location)
 {
     const auto contains = [&](const yaml::Node& node) { return containsLocation(node, location); };
-    auto& groups = deploy::kubernetes::ensureMember(root, "groups").items;
+    auto& groups = yaml::ensureMember(root, "groups").items;
     const auto group = std::ranges::find_if(groups, contains);
     if (group == groups.end())
         return std::erase_if(root.members, [&](const yaml::Member& member) { return contains(member.key); }) > 0;
-    if (std::erase_if(deploy::kubernetes::ensureMember(*group, "rules").items, contains) == 0)
+    if (std::erase_if(yaml::ensureMember(*group, "rules").items, contains) == 0)
         groups.erase(group);
     return true;
 }

@@ -2,12 +2,12 @@
 
 #include "base/i18n.h"
 #include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "convert/assumed_files.h"
 #include "convert/candidates.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
-#include "export/targets/writers.h"
 #include "lint/linter.h"
 #include "lint/server_facts.h"
 
@@ -180,7 +180,7 @@ void keepFindingsOfSelection(const deploy::DeploymentInput& input, std::vector<l
 
 std::string commandForDeployment(const deploy::ReadOptions& options, const std::string& name)
 {
-    return options.command + " " + options.arguments + " --deployment=" + exports::quotedForShell(name);
+    return options.command + " " + options.arguments + " --deployment=" + quotedForShell(name);
 }
 
 } // namespace halab::convert

@@ -1,5 +1,6 @@
 #include "drill/alert_paths.h"
 
+#include "base/append_unique.h"
 #include "base/ranges.h"
 #include "drill/scenario.h"
 #include "drill/texts.h"

@@ -1,5 +1,6 @@
 #include "drill/delivery_survey.h"
 
+#include "base/append_unique.h"
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/text.h"

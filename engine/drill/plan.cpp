@@ -1,5 +1,6 @@
 #include "drill/plan.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"

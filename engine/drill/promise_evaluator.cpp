@@ -1,5 +1,6 @@
 #include "drill/promise_evaluator.h"
 
+#include "base/append_unique.h"
 #include "base/ranges.h"
 #include "drill/exemptions.h"
 #include "drill/failure_effects.h"

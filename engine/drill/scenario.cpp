@@ -1,5 +1,6 @@
 #include "drill/scenario.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "cluster/nodes/kinds.h"

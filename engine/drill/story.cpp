@@ -1,5 +1,6 @@
 #include "drill/story.h"
 
+#include "base/append_unique.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/text.h"

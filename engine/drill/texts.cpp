@@ -2,6 +2,7 @@
 
 #include "drill/texts.h"
 
+#include "base/append_unique.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
@@ -170,12 +171,6 @@ std::string formatShortList(const std::vector<std::string>& names)
         if (!containsValue(shown, name))
             appendUnique(shown, shown.size() < shownMax ? name : "…");
     return joined(shown);
-}
-
-void appendUnique(std::vector<std::string>& names, const std::string& name)
-{
-    if (!containsValue(names, name))
-        names.push_back(name);
 }
 
 } // namespace halab::drill

@@ -11,7 +11,5 @@ namespace halab::drill {
 
 /// Joins the first six distinct names with commas, adding "…" if there are more.
 std::string formatShortList(const std::vector<std::string>& names);
-/// Appends `name` unless `names` already contains it.
-void appendUnique(std::vector<std::string>& names, const std::string& name);
 
 } // namespace halab::drill

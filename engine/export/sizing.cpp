@@ -1,10 +1,11 @@
 // Chooses the resources, the volume and the environment variables of the exported servers.
 
 #include "base/durations.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 #include "prometheus/config/config.h"
 
 #include <algorithm>
@@ -102,12 +103,12 @@ std::string kubernetesResourcesYaml(const ServerGroup& group, std::size_t indent
         if (!members.empty())
             out += "  " + section + ": {" + members + "}\n";
     }
-    return indentedText(out, indent);
+    return yaml::indentedText(out, indent);
 }
 
 std::string claimSpecYaml(const ServerGroup& group, std::size_t indent)
 {
-    return indentedText(
+    return yaml::indentedText(
         (group.storageClass.empty() ? "" : "storageClassName: " + quotedForYaml(group.storageClass) + "\n") +
             "resources:\n  requests: {storage: " + group.volumeSize + "}\n",
         indent);

@@ -1,8 +1,9 @@
 #include "export_trial/alert_delay.h"
 
 #include "base/durations.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
-#include "export/targets/yaml_nodes.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 #include "export_trial/untried_promises.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "convert/server_node.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -64,8 +64,8 @@ struct NodeDifferences {
                             Promise::HeartbeatArrives},
                     reason);
         const auto path = convert::flagValues(node, "config.file");
-        yaml::Node written = exports::parseResolvedYaml(exports::mainConfigFile(server)->document.text);
-        yaml::Node run = exports::parseResolvedYaml(
+        yaml::Node written = yaml::parseResolvedYaml(exports::mainConfigFile(server)->document.text);
+        yaml::Node run = yaml::parseResolvedYaml(
             !path.empty() && node.files.contains(path.back()) ? node.files.at(path.back()) : "");
         if (server.kind == deploy::ServerKind::Alertmanager &&
             yaml::canonicalYaml(written) != yaml::canonicalYaml(run)) {
@@ -75,8 +75,8 @@ struct NodeDifferences {
         if (!server.prometheus)
             return;
         if (!server.isOperatorManaged &&
-            yaml::canonicalYaml(exports::takeMember(written, "alerting")) !=
-                yaml::canonicalYaml(exports::takeMember(run, "alerting")))
+            yaml::canonicalYaml(yaml::takeMember(written, "alerting")) !=
+                yaml::canonicalYaml(yaml::takeMember(run, "alerting")))
             excludeNotifications(reason);
         for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             if (entry.scheme == "https")

@@ -1,5 +1,6 @@
 #include "lint/formats.h"
 
+#include "base/append_unique.h"
 #include "base/display_escape.h"
 #include "base/html.h"
 #include "base/i18n.h"

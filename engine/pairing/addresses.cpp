@@ -1,13 +1,13 @@
 // Edits the addresses in the servers' configurations. The replicas go on sharing these files, so that they cannot drift
 // apart, and no secret is copied.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "deploy/setups.h"
 #include "export/configuration/pair_needs.h"
 #include "export/review/missing_values.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/steps.h"
 
 #include <algorithm>
@@ -193,10 +193,10 @@ Status shareServices(PairPlatform& platform, const PairMember& first)
     const YamlPlace& place = places->begin()->first;
     yaml::Node root = draft.read(place);
     for (const char* key : {"alerting", "remote_write"})
-        exports::takeMember(root, key);
-    for (yaml::Node& job : exports::ensureMember(root, "scrape_configs").items)
+        yaml::takeMember(root, key);
+    for (yaml::Node& job : yaml::ensureMember(root, "scrape_configs").items)
         for (const char* key : {"static_configs", "relabel_configs"})
-            exports::takeMember(job, key);
+            yaml::takeMember(job, key);
     auto addresses = exports::listConnectedAddresses(root);
     for (const char* name : {"HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"})
         if (const auto proxy = first->environment.find(name); proxy != first->environment.end())

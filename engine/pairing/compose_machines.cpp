@@ -1,8 +1,8 @@
 // The parts of ComposePlatform that connect two machines.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "deploy/paths.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/sockets.h"
 #include "pairing/compose_platform.h"
 #include "pairing/compose_sibling.h"

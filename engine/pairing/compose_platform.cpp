@@ -1,11 +1,12 @@
 #include "pairing/compose_platform.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/machines.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/sockets.h"
 #include "pairing/compose_sibling.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 
@@ -85,7 +86,7 @@ std::string ComposePlatform::formatSiblingPorts(const PairMember& first)
         else if (port.address.empty() || lint::isLoopback(port.address))
             out += formatPortItem(port.address, port.hostPort, port.port);
     }
-    return out.empty() ? out : "ports:\n" + exports::indentedText(out, 2);
+    return out.empty() ? out : "ports:\n" + yaml::indentedText(out, 2);
 }
 
 Status ComposePlatform::writeSibling(
@@ -110,7 +111,7 @@ Status ComposePlatform::writeSibling(
     const bool isLastFile = draft().addsMachine() || place.file == service.location.file;
     const std::string block = yaml::formatYaml(definition) + (isLastFile ? formatSiblingPorts(first) : "");
     return block.empty() ? Status() : draft().edit(place, describeSibling(), [&](edit::YamlEditor& editor) {
-        return editor.addMembers({"services"}, "\n" + name + ":\n" + exports::indentedText(block, 2), {});
+        return editor.addMembers({"services"}, "\n" + name + ":\n" + yaml::indentedText(block, 2), {});
     });
 }
 
@@ -130,7 +131,7 @@ Status ComposePlatform::addSibling(ServerKind kind)
     HALAB_TRY(checkCanCopy(first, *service, merged));
     if (draft().addsMachine()) {
         for (const char* key : {"depends_on", "links", "external_links", "profiles"})
-            exports::takeMember(merged, key);
+            yaml::takeMember(merged, key);
         HALAB_TRY(declareOnSecondMachine(*service, merged));
         if (const auto* data = findDataMount(*service, *first.server))
             m_copiedPaths.erase(data->source.value);

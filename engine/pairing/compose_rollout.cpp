@@ -1,8 +1,8 @@
 // The parts of ComposePlatform that list the commands for the rollout.
 
 #include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "deploy/paths.h"
-#include "export/targets/writers.h"
 #include "lint/sockets.h"
 #include "pairing/compose_platform.h"
 #include "settings/yaml_values.h"
@@ -10,8 +10,6 @@
 #include <algorithm>
 
 namespace halab::pairing {
-
-using exports::quotedForShell;
 
 std::string ComposePlatform::relativePath(const std::string& path) const
 {

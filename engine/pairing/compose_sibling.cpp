@@ -1,9 +1,9 @@
 #include "pairing/compose_sibling.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/draft.h"
 
 #include <algorithm>
@@ -18,11 +18,11 @@ void removeEntries(yaml::Node& definition, std::string_view key, std::initialize
     const auto matches = [&](const yaml::Node& name) {
         return std::ranges::any_of(prefixes, [&](std::string_view prefix) { return name.scalar.starts_with(prefix); });
     };
-    yaml::Node& entries = exports::ensureMember(definition, key);
+    yaml::Node& entries = yaml::ensureMember(definition, key);
     std::erase_if(entries.items, matches);
     std::erase_if(entries.members, [&](const yaml::Member& member) { return matches(member.key); });
     if (entries.items.empty() && entries.members.empty())
-        exports::takeMember(definition, key);
+        yaml::takeMember(definition, key);
 }
 
 } // namespace
@@ -40,7 +40,7 @@ const deploy::ContainerVolume* findDataMount(
 void mergeServiceDefinition(yaml::Node& definition, const yaml::Node& later)
 {
     for (const auto& [key, value] : later.members) {
-        yaml::Node& own = exports::ensureMember(definition, key.scalar);
+        yaml::Node& own = yaml::ensureMember(definition, key.scalar);
         if (!own.members.empty() && !value.members.empty())
             mergeServiceDefinition(own, value);
         else if (own.items.empty() || key.scalar == "command" || key.scalar == "entrypoint" || key.scalar == "test")
@@ -58,10 +58,10 @@ void removeIdentity(yaml::Node& definition, const std::string& suffix)
         if (key.scalar == "networks")
             for (yaml::Member& network : value.members)
                 for (const char* setting : {"aliases", "ipv4_address", "ipv6_address", "mac_address"})
-                    exports::takeMember(network.value, setting);
+                    yaml::takeMember(network.value, setting);
     }
     for (const char* key : {"ports", "mac_address"})
-        exports::takeMember(definition, key);
+        yaml::takeMember(definition, key);
     removeEntries(definition, "labels", {"traefik.", "caddy"});
     removeEntries(definition, "environment", {"VIRTUAL_", "LETSENCRYPT_"});
 }
@@ -73,9 +73,9 @@ std::string renameMountSource(yaml::Node& definition, const std::string& target,
     };
     if (yaml::memberOf(&definition, "volumes") == nullptr)
         return {};
-    for (yaml::Node& mount : exports::ensureMember(definition, "volumes").items) {
+    for (yaml::Node& mount : yaml::ensureMember(definition, "volumes").items) {
         if (yaml::memberText(&mount, "target") == target)
-            return exports::ensureMember(mount, "source").scalar = renamed(yaml::memberText(&mount, "source"));
+            return yaml::ensureMember(mount, "source").scalar = renamed(yaml::memberText(&mount, "source"));
         if (const auto end = (mount.scalar + ":").rfind(":" + target + ":"); end != std::string::npos) {
             std::string source = renamed(mount.scalar.substr(0, end));
             mount.scalar.replace(0, end, source);

@@ -1,9 +1,9 @@
 #include "pairing/draft.h"
 
+#include "base/append_unique.h"
 #include "base/edit/line_diff.h"
 #include "base/ranges.h"
 #include "deploy/setups.h"
-#include "drill/texts.h"
 #include "host/address.h"
 #include "lint/sockets.h"
 #include "settings/yaml_values.h"
@@ -181,7 +181,7 @@ int PairDraft::currentLine(const SourceLocation& location) const
 Result<YamlPlace> PairDraft::placeOf(const SourceLocation& location) const
 {
     const auto file = input().files.find(location.file);
-    auto found = file == input().files.end() ? std::nullopt : findPlace(file->second, location);
+    auto found = file == input().files.end() ? std::nullopt : deploy::findPlace(file->second, location);
     if (!found)
         return refuseToChange(location.file);
     return *found;
@@ -243,12 +243,12 @@ Status PairDraft::set(const YamlPlace& scalar, const std::string& value, const s
 
 void PairDraft::warn(const std::string& pattern, std::initializer_list<std::string_view> values)
 {
-    drill::appendUnique(m_result.warnings, formatText(pattern, values));
+    appendUnique(m_result.warnings, formatText(pattern, values));
 }
 
 void PairDraft::reportSingle(const std::string& pattern, std::initializer_list<std::string_view> values)
 {
-    drill::appendUnique(m_result.stillSingle, formatText(pattern, values));
+    appendUnique(m_result.stillSingle, formatText(pattern, values));
 }
 
 } // namespace halab::pairing

@@ -3,9 +3,9 @@
 // The user's files while they become a pair. Each step edits the texts, and asks the readers what they now deploy.
 
 #include "base/i18n.h"
+#include "deploy/editing/yaml_place.h"
 #include "lint/address_resolver.h"
 #include "pairing/pair.h"
-#include "pairing/yaml_place.h"
 
 #include <memory>
 #include <set>
@@ -15,7 +15,9 @@
 
 namespace halab::pairing {
 
-using deploy::ServerKind;
+using deploy::appendItems, deploy::prependItems, deploy::refuseToChange, deploy::setValue;
+using deploy::ServerKind, deploy::YamlChange, deploy::YamlPlace;
+using edit::operator/;
 
 /// A Prometheus or an Alertmanager of the pair. Valid until PairDraft::reread().
 struct PairMember {

@@ -1,7 +1,7 @@
 // Adds a replica to a server of the operator or of a chart. These connect their replicas themselves.
 
+#include "base/edit/yaml_nodes.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/kubernetes_objects.h"
 
 #include <algorithm>
@@ -39,8 +39,8 @@ Status scaleOperatorResource(PairDraft& draft, const PairMember& first)
     const auto object = findObjectOf(draft, first);
     HALAB_TRY(object);
     const std::string program = exports::programName(first->kind);
-    const yaml::Node selector = exports::parseResolvedYaml("matchLabels:\n  app.kubernetes.io/name: " + program +
-        "\n  " + program + ": " + yaml::quoteScalar(draft.read(*object / "metadata" / "name").scalar));
+    const yaml::Node selector = yaml::parseResolvedYaml("matchLabels:\n  app.kubernetes.io/name: " + program + "\n  " +
+        program + ": " + yaml::quoteScalar(draft.read(*object / "metadata" / "name").scalar));
     HALAB_TRY(draft.set(*object / "spec" / "replicas", "2", describeSibling()));
     if (mayChangePod(first))
         HALAB_TRY(addAntiAffinity(draft, first, *object / "spec", selector));

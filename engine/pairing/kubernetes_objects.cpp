@@ -1,9 +1,9 @@
 #include "pairing/kubernetes_objects.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "deploy/sources/kubernetes/container.h"
 #include "deploy/sources/programs.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 
@@ -43,8 +43,7 @@ Status addAntiAffinity(PairDraft& draft, const PairMember& first, const YamlPlac
         return {};
     draft.warn(describeSeparateNodes());
     return draft.append(terms,
-        "- topologyKey: kubernetes.io/hostname\n  labelSelector:\n" +
-            exports::indentedText(yaml::formatYaml(selector), 4),
+        "- topologyKey: kubernetes.io/hostname\n  labelSelector:\n" + yaml::indentedText(yaml::formatYaml(selector), 4),
         describeSeparateNodes());
 }
 
@@ -57,9 +56,9 @@ YamlPlace appendObject(PairDraft& draft, const YamlPlace& neighbour, const std::
     const SourceLocation start{neighbour.file, int(std::ranges::count(text, '\n')) + 1, 1};
     text += header + "\nmetadata:\n  name: " + yaml::quoteScalar(name) + "\n" +
         (nameSpace.empty() ? "" : "  namespace: " + yaml::quoteScalar(nameSpace) + "\n") + "spec:\n" +
-        exports::indentedText(spec, 2);
+        yaml::indentedText(spec, 2);
     draft.write(neighbour.file, text, reason);
-    return findPlace(text, start).value_or(YamlPlace());
+    return deploy::findPlace(text, start).value_or(YamlPlace());
 }
 
 void addBudget(PairDraft& draft, const PairMember& first, const YamlPlace& object, const yaml::Node& selector)
@@ -74,7 +73,7 @@ void addBudget(PairDraft& draft, const PairMember& first, const YamlPlace& objec
     const std::string name = draft.read(object / "metadata" / "name").scalar;
     appendObject(draft, object, "apiVersion: policy/v1\nkind: PodDisruptionBudget",
         first->isOperatorManaged ? exports::programName(first->kind) + "-" + name : name,
-        "minAvailable: 1\nselector:\n" + exports::indentedText(yaml::formatYaml(selector), 2),
+        "minAvailable: 1\nselector:\n" + yaml::indentedText(yaml::formatYaml(selector), 2),
         I18n::tr("A drain of the nodes stops only one replica at a time."));
 }
 

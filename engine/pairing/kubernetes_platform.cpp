@@ -1,9 +1,9 @@
 // Makes a pair of Kubernetes workloads, operator resources and Helm values.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "base/text.h"
-#include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/kubernetes_objects.h"
 
 #include <algorithm>
@@ -90,9 +90,9 @@ private:
     {
         const auto labels = splitAt(hostNameOf(member), '.'); // NAME.NAMESPACE.svc
         const std::string kubectl =
-            labels.size() < 3 ? "kubectl " : "kubectl -n " + exports::quotedForShell(labels[labels.size() - 2]) + " ";
+            labels.size() < 3 ? "kubectl " : "kubectl -n " + quotedForShell(labels[labels.size() - 2]) + " ";
         const std::string target =
-            exports::quotedForShell(member->names.empty() ? member->resource : "pod/" + member->baseName());
+            quotedForShell(member->names.empty() ? member->resource : "pod/" + member->baseName());
         if (!needsRestart)
             return kubectl + "exec " + target + " -- kill -HUP 1";
         // In a rolling restart, the new pod would wait for the lock of the old one.
@@ -108,10 +108,9 @@ private:
         std::string manifests, values;
         for (const auto& [file, text] : draft().result().files)
             (draft().read({.file = file, .path = {"kind"}}).isNull() ? values : manifests) +=
-                " -f " + exports::quotedForShell(file);
+                " -f " + quotedForShell(file);
         if (fileNameOf(entry).starts_with("kustomization.")) {
-            out.commands = {
-                "kubectl apply -k " + exports::quotedForShell(folderOf(entry).empty() ? "." : folderOf(entry))};
+            out.commands = {"kubectl apply -k " + quotedForShell(folderOf(entry).empty() ? "." : folderOf(entry))};
             return out;
         }
         if (!manifests.empty())

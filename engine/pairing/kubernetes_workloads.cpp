@@ -1,9 +1,9 @@
 // Adds a second pod to a Deployment or a StatefulSet.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "deploy/paths.h"
 #include "deploy/sources/kubernetes/cluster.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/kubernetes_objects.h"
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace halab::pairing {
 namespace {
 
 using deploy::kubernetes::Manifest;
-using exports::ensureMember, yaml::memberAt, yaml::memberText;
+using yaml::ensureMember, yaml::memberAt, yaml::memberText;
 
 class WorkloadPairing {
 public:
@@ -71,7 +71,7 @@ private:
     {
         appendObject(m_draft, m_place, "apiVersion: v1\nkind: Service", name,
             "clusterIP: None\npublishNotReadyAddresses: true\nselector:\n" +
-                exports::indentedText(yaml::formatYaml(labels), 2) +
+                yaml::indentedText(yaml::formatYaml(labels), 2) +
                 "ports:\n  - name: web\n    port: " + std::to_string(lint::webPortOf(*m_first.server)) + "\n",
             I18n::tr("The servers find each other by this name."));
     }
@@ -101,7 +101,7 @@ private:
         if (claim == nullptr || memberAt(claim->root.get(), "spec") == nullptr)
             return refuseToCopy(m_name, "volume " + memberText(&volume, "name"));
         yaml::Node spec = *claim->root->find("spec");
-        exports::takeMember(spec, "volumeName");
+        yaml::takeMember(spec, "volumeName");
         name += suffix;
         if (std::ranges::count(m_cluster.objects, "PersistentVolume", &Manifest::kind) > 0)
             m_draft.warn(I18n::tr("You create your volumes by hand. The claim %1 needs one, too."), {name});
@@ -146,7 +146,7 @@ private:
         addHeadlessService(name, labels);
         if (const std::string own = m_name + "-1"; !hasService(own))
             addHeadlessService(own, m_labels);
-        addBudget(m_draft, m_first, m_place, exports::parseResolvedYaml(both));
+        addBudget(m_draft, m_first, m_place, yaml::parseResolvedYaml(both));
         return {};
     }
 

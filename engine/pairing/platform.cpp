@@ -1,10 +1,10 @@
 #include "pairing/platform.h"
 
 #include "base/durations.h"
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/configuration/pair_needs.h"
 #include "export/plan.h"
-#include "export/targets/writers.h"
 #include "lint/sockets.h"
 
 #include <algorithm>
@@ -97,13 +97,13 @@ tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string&
 
 std::string formatRemotePath(const std::string& host, const std::string& path)
 {
-    return exports::quotedForShell((host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + path);
+    return quotedForShell((host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + path);
 }
 
 std::string formatFolderCommand(const std::string& folder, const std::string& model)
 {
-    return "sudo install -d $(sudo stat -c '-o %u -g %g -m %a' " + exports::quotedForShell(model) + ") " +
-        exports::quotedForShell(folder);
+    return "sudo install -d $(sudo stat -c '-o %u -g %g -m %a' " + quotedForShell(model) + ") " +
+        quotedForShell(folder);
 }
 
 std::string describeSibling() { return I18n::tr("A second server like the first, with data of its own."); }

@@ -32,7 +32,7 @@ public:
     }
     /// Returns the name of a container or pod on its network, or an empty string if it has none of its own.
     virtual std::string hostNameOf(const PairMember& /*member*/) const { return {}; }
-    /// Writes flags for a server of which convert::addArgument() finds none.
+    /// Writes flags for a server of which deploy::addArgument() finds none.
     virtual Status addFirstArguments(
         const PairMember& member, const std::vector<std::string>& arguments, const std::string& reason) = 0;
     /// Sets `identityVariable` to something that tells the server from its replicas, and returns that value.

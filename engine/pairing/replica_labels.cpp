@@ -1,9 +1,9 @@
 // Handles the external labels of the replicas. A pair gets such a label only if it needs one, because it would also
 // show in federated series.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "export/configuration/pair_needs.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/steps.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 // Lets the servers watch each other, and adds a heartbeat. The rules and the route are those of an export.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/regex.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/target_selector.h"
-#include "export/targets/yaml_nodes.h"
 #include "pairing/steps.h"
 
 #include <algorithm>

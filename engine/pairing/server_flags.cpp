@@ -2,7 +2,7 @@
 
 #include "base/ranges.h"
 #include "base/text.h"
-#include "convert/source_edits.h"
+#include "deploy/editing/source_edits.h"
 #include "export/review/missing_values.h"
 #include "lint/sockets.h"
 #include "pairing/steps.h"
@@ -135,7 +135,7 @@ Status changeFlags(
     std::vector<std::string> added;
     for (const FlagChange& change : changes) {
         const std::string argument = "--" + change.name + "=" + change.value;
-        if (convert::hasArgument(server, argument))
+        if (deploy::hasArgument(server, argument))
             continue;
         if (!member->areFlagsKnown)
             return refuse(
@@ -144,12 +144,12 @@ Status changeFlags(
         const auto old = std::ranges::find(server.flags, change.name, &deploy::ServerFlag::name);
         if (change.isRepeatable || old == server.flags.end())
             added.push_back(argument);
-        else if (convert::replaceArgument(texts, *old, argument))
+        else if (deploy::replaceArgument(texts, *old, argument))
             old->value.value = change.value;
         else
             return refuseToChange(old->value.location.file);
     }
-    while (!added.empty() && convert::addArgument(texts, server, added.back())) // each goes before the previous one
+    while (!added.empty() && deploy::addArgument(texts, server, added.back())) // each goes before the previous one
         added.pop_back();
     for (auto& [file, text] : texts)
         draft.write(file, std::move(text), reason);

@@ -1,15 +1,13 @@
 // The parts of SystemdPlatform that list the commands for the rollout.
 
+#include "base/shell_quote.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
-#include "export/targets/writers.h"
 #include "pairing/systemd_platform.h"
 
 #include <algorithm>
 
 namespace halab::pairing {
-
-using exports::quotedForShell;
 
 namespace {
 

@@ -1,10 +1,10 @@
 #include "rootcause/assumed_repairs.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/server_node.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "drill/delivery_survey.h"
 #include "drill/test_files.h"
 
@@ -37,7 +37,7 @@ void connectAlertmanagers(DrillCluster& cluster)
                 ", static_configs: [{targets: ['" + node.name + ":" + std::to_string(node.webPort) + "']}]}\n";
     editNodeConfigurations(cluster, lab::NodeKind::Prometheus, [&](yaml::Node& root) {
         if (root.find("rule_files") != nullptr) // an agent has no rules, and refuses `alerting`
-            deploy::kubernetes::ensureMember(deploy::kubernetes::ensureMember(root, "alerting"), "alertmanagers") =
+            yaml::ensureMember(yaml::ensureMember(root, "alerting"), "alertmanagers") =
                 deploy::kubernetes::parseSnippetAt(entries, root);
     });
     cluster.caveats.push_back(I18n::tr("No alert reaches an Alertmanager. Failures are tried as if each Prometheus "
@@ -58,7 +58,7 @@ void eraseTemplatedMembers(yaml::Node& node)
 void useDefaultTemplates(DrillCluster& cluster)
 {
     editNodeConfigurations(cluster, lab::NodeKind::Alertmanager,
-        [](yaml::Node& root) { eraseTemplatedMembers(deploy::kubernetes::ensureMember(root, "receivers")); });
+        [](yaml::Node& root) { eraseTemplatedMembers(yaml::ensureMember(root, "receivers")); });
     cluster.caveats.push_back(
         I18n::tr("No notification can be sent with these templates. Failures are tried with the default templates."));
 }

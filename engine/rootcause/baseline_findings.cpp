@@ -1,5 +1,6 @@
 #include "rootcause/baseline_findings.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/regex.h"
@@ -67,7 +68,7 @@ void BaselineReviewer::addLoss(RootCause cause, const std::string& headline, con
         loss = losses.insert(loss,
             {.finding = {.id = id, .promise = promise, .receiver = receiver, .rows = {0}}, .cause = std::move(cause)});
     for (const std::string& alert : alerts)
-        drill::appendUnique(loss->finding.alerts, alert);
+        appendUnique(loss->finding.alerts, alert);
     if (!receiver.empty())
         loss->finding.receivers = {receiver};
     loss->finding.headline = formatText(headline, {drill::formatShortList(loss->finding.alerts), receiver});
@@ -88,7 +89,7 @@ void BaselineReviewer::addCheckLoss(std::string_view rule, const std::string& he
             continue;
         if (messages.empty())
             cause.explanation = {finding.message, finding.subjects};
-        drill::appendUnique(messages, finding.message);
+        appendUnique(messages, finding.message);
         addLocation(m_context, cause, finding.location);
         cause.advice = finding.fix;
     }

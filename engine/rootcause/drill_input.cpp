@@ -1,5 +1,6 @@
 #include "rootcause/drill_input.h"
 
+#include "base/append_unique.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
 #include "cluster/design/lab_text.h"
@@ -11,7 +12,6 @@
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/rendering.h"
-#include "drill/texts.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lint/server_facts.h"
@@ -167,7 +167,7 @@ Result<DrillInput> makeDrillInput(deploy::Deployment deployment, convert::Cluste
         if (seenNotes.insert(note.text).second) // Several nodes can produce the same note.
             (note.isAboutUnreadInput() ? out.untestedNotes : out.cluster.notes).push_back(note.text);
     for (const convert::ClusterNote& guess : cluster.guesses)
-        drill::appendUnique(out.cluster.caveats, guess.text);
+        appendUnique(out.cluster.caveats, guess.text);
     out.cluster.proxiedReceivers = std::move(cluster.proxiedReceivers);
     out.cluster.nodes = std::move(cluster.nodes);
     out.cluster.site = std::move(cluster.site);
@@ -223,7 +223,7 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
     auto out = makeDrillInput(std::move(deployment), std::move(*cluster));
     HALAB_TRY(out);
     for (const std::string& caveat : caveats)
-        drill::appendUnique(out->cluster.caveats, caveat);
+        appendUnique(out->cluster.caveats, caveat);
     if (!carriedOver.empty())
         out->untestedNotes.push_back(
             formatText(I18n::tr("“docker compose down”, after which the data of %1 are gone."), {joined(carriedOver)}));

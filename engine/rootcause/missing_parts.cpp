@@ -1,5 +1,6 @@
 #include "rootcause/missing_parts.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "convert/configuration_edits.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "lint/deployment_view.h"
 #include "lint/heartbeats.h"
 #include "lint/server_facts.h"
@@ -33,12 +33,12 @@ constexpr std::size_t standInRulesMax = 50;
 /// for the root route. Adds the names of these receivers to `names`.
 void addStandInWebhooks(yaml::Node& root, std::set<std::string>& names)
 {
-    using deploy::kubernetes::ensureMember, yaml::memberText, deploy::kubernetes::parseSnippetAt;
+    using yaml::ensureMember, yaml::memberText, deploy::kubernetes::parseSnippetAt;
     const auto discards = [](const yaml::Node& receiver) {
         return lint::isDiscardReceiverName(memberText(&receiver, "name"));
     };
     if (std::ranges::all_of(yaml::itemsOf(yaml::memberOf(&root, "receivers")), discards)) {
-        deploy::kubernetes::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
+        yaml::setScalar(ensureMember(ensureMember(root, "route"), "receiver"), "stand-in");
         ensureMember(root, "receivers").items.push_back(parseSnippetAt("{name: stand-in}", root));
     }
     int count = 0;
@@ -205,7 +205,7 @@ bool supplyRules(deploy::Deployment& deployment)
         }
         server.files.push_back({.path = standInRuleFile, .document = rules, .mountLocation = server.location});
         convert::editConfiguration(server, [](yaml::Node& root) {
-            yaml::Node& list = deploy::kubernetes::ensureMember(root, "rule_files");
+            yaml::Node& list = yaml::ensureMember(root, "rule_files");
             list.kind = yaml::Node::Kind::Sequence;
             list.items.push_back(deploy::kubernetes::parseSnippetAt(standInRuleFile, list));
         });

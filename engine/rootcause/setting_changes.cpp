@@ -1,9 +1,9 @@
 #include "rootcause/setting_changes.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/gotext.h"
 #include "base/yaml_writer.h"
 #include "convert/server_node.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/source.h"
 #include "settings/yaml_values.h"
 
@@ -13,7 +13,7 @@ namespace halab::rootcause {
 
 namespace {
 
-using deploy::kubernetes::ensureMember, deploy::kubernetes::setScalar;
+using yaml::ensureMember, yaml::setScalar;
 
 void setKey(yaml::Node& map, const SettingChange& change) { setScalar(ensureMember(map, change.key), change.value); }
 

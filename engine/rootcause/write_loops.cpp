@@ -1,10 +1,10 @@
 #include "rootcause/write_loops.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "convert/configuration_edits.h"
 #include "deploy/setups.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "lint/deployment_view.h"
 #include "settings/yaml_values.h"
 
@@ -47,9 +47,8 @@ void removeRemoteWriteLoops(deploy::Deployment& deployment, std::vector<std::str
         };
         if (std::ranges::none_of(remoteWritesOf(server), isLoop))
             continue;
-        convert::editConfiguration(deployment.servers[i], [&](yaml::Node& root) {
-            std::erase_if(deploy::kubernetes::ensureMember(root, "remote_write").items, isLoop);
-        });
+        convert::editConfiguration(deployment.servers[i],
+            [&](yaml::Node& root) { std::erase_if(yaml::ensureMember(root, "remote_write").items, isLoop); });
         caveats.push_back(formatText(
             I18n::tr("The remote_write of %1 leads back to itself. The drill leaves it out."), {server.name}));
     }

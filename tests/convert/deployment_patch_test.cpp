@@ -7,7 +7,7 @@
 #include "convert/cluster.h"
 #include "convert/deployment_patch.h"
 #include "convert/design_deployment.h"
-#include "convert/source_edits.h"
+#include "deploy/editing/source_edits.h"
 #include "support/registry.h"
 
 #include <QFile>
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QFETCH(const QString, before);
         QFETCH(const QString, after);
         QFETCH(const QString, result);
-        const auto merged = convert::transferChanges(original.toStdString(), before.toStdString(), after.toStdString());
+        const auto merged = deploy::transferChanges(original.toStdString(), before.toStdString(), after.toStdString());
         QCOMPARE(QString::fromStdString(merged.value_or("refused")), result);
     }
 

@@ -1,11 +1,11 @@
 // Gives exports to the real prometheus-operator, and compares what it generates with their input. See
 // export_operator.sh. export_losses_test.cpp keeps what this has taught, and needs no other program.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/json.h"
 #include "convert/selection.h"
 #include "deploy/operator_inputs.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 #include "support/sweep.h"
@@ -102,7 +102,7 @@ class ExportOperatorTest : public QObject {
         for (const json::Value& map : *maps["items"].array())
             for (const auto& [name, text] :
                 map["data"].object() != nullptr ? *map["data"].object() : json::Value::Object()) {
-                const yaml::Node file = exports::parseResolvedYaml(text.text());
+                const yaml::Node file = yaml::parseResolvedYaml(text.text());
                 addRuleTexts(&file, actual);
             }
         for (const std::string& rule : expected)
@@ -115,7 +115,7 @@ class ExportOperatorTest : public QObject {
         if (time == nullptr && server.flag("storage.tsdb.retention.size") != nullptr)
             return;
         const std::string value = time != nullptr ? time->value : "15d";
-        const yaml::Node configuration = exports::parseResolvedYaml(generated(installation, "prometheus.yml"));
+        const yaml::Node configuration = yaml::parseResolvedYaml(generated(installation, "prometheus.yml"));
         QVERIFY2(
             generated(installation, "statefulsets.json").find("retention.time=" + value + "\"") != std::string::npos ||
                 yaml::memberText(yaml::memberAt(&configuration, "storage.tsdb.retention"), "time") == value,

@@ -1,9 +1,9 @@
 // Varies the names, the layout and the style of single deployments with a seed. git applies and reverses each patch.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/regex.h"
 #include "base/text_file.h"
 #include "common/file_patch.h"
-#include "export/targets/yaml_nodes.h"
 #include "oracle/processes.h"
 #include "pairing/pair_inputs.h"
 #include "support/registry.h"
@@ -25,7 +25,7 @@ std::string varyStyle(std::string text, const std::string& path, std::mt19937& r
     const auto sometimes = [&] { return random() % 3 == 0; };
     const bool isYaml = path.ends_with("ml");
     if (isYaml && text.find(": |") == std::string::npos && sometimes())
-        text = yaml::formatYaml(exports::parseResolvedYaml(text));
+        text = yaml::formatYaml(yaml::parseResolvedYaml(text));
     if (isYaml && sometimes())
         text = Regex::compile(R"((?m)^( *\w+:)$)")->replaceAll(text, sometimes() ? "$1  " : "$1 # größer");
     if (isYaml && sometimes())

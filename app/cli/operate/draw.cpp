@@ -3,6 +3,7 @@
 #include "cli/operate/draw.h"
 
 #include "base/flags.h"
+#include "base/shell_quote.h"
 #include "cli/lab_play.h"
 #include "cluster/design/stand_ins.h"
 #include "cluster/picture/svg.h"
@@ -14,7 +15,6 @@
 #include "common/output_file.h"
 #include "common/terminal.h"
 #include "convert/design_deployment.h"
-#include "export/targets/writers.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 
@@ -104,7 +104,7 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     }
     if (language != "en")
         applyLanguage(resolveLanguage(QString::fromStdString(language)));
-    fileOptions.command = "halab draw --output=" + exports::quotedForShell(outputPath);
+    fileOptions.command = "halab draw --output=" + quotedForShell(outputPath);
     const auto drawn = loadLabOrDeployment(paths, fileOptions);
     if (!drawn)
         return reportDrawError(drawn.error().toString());

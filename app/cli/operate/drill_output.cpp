@@ -1,5 +1,6 @@
 #include "cli/operate/drill_output.h"
 
+#include "base/append_unique.h"
 #include "base/clock_text.h"
 #include "base/display_escape.h"
 #include "base/edit/annotated_line.h"
@@ -7,7 +8,6 @@
 #include "base/text.h"
 #include "base/word_wrap.h"
 #include "cli/lab_play.h"
-#include "drill/texts.h"
 #include "explain/cause_catalog.h"
 #include "explain/teaching_exercise.h"
 #include "lint/formats.h"
@@ -416,7 +416,7 @@ std::string renderDrillText(const DrillOutput& output)
     for (const auto& group : groupOpenFindings(output)) {
         const auto* cause = output.result.causeOf(group.front());
         if (!output.isVerbose && cause != nullptr && cause->keyword == lint::singleReplica.id)
-            drill::appendUnique(singleReplicas, cause->explanation.subjects.front());
+            appendUnique(singleReplicas, cause->explanation.subjects.front());
         else
             (output.result.report.findings[group.front()].isLossToday() ? lostToday : failures) +=
                 "\n" + (output.isVerbose ? formatFindingGroup(output, group) : formatBriefFindingGroup(output, group));

@@ -1,6 +1,7 @@
 // halab export LAB|FOLDER: writes a lab or an existing deployment as files for real servers.
 
 #include "base/flags.h"
+#include "base/shell_quote.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "cli/operate/export_request.h"
@@ -14,7 +15,6 @@
 #include "convert/imported_cluster.h"
 #include "convert/lab_folder.h"
 #include "convert/selection.h"
-#include "export/targets/writers.h"
 #include "host/world.h"
 
 #include <QFileInfo>
@@ -148,7 +148,7 @@ int exportLab(const Arguments& arguments)
         terminal::error("halab export", error.toString());
         return 1;
     };
-    fileOptions.command = "halab export --target=" + target + " --output=" + exports::quotedForShell(folder);
+    fileOptions.command = "halab export --target=" + target + " --output=" + quotedForShell(folder);
     if (const auto status = checkIsNoInput(folder, {findLab(names.front()).value_or(names.front())}); !status)
         return reportError(status.error());
     const auto source = readExportSource(names.front(), fileOptions);

@@ -4,6 +4,7 @@
 
 #include "base/display_escape.h"
 #include "base/flags.h"
+#include "base/shell_quote.h"
 #include "cli/commands.h"
 #include "common/command_line.h"
 #include "common/deployment_files.h"
@@ -11,7 +12,6 @@
 #include "common/terminal.h"
 #include "common/text_wrap.h"
 #include "deploy/paths.h"
-#include "export/targets/writers.h"
 #include "host/world.h"
 
 #include <QFileInfo>
@@ -133,7 +133,7 @@ int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& op
     printWrapped({},
         applies ? "Your files are changed. The backup is in " + *backup + ". Next:"
                 : "Nothing is changed yet. Add --apply, or pipe the patch into git " +
-                (options.folder.empty() ? "" : "-C " + exports::quotedForShell(options.folder) + " ") + "apply. Then:");
+                (options.folder.empty() ? "" : "-C " + quotedForShell(options.folder) + " ") + "apply. Then:");
     printRollout(result.rollout);
     return 0;
 }

@@ -1,13 +1,13 @@
 // halab new NAME|FOLDER: writes a small working lab as a starting point.
 
 #include "base/flags.h"
+#include "base/shell_quote.h"
 #include "cli/commands.h"
 #include "common/command_line.h"
 #include "common/new_lab.h"
 #include "common/terminal.h"
 
 #include <QDir>
-#include <QRegularExpression>
 
 namespace halab::app {
 
@@ -17,14 +17,6 @@ int reportNewLabError(const std::string& message, int code)
 {
     terminal::error("halab new", message);
     return code;
-}
-
-/// Returns `word`, quoted if a shell requires it.
-std::string quoteShellArgument(const std::string& word)
-{
-    static const QRegularExpression plain(QStringLiteral("\\A[\\w./-]+\\z"));
-    auto text = QString::fromStdString(word);
-    return plain.match(text).hasMatch() ? word : "'" + text.replace(u'\'', QStringLiteral("'\\''")).toStdString() + "'";
 }
 
 } // namespace
@@ -54,7 +46,7 @@ int newLab(const Arguments& arguments)
         return reportNewLabError(folder.error().toString(), 2);
     if (const auto written = writeNewLab(*folder); !written)
         return reportNewLabError("the lab was not written: " + written.error().toString(), 1);
-    const auto quotedName = quoteShellArgument(name);
+    const auto quotedName = quotedForShell(name);
     terminal::line("Wrote a new lab to " + *folder);
     terminal::line("Edit its lab.yaml, then:");
     terminal::line("  halab lint " + quotedName + "     finds mistakes");

@@ -1,12 +1,12 @@
 #include "deploy/sources/scraps.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/kubernetes/operator.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -30,7 +30,7 @@ yaml::Node addedNode(std::string_view text) { return kubernetes::parseSnippetAt(
 yaml::Node& ensureAddedMember(yaml::Node& map, std::string_view key)
 {
     const bool isNew = map.find(key) == nullptr;
-    yaml::Node& value = kubernetes::ensureMember(map, key);
+    yaml::Node& value = yaml::ensureMember(map, key);
     if (isNew)
         value.line = map.members.back().key.line = 0;
     return value;

@@ -2,13 +2,14 @@
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
+#include "base/edit/yaml_nodes.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
+#include "export/targets/embedded_yaml.h"
 #include "lint/rules/sending.h"
 #include "lint/server_facts.h"
 #include "settings/yaml_values.h"
@@ -174,7 +175,7 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     }
     HALAB_TRY(connectWebhooks(*file, plan, heartbeats, ownFolder));
     if (plan.platform.isForChart())
-        HALAB_TRY(addMissingMembers(*file, parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));
+        HALAB_TRY(addMissingMembers(*file, yaml::parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));
     if (isShared && plan.alertmanager.size() > 1)
         file->addHeaderComment(
             "Use the same file on all Alertmanagers. Their shared notification log refers to its routes and receivers.",

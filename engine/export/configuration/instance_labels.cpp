@@ -1,10 +1,10 @@
 // Keeps the label `instance` of a server whose address changes in an export. On Debian, the files have IP addresses so
 // that no alert depends on name resolution, and the label keeps the server's name.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/expressions.h"
 #include "lint/server_facts.h"
 #include "promql/engine.h"

@@ -1,12 +1,14 @@
 // Gives operator-managed servers the files and flags that the operator would generate. An export starts from these, and
 // compares its own resources with its input through them.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
+#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/source.h"
 #include "export/plan.h"
+#include "export/targets/embedded_yaml.h"
 #include "export/targets/operator_fields.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <utility>
@@ -26,11 +28,11 @@ relabel_configs:
 yaml::Node alertmanagerDiscoveryOf(const yaml::Node& endpoint, const std::vector<deploy::SourceValue>& knownPods)
 {
     if (!knownPods.empty())
-        return parseResolvedYaml("static_configs:\n- targets:\n" +
+        return yaml::parseResolvedYaml("static_configs:\n- targets:\n" +
             joined(knownPods, "",
                 [](const deploy::SourceValue& pod) { return "  - " + yaml::quoteScalar(pod.value) + "\n"; }));
     const std::string nameSpace = memberText(&endpoint, "namespace");
-    return parseResolvedYaml(fillPlaceholders(serviceDiscoveryTemplate,
+    return yaml::parseResolvedYaml(fillPlaceholders(serviceDiscoveryTemplate,
         {{"PORT",
              deploy::kubernetes::numberOf(yaml::memberOf(&endpoint, "port")) ? "pod_container_port_number"
                                                                              : "endpoint_port_name"},
@@ -51,11 +53,13 @@ void completeAlertingSettings(const deploy::PrometheusSetup& setup, const yaml::
     auto rules = yaml::itemsOf(yaml::memberOf(&spec, "additionalAlertRelabelConfigs"));
     const yaml::Node* label = yaml::memberOf(&spec, "replicaExternalLabelName");
     if (const std::string name = label != nullptr ? label->scalar : "prometheus_replica"; !name.empty())
-        rules.insert(rules.begin(), parseResolvedYaml("regex: " + yaml::quoteScalar(name) + "\naction: labeldrop"));
+        rules.insert(
+            rules.begin(), yaml::parseResolvedYaml("regex: " + yaml::quoteScalar(name) + "\naction: labeldrop"));
     if (!rules.empty())
-        ensureMember(ensureMember(settings, "alerting"), "alert_relabel_configs") = makeListNode(std::move(rules));
+        ensureMember(ensureMember(settings, "alerting"), "alert_relabel_configs") =
+            yaml::makeListNode(std::move(rules));
     if (!entries.empty())
-        ensureMember(ensureMember(settings, "alerting"), "alertmanagers") = makeListNode(std::move(entries));
+        ensureMember(ensureMember(settings, "alerting"), "alertmanagers") = yaml::makeListNode(std::move(entries));
 }
 
 /// Moves the flags and the TLS settings from `settings` to the server.
@@ -174,7 +178,7 @@ void removeStandInChartJob(deploy::DeployedServer& server)
     for (deploy::ServerFile& file : server.files) {
         if (&file != mainConfigFile(server))
             continue;
-        yaml::Node root = parseResolvedYaml(file.document.text);
+        yaml::Node root = yaml::parseResolvedYaml(file.document.text);
         if (std::erase_if(ensureMember(root, "scrape_configs").items, deploy::kubernetes::isStandInChartJob) > 0)
             file.document = deploy::makeDocument(formatYaml(root), file.document.location);
     }

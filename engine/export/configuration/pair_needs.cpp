@@ -1,5 +1,6 @@
 #include "export/configuration/pair_needs.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/gotext.h"
 #include "base/ranges.h"
 #include "base/regex.h"
@@ -7,7 +8,6 @@
 #include "base/url.h"
 #include "export/configuration/reasons.h"
 #include "export/review/missing_values.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/heartbeats.h"
 #include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"

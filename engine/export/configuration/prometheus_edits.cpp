@@ -1,5 +1,6 @@
 #include "export/configuration/prometheus_edits.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
@@ -8,7 +9,6 @@
 #include "export/file_index.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 #include "prometheus/traits.h"
 #include "settings/yaml_values.h"
@@ -356,7 +356,7 @@ Status PrometheusConfigEditor::addMissingAlertmanagers()
             commentText + "\n  - targets:\n";
         for (const std::string& address : missing)
             block += "    " + addressItem(address);
-        block += indentedText(plan.alertmanager.web.clientYaml, 2);
+        block += yaml::indentedText(plan.alertmanager.web.clientYaml, 2);
         return file.at(alertmanagersPath) != nullptr
             ? file.addItem(alertmanagersPath, block, reasons::everyAlertmanager)
             : file.addMembers({"alerting"}, "alertmanagers:\n" + block, reasons::everyAlertmanager);
@@ -432,7 +432,7 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
             while (std::ranges::any_of(yaml::itemsOf(file.at(scrapeConfigsPath)), hasName))
                 name += "-2";
             const std::string block = "- job_name: " + name + "\n" +
-                (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + indentedText(clientYaml, 2) +
+                (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + yaml::indentedText(clientYaml, 2) +
                 "  static_configs:\n" + (isFirst ? "  # " + commentText + ".\n" : "") +
                 serverTargetGroups(plan, addresses);
             HALAB_TRY(file.at(scrapeConfigsPath) != nullptr

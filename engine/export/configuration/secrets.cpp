@@ -2,6 +2,7 @@
 // files.
 
 #include "alertmanager/traits.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
@@ -9,7 +10,6 @@
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
-#include "export/targets/yaml_nodes.h"
 #include "redact/field.h"
 
 #include <algorithm>

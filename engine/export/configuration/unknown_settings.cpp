@@ -1,10 +1,10 @@
 // Comments out the settings that an export's release does not know, because one of them makes it reject the entire
 // file. Debian's builds also have fewer discovery mechanisms and integrations than the upstream releases.
 
+#include "base/edit/yaml_nodes.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 #include "prometheus/traits.h"
 #include "promql/engine.h"
 #include "settings/yaml_values.h"

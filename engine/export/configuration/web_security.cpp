@@ -1,9 +1,9 @@
 // Carries the servers' TLS settings and passwords over to an export, with the settings that their clients need.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
@@ -39,7 +39,7 @@ yaml::Node findClientSettings(const ExportPlan& plan, const ServerGroup& group)
     static constexpr auto clientKeys = std::to_array<std::string_view>({"scheme", "tls_config", "basic_auth"});
     const deploy::ServerFile* main =
         plan.prometheus.empty() ? nullptr : mainConfigFile(*plan.prometheus.members.front().server);
-    const yaml::Node root = parseResolvedYaml(main != nullptr ? main->document.text : "");
+    const yaml::Node root = yaml::parseResolvedYaml(main != nullptr ? main->document.text : "");
     for (const char* list : {"alerting.alertmanagers", "scrape_configs"})
         for (yaml::Node entry : yaml::itemsOf(memberAt(&root, list)))
             if (connectsToGroup(plan, group, entry) &&
@@ -155,7 +155,7 @@ Status addSecurityFiles(
         deploy::AnnotatedLines lines = editor->lines();
         redactRemainingSecrets(lines, plan, name);
         if (plan.platform.hasOperator) {
-            ensureMember(group.securitySettings, kind.name) = parseResolvedYaml(deploy::textOf(lines));
+            ensureMember(group.securitySettings, kind.name) = yaml::parseResolvedYaml(deploy::textOf(lines));
             continue;
         }
         files.push_back({.path = name, .lines = std::move(lines), .isGenerated = false});

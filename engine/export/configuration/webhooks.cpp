@@ -1,6 +1,7 @@
 // Connects an exported alertmanager.yml to the outside: replaces the lab's webhooks with the URLs that the user gave,
 // and routes the heartbeat.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
@@ -8,7 +9,6 @@
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 

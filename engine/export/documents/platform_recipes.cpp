@@ -1,5 +1,6 @@
 #include "export/documents/platform_recipes.h"
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
 #include "export/targets/writers.h"

@@ -1,5 +1,6 @@
 #include "export/documents/route_examples.h"
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "deploy/sources/source.h"
 #include "export/documents/markdown.h"

@@ -1,6 +1,7 @@
 #include "export/documents/shipped_tests.h"
 
 #include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/promtool_features.h"
 #include "export/documents/route_examples.h"

@@ -1,5 +1,6 @@
 // Builds the shell commands with which the user verifies that an exported deployment is highly available.
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
 #include "export/targets/writers.h"

@@ -1,11 +1,11 @@
 #include "export/review/alerting_setup.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
 #include "export/plan.h"
 #include "export/review/matcher_examples.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 #include "settings/alert_condition.h"
 #include "settings/alert_labels.h"

@@ -1,8 +1,8 @@
 #include "export/review/connection_settings.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <array>
 #include <set>
@@ -43,7 +43,7 @@ SettingsByClient readClientSettings(const std::string& text, const auto& environ
     for (const char* name : {"HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY", "http_proxy", "https_proxy", "no_proxy"})
         if (environment.contains(name))
             variables.insert(name);
-    const yaml::Node root = parseResolvedYaml(text);
+    const yaml::Node root = yaml::parseResolvedYaml(text);
     SettingsByClient out;
     for (const yaml::Node& job : yaml::itemsOf(yaml::memberOf(&root, "scrape_configs")))
         collectClientSettings(&job, variables, out[{memberText(&job, "job_name"), {}}]);

@@ -1,5 +1,6 @@
 // Finds the addresses in the exported configuration that lead nowhere after the export.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/url.h"
 #include "export/configuration/pair_needs.h"
@@ -7,7 +8,6 @@
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/address_resolver.h"
 #include "lint/server_facts.h"
 
@@ -25,7 +25,7 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
     for (const ConfigFiles& files : group.files)
         for (const ExportedFile& file : files) {
             deploy::AnnotatedLines lines = file.lines;
-            out.merge(listConnectedAddresses(parseResolvedYaml(deploy::textOf(lines))));
+            out.merge(listConnectedAddresses(yaml::parseResolvedYaml(deploy::textOf(lines))));
             bool hasSecrets = false;
             for (deploy::AnnotatedLine& line : lines)
                 if (line.reason.text == reasons::secret.text) {
@@ -33,7 +33,7 @@ std::set<std::string> addressesUsedBy(const ExportPlan& plan, const ServerGroup&
                     hasSecrets = true;
                 }
             if (hasSecrets)
-                out.merge(listConnectedAddresses(parseResolvedYaml(deploy::textOf(lines))));
+                out.merge(listConnectedAddresses(yaml::parseResolvedYaml(deploy::textOf(lines))));
         }
     if (group.kind == deploy::ServerKind::Alertmanager)
         for (const GivenSecret& secret : plan.givenSecrets)

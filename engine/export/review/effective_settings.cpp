@@ -1,12 +1,12 @@
 #include "export/review/effective_settings.h"
 
 #include "base/durations.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "export/file_index.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 #include "prometheus/config/skip_unsupported.h"
 #include "redact/field.h"
@@ -197,7 +197,7 @@ const yaml::Node& EffectiveSettingsReader::parse(const deploy::ServerFile& file)
 {
     const auto [entry, isNew] = m_parsedFiles.try_emplace(file.document.text);
     if (isNew)
-        entry->second = parseResolvedYaml(m_redactor.redactFile(file.path, file.document.text));
+        entry->second = yaml::parseResolvedYaml(m_redactor.redactFile(file.path, file.document.text));
     return entry->second;
 }
 
@@ -218,7 +218,7 @@ void EffectiveSettingsReader::resolveTargets(const deploy::DeployedServer& serve
     }
     yaml::Node& targets = ensureMember(job, "targets");
     for (const auto& [address, labels] : labelsByAddress)
-        targets.members.push_back({makeStringNode(address), makeStringNode(joined(labels))});
+        targets.members.push_back({yaml::makeStringNode(address), yaml::makeStringNode(joined(labels))});
 }
 
 yaml::Node EffectiveSettingsReader::resolveConfiguration(const deploy::DeployedServer& server)
@@ -227,11 +227,12 @@ yaml::Node EffectiveSettingsReader::resolveConfiguration(const deploy::DeployedS
     yaml::Node root = main != nullptr ? parse(*main) : yaml::Node{};
     if (server.kind == deploy::ServerKind::Alertmanager) {
         deploy::kubernetes::addDefaults(root,
-            parseResolvedYaml(
+            yaml::parseResolvedYaml(
                 "{global: {resolve_timeout: 5m}, route: {group_wait: 30s, group_interval: 5m, repeat_interval: 4h}}"));
         return root;
     }
-    deploy::kubernetes::addDefaults(root, parseResolvedYaml("global: {scrape_interval: 1m, evaluation_interval: 1m}"));
+    deploy::kubernetes::addDefaults(
+        root, yaml::parseResolvedYaml("global: {scrape_interval: 1m, evaluation_interval: 1m}"));
     yaml::Node& retention = ensureMember(ensureMember(ensureMember(root, "storage"), "tsdb"), "retention");
     takeMember(retention, "time"); // withoutOperator() has made flags of these
     takeMember(retention, "size");
@@ -264,7 +265,7 @@ yaml::Node EffectiveSettingsReader::resolveConfiguration(const deploy::DeployedS
     if (const auto labels = server.prometheus ? lint::externalLabelsOf(server) : std::nullopt)
         for (const auto& [name, value] : *labels)
             ensureMember(ensureMember(ensureMember(root, "global"), "external_labels"), name) =
-                makeStringNode(m_redactor.redactValue(server.name, name, value));
+                yaml::makeStringNode(m_redactor.redactValue(server.name, name, value));
     return root;
 }
 
@@ -282,7 +283,7 @@ EffectiveSetting EffectiveSettingsReader::read(
         if (const deploy::ServerFile* file = fileNamedByFlag(server, kind.flag))
             ensureMember(root, "--" + std::string(kind.flag)) = parse(*file);
         else if (const deploy::SourceValue* path = server.flag(kind.flag))
-            ensureMember(root, "--" + std::string(kind.flag)) = makeStringNode(path->value);
+            ensureMember(root, "--" + std::string(kind.flag)) = yaml::makeStringNode(path->value);
     EffectiveSetting out = toEffectiveSetting({}, root, {});
     out.children.push_back({.name = "templates", .value = joined(templates, ""), .isHidden = true});
     if (server.isOperatorManaged && server.prometheus) {

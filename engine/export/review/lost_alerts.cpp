@@ -1,12 +1,12 @@
 #include "export/review/lost_alerts.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
 #include "export/review/connection_settings.h"
 #include "export/review/rule_probe.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/expressions.h"
 #include "promql/engine.h"
 

@@ -1,10 +1,10 @@
 #include "export/review/missing_values.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
-#include "export/targets/yaml_nodes.h"
 #include "redact/patterns.h"
 
 #include <algorithm>
@@ -177,7 +177,7 @@ std::vector<std::string> destinationsOf(
 /// Returns each receiver's name with each of its destinations, from the text of an alertmanager.yml.
 std::vector<std::pair<std::string, std::string>> listDestinations(const std::string& text)
 {
-    const yaml::Node root = parseResolvedYaml(text);
+    const yaml::Node root = yaml::parseResolvedYaml(text);
     std::vector<std::pair<std::string, std::string>> out;
     for (const yaml::Node& receiver : yaml::itemsOf(yaml::memberOf(&root, "receivers")))
         for (const auto& [key, integrations] : receiver.members)

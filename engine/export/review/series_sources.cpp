@@ -1,12 +1,12 @@
 #include "export/review/series_sources.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "export/review/connection_settings.h"
 #include "export/review/missing_values.h"
 #include "export/targets/operator_translator.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // Writes the steps that the three targets for Docker share, and reload.sh, which applies a change in conf/.
 
+#include "base/shell_quote.h"
 #include "export/documents/promtool_features.h"
 #include "export/targets/writers.h"
 

@@ -1,5 +1,6 @@
 // Writes apply.sh, with which the owner of a Debian export installs it and applies each later change.
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/targets/writers.h"
 

@@ -1,5 +1,6 @@
 // The export target for plain Docker: a script with the workshop's `docker run` commands.
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
 #include "export/targets/writers.h"

@@ -1,16 +1,18 @@
 // Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/documents/shipped_tests.h"
+#include "export/targets/embedded_yaml.h"
 #include "export/targets/operator_fields.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <array>
@@ -126,7 +128,7 @@ std::string redactedValuesYaml(const ExportPlan& plan, const yaml::Node& values)
 /// this chart.
 yaml::Node componentValues(const ExportPlan& plan)
 {
-    const yaml::Node disabled = parseResolvedYaml("enabled: false");
+    const yaml::Node disabled = yaml::parseResolvedYaml("enabled: false");
     yaml::Node out;
     if (const yaml::Node* input = inputChartValues(plan)) {
         for (const auto& [key, value] : input->members)
@@ -136,12 +138,12 @@ yaml::Node componentValues(const ExportPlan& plan)
                 !key.scalar.starts_with("prometheus"))
                 ensureMember(out, key.scalar) = disabled;
     } else {
-        out = parseResolvedYaml("defaultRules: {create: false}");
+        out = yaml::parseResolvedYaml("defaultRules: {create: false}");
         for (const std::string_view component : chartComponents)
             ensureMember(out, component) = disabled;
     }
     for (const auto& [name, value] : plan.selection.objectLabels)
-        ensureMember(ensureMember(out, "commonLabels"), name) = makeStringNode(value);
+        ensureMember(ensureMember(out, "commonLabels"), name) = yaml::makeStringNode(value);
     return out;
 }
 
@@ -152,7 +154,7 @@ std::string ownMonitorsYaml(const ExportPlan& plan)
     for (const std::string key : {"additionalServiceMonitors", "additionalPodMonitors"})
         if (const yaml::Node* monitors = memberAt(inputChartValues(plan), "prometheus." + key))
             ensureMember(out, key) = *monitors;
-    return indentedText(redactedValuesYaml(plan, out), 2);
+    return yaml::indentedText(redactedValuesYaml(plan, out), 2);
 }
 
 /// Returns the kept selectors in the notation of the chart, which takes an empty value for its default.
@@ -163,7 +165,7 @@ std::string prometheusSelectorsYaml(const ExportPlan& plan)
         if (!selector.members.empty())
             ensureMember(out, key.scalar) = selector;
         else if (!key.scalar.ends_with("NamespaceSelector"))
-            ensureMember(out, key.scalar + "NilUsesHelmValues") = parseResolvedYaml("false");
+            ensureMember(out, key.scalar + "NilUsesHelmValues") = yaml::parseResolvedYaml("false");
     return out.isNull() ? "" : "# The selectors of your input.\n" + formatYaml(out);
 }
 
@@ -180,7 +182,7 @@ std::string chartSpecYaml(const ServerGroup& group)
     for (const std::string label : {"replicaExternalLabelName", "prometheusExternalLabelName"})
         if (yaml::memberOf(&fields, label) != nullptr && memberText(&fields, label).empty()) {
             takeMember(fields, label);
-            ensureMember(fields, label + "Clear") = parseResolvedYaml("true");
+            ensureMember(fields, label + "Clear") = yaml::parseResolvedYaml("true");
         }
     if (yaml::Node alerting = takeMember(fields, "alerting"); !alerting.isNull())
         ensureMember(fields, "alertingEndpoints") = takeMember(alerting, "alertmanagers");
@@ -213,8 +215,8 @@ std::string chartMonitorYaml(const ServerGroup& group, const std::vector<Embedde
         return {};
     yaml::Node tls = toOperatorTlsConfig(yaml::memberOf(&job->node, "tls_config"));
     if (yaml::memberOf(&tls, "serverName") == nullptr)
-        ensureMember(tls, "serverName") = makeStringNode(host);
-    return "  serviceMonitor:\n    scheme: https\n    tlsConfig:\n" + indentedText(formatYaml(tls), 6);
+        ensureMember(tls, "serverName") = yaml::makeStringNode(host);
+    return "  serviceMonitor:\n    scheme: https\n    tlsConfig:\n" + yaml::indentedText(formatYaml(tls), 6);
 }
 
 /// Returns the `prometheus` or `alertmanager` section of values.yaml.
@@ -228,16 +230,16 @@ deploy::AnnotatedLines programValues(
     deploy::AnnotatedLines out = annotateGeneratedText(fillPlaceholders(
         isPrometheus ? prometheusValuesTemplate : alertmanagerValuesTemplate,
         {{"NAME", plan.platform.name}, {"VERSION", group.release.imageTag()}, {"SHARDS", shardsYaml(group, 4)},
-            {"WHY-THREE", indentedText(threeReplicasComment(group), 4)},
+            {"WHY-THREE", yaml::indentedText(threeReplicasComment(group), 4)},
             {"REPLICAS", std::to_string(group.replicaCount())},
             {"ZONES", zoneSpreadYaml(group, plan.platform.selectorOf(group.kind), 4)},
             {"RESOURCES", kubernetesResourcesYaml(group, 4)}, {"CLAIM", claimSpecYaml(group, 10)},
             {"BUDGET", group.size() > 1 ? "true" : "false # it would block every drain of the only pod"},
             {"LEAST", std::to_string(std::max<std::size_t>(group.size(), 2) - 1)},
             {"MONITOR", chartMonitorYaml(group, jobs)}, {"OWN-MONITORS", ownMonitorsYaml(plan)},
-            {"SELECTORS", indentedText(prometheusSelectorsYaml(plan), 4)},
+            {"SELECTORS", yaml::indentedText(prometheusSelectorsYaml(plan), 4)},
             {"FIELDS",
-                indentedText(
+                yaml::indentedText(
                     escapeHelmTemplate(chartSpecYaml(group) + (isPrometheus ? chartJobsYaml(plan, jobs) : "")), 4)}}));
     if (isPrometheus)
         return out;
@@ -245,8 +247,8 @@ deploy::AnnotatedLines programValues(
     deploy::AnnotatedLines configuration = files.back().lines;
     std::erase_if(
         configuration, [](const deploy::AnnotatedLine& line) { return line.reason.text == reasons::sharedFile.text; });
-    appendLines(
-        out, deploy::indented(embeddableLines(configuration, parseResolvedYaml(deploy::textOf(configuration))), 4));
+    appendLines(out,
+        deploy::indented(embeddableLines(configuration, yaml::parseResolvedYaml(deploy::textOf(configuration))), 4));
     if (files.size() > 1)
         out.push_back({.text = "  templateFiles:"});
     for (std::size_t i = 0; i + 1 < files.size(); ++i)
@@ -306,7 +308,7 @@ void writeHelm(const ExportPlan& plan, ExportResult& out)
         if (const deploy::AnnotatedLines lists = targetFileEntries(plan.prometheus); !lists.empty())
             appendLines(values,
                 deploy::linesOf(fillPlaceholders(targetsConfigMapHeader, {{"NAME", platform.name}}) +
-                    indentedText(escapeHelmTemplate(deploy::textOf(lists)), 2)));
+                    yaml::indentedText(escapeHelmTemplate(deploy::textOf(lists)), 2)));
         if (plan.usesChartMonitors())
             out.omissionNotes.emplace_back("A fixed list of the servers: the chart discovers them, so `up == 0` does "
                                            "not notice a missing pod. With "

@@ -1,5 +1,6 @@
 // Writes the prerequisites and the commands that the three targets for Kubernetes share.
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
 #include "export/targets/operator_translator.h"

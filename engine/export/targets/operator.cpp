@@ -1,11 +1,12 @@
 // Export target "operator": writes custom resources for prometheus-operator.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/shipped_tests.h"
+#include "export/targets/embedded_yaml.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <array>
@@ -176,7 +177,7 @@ std::string selectorsYaml(const ExportPlan& plan)
     for (const std::string field : {"ruleSelector", "scrapeConfigSelector"})
         if (yaml::memberOf(&kept.selectors, field) == nullptr)
             out += field + ":\n  matchLabels: {app.kubernetes.io/instance: halab-" + plan.platform.name + "}\n";
-    return indentedText(out, 2);
+    return yaml::indentedText(out, 2);
 }
 
 /// Fills in a template for the resource of `group`.
@@ -191,11 +192,11 @@ deploy::AnnotatedLines renderOperatorTemplate(
                     : group.size() == 1
                     ? "A single server."
                     : "The servers are independent: each one scrapes all targets and evaluates all rules."},
-            {"WHY-THREE", indentedText(threeReplicasComment(group), 2)},
+            {"WHY-THREE", yaml::indentedText(threeReplicasComment(group), 2)},
             {"REPLICAS", std::to_string(group.replicaCount())}, {"WRITABLE", std::string(podSecurityContext)},
             {"ZONES", zoneSpreadYaml(group, pods, 2)}, {"RESOURCES", kubernetesResourcesYaml(group, 2)},
             {"CLAIM", claimSpecYaml(group, 8)}, {"VERSION", group.release.imageTag()}, {"SHARDS", shardsYaml(group, 2)},
-            {"SELECTORS", selectorsYaml(plan)}, {"FIELDS", indentedText(formatYaml(fields), 2)}}));
+            {"SELECTORS", selectorsYaml(plan)}, {"FIELDS", yaml::indentedText(formatYaml(fields), 2)}}));
 }
 
 /// Returns an object that belongs to the Prometheus resource, with `body` under the top-level key `section`.
@@ -268,7 +269,7 @@ deploy::AnnotatedLines renderPrometheusResources(const ExportPlan& plan)
         if (list.empty())
             return;
         appendLines(secretEntries, fileEntry(key, std::move(list)));
-        ensureMember(fields, field) = parseResolvedYaml("{name: " + account + "-jobs, key: " + key + "}");
+        ensureMember(fields, field) = yaml::parseResolvedYaml("{name: " + account + "-jobs, key: " + key + "}");
     };
     storeInSecret("additionalScrapeConfigs", "jobs.yaml", std::move(otherJobs));
     for (const std::string field : {"additionalAlertRelabelConfigs", "additionalAlertManagerConfigs"})

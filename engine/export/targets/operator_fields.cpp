@@ -1,9 +1,10 @@
 #include "export/targets/operator_fields.h"
 
 #include "base/durations.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "export/plan.h"
-#include "export/targets/yaml_nodes.h"
+#include "export/targets/embedded_yaml.h"
 
 #include <algorithm>
 #include <array>
@@ -250,15 +251,15 @@ struct OperatorFieldMapper {
         const bool isFile = row.type == OperatorField::Type::SecretFile;
         const std::string mounts = "/etc/" + programName(kind) + "/secrets/";
         if (provideSecret == nullptr && isFile)
-            return makeStringNode(mounts + memberText(&value, "name") + "/" + memberText(&value, "key"));
+            return yaml::makeStringNode(mounts + memberText(&value, "name") + "/" + memberText(&value, "key"));
         if (provideSecret == nullptr)
-            return row.setting == "username" ? yaml::Node{} : makeStringNode(std::string(secretPlaceholder));
+            return row.setting == "username" ? yaml::Node{} : yaml::makeStringNode(std::string(secretPlaceholder));
         const std::string path =
             isFile ? value.scalar : (*provideSecret)(std::string(fileNameOf(row.setting)), value.scalar);
         yaml::Node out;
         if (folderOf(path).starts_with(mounts)) {
-            ensureMember(out, "name") = makeStringNode(folderOf(path).substr(mounts.size()));
-            ensureMember(out, "key") = makeStringNode(std::string(fileNameOf(path)));
+            ensureMember(out, "name") = yaml::makeStringNode(folderOf(path).substr(mounts.size()));
+            ensureMember(out, "key") = yaml::makeStringNode(std::string(fileNameOf(path)));
         }
         return out;
     }

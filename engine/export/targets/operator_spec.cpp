@@ -1,11 +1,11 @@
 // Expresses the exported configuration and flags as the fields of a Prometheus or Alertmanager resource.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
 #include "export/targets/operator_fields.h"
 #include "export/targets/operator_translator.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <utility>
@@ -29,28 +29,30 @@ std::vector<yaml::Node> sortOperatorFlags(const ExportPlan& plan, const ServerGr
         if (name == "enable-feature") {
             for (const std::string& feature : splitAt(value, ','))
                 if (std::ranges::find(features, feature, &yaml::Node::scalar) == features.end())
-                    features.push_back(makeStringNode(feature));
+                    features.push_back(yaml::makeStringNode(feature));
         } else if (hasOperatorField(group.kind, name)) {
-            ensureMember(flags, name) = makeStringNode(!value.empty() ? value : name == written ? "true" : "false");
+            ensureMember(flags, name) = yaml::makeStringNode(!value.empty() ? value
+                    : name == written                                       ? "true"
+                                                                            : "false");
         } else if (name != "web.enable-lifecycle") {
-            ensureMember(additional.emplace_back(), "name") = makeStringNode(written);
+            ensureMember(additional.emplace_back(), "name") = yaml::makeStringNode(written);
             if (!value.empty())
-                ensureMember(additional.back(), "value") = makeStringNode(value);
+                ensureMember(additional.back(), "value") = yaml::makeStringNode(value);
         }
     }
     if (!features.empty())
-        ensureMember(flags, "enable-feature") = makeListNode(std::move(features));
+        ensureMember(flags, "enable-feature") = yaml::makeListNode(std::move(features));
     const std::string prefix = routePrefixOf(group);
     std::string url = sharedExternalUrl(group);
     if (url.empty() && !prefix.empty())
         url = group.web.urlPrefix() + group.members.front().host + "." + plan.platform.nameSpace + ":" +
             std::to_string(defaultWebPort(group.kind)) + prefix;
     if (!url.empty())
-        ensureMember(flags, "web.external-url") = makeStringNode(url);
+        ensureMember(flags, "web.external-url") = yaml::makeStringNode(url);
     if (!prefix.empty())
-        ensureMember(flags, "web.route-prefix") = makeStringNode(prefix);
-    ensureMember(flags, "storage.tsdb.retention.time") = makeStringNode(retentionTime(group));
-    ensureMember(flags, "data.retention") = makeStringNode(group.flagValue("data.retention", "120h"));
+        ensureMember(flags, "web.route-prefix") = yaml::makeStringNode(prefix);
+    ensureMember(flags, "storage.tsdb.retention.time") = yaml::makeStringNode(retentionTime(group));
+    ensureMember(flags, "data.retention") = yaml::makeStringNode(group.flagValue("data.retention", "120h"));
     return additional;
 }
 
@@ -86,9 +88,9 @@ std::vector<yaml::Node> takeForeignAlertmanagers(const ExportPlan& plan, yaml::N
         if (memberText(&entry, "path_prefix") == "/")
             takeMember(entry, "path_prefix");
         if (ownCount > 0 && yaml::memberOf(&alerting, "alertmanagers") == nullptr)
-            ensureMember(alerting, "alertmanagers") = makeListNode({entry});
+            ensureMember(alerting, "alertmanagers") = yaml::makeListNode({entry});
         if (!configs.empty())
-            ensureMember(entry, "static_configs") = makeListNode(configs);
+            ensureMember(entry, "static_configs") = yaml::makeListNode(configs);
         if (!configs.empty() || usesServiceDiscovery(entry))
             foreign.push_back(std::move(entry));
     }
@@ -98,7 +100,7 @@ std::vector<yaml::Node> takeForeignAlertmanagers(const ExportPlan& plan, yaml::N
 void setListField(yaml::Node& spec, std::string_view field, std::vector<yaml::Node> items)
 {
     if (!items.empty())
-        ensureMember(spec, field) = makeListNode(std::move(items));
+        ensureMember(spec, field) = yaml::makeListNode(std::move(items));
 }
 
 yaml::Node toPrometheusFields(const ExportPlan& plan, yaml::Node settings, const SecretFileProvider& provideSecret)
@@ -107,7 +109,7 @@ yaml::Node toPrometheusFields(const ExportPlan& plan, yaml::Node settings, const
     const std::string replicaLabel = takeReplicaLabel(settings);
     for (const char* key : {"scrape_interval", "evaluation_interval"}) // the operator's default is 30s
         if (yaml::Node& interval = ensureMember(ensureMember(settings, "global"), key); interval.isNull())
-            interval = makeStringNode("1m");
+            interval = yaml::makeStringNode("1m");
     yaml::Node& alerting = ensureMember(settings, "alerting");
     auto foreign = takeForeignAlertmanagers(plan, alerting);
     auto rules = takeMember(alerting, "alert_relabel_configs").items;
@@ -115,27 +117,27 @@ yaml::Node toPrometheusFields(const ExportPlan& plan, yaml::Node settings, const
         return memberText(&rule, "action") == "labeldrop" && memberText(&rule, "regex") == replicaLabel;
     });
     yaml::Node out = toOperatorFields(deploy::ServerKind::Prometheus, settings, provideSecret);
-    ensureMember(out, "replicaExternalLabelName") = makeStringNode(replicaLabel);
+    ensureMember(out, "replicaExternalLabelName") = yaml::makeStringNode(replicaLabel);
     const auto& original = plan.prometheus.members.front().server->platform.operatorSpec;
     if (!original || yaml::memberOf(original.get(), "prometheusExternalLabelName") != nullptr)
         ensureMember(out, "prometheusExternalLabelName") =
-            makeStringNode(memberText(original.get(), "prometheusExternalLabelName"));
+            yaml::makeStringNode(memberText(original.get(), "prometheusExternalLabelName"));
     if (yaml::memberOf(&out, "alerting") != nullptr) {
         yaml::Node& endpoint = ensureMember(ensureMember(out, "alerting"), "alertmanagers").items.front();
-        ensureMember(endpoint, "namespace") = makeStringNode(platform.nameSpace);
+        ensureMember(endpoint, "namespace") = yaml::makeStringNode(platform.nameSpace);
         ensureMember(endpoint, "name") =
-            makeStringNode(platform.isForChart() ? platform.instanceOf(deploy::ServerKind::Alertmanager)
-                                                 : platform.statefulSetOf(deploy::ServerKind::Alertmanager));
-        ensureMember(endpoint, "port") = makeStringNode(platform.isForChart() ? "http-web" : "web");
+            yaml::makeStringNode(platform.isForChart() ? platform.instanceOf(deploy::ServerKind::Alertmanager)
+                                                       : platform.statefulSetOf(deploy::ServerKind::Alertmanager));
+        ensureMember(endpoint, "port") = yaml::makeStringNode(platform.isForChart() ? "http-web" : "web");
         // Discovery yields the addresses of the pods, which no certificate has.
         if (plan.alertmanager.web.hasTls && memberAt(&endpoint, "tlsConfig.serverName") == nullptr)
             ensureMember(ensureMember(endpoint, "tlsConfig"), "serverName") =
-                makeStringNode(plan.alertmanager.members.front().host);
+                yaml::makeStringNode(plan.alertmanager.members.front().host);
     }
     setListField(out, "additionalAlertRelabelConfigs", std::move(rules));
     setListField(out, "additionalAlertManagerConfigs", std::move(foreign));
     if (!targetFileEntries(plan.prometheus).empty())
-        setListField(out, "configMaps", {makeStringNode("prometheus-" + platform.name + "-targets")});
+        setListField(out, "configMaps", {yaml::makeStringNode("prometheus-" + platform.name + "-targets")});
     return out;
 }
 
@@ -146,7 +148,7 @@ void planOperatorFields(ExportPlan& plan, ServerGroup& group)
     const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string program = programName(group.kind);
     yaml::Node settings =
-        isPrometheus ? parseResolvedYaml(deploy::textOf(group.files.front().back().lines)) : yaml::Node{};
+        isPrometheus ? yaml::parseResolvedYaml(deploy::textOf(group.files.front().back().lines)) : yaml::Node{};
     for (const auto& [key, content] : group.securitySettings.members)
         ensureMember(settings, key.scalar) = content;
     auto additionalArgs = sortOperatorFlags(plan, group, settings);
@@ -160,10 +162,10 @@ void planOperatorFields(ExportPlan& plan, ServerGroup& group)
                        : toOperatorFields(group.kind, settings, provideSecret);
     setListField(out, "additionalArgs", std::move(additionalArgs));
     if (!group.secretFiles.empty())
-        setListField(out, "secrets", {makeStringNode(program + "-" + plan.platform.name + "-secrets")});
+        setListField(out, "secrets", {yaml::makeStringNode(program + "-" + plan.platform.name + "-secrets")});
     if (!group.environment.empty())
         setListField(out, "containers",
-            {parseResolvedYaml(
+            {yaml::parseResolvedYaml(
                 "name: " + program + "\nenv:\n" + formatEnvironment(group, "- {name: @K@, value: '@V@'}\n"))});
 }
 

@@ -1,8 +1,9 @@
 #include "export/targets/operator_translator.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/letters.h"
 #include "export/documents/markdown.h"
-#include "export/targets/yaml_nodes.h"
+#include "export/targets/embedded_yaml.h"
 
 #include <algorithm>
 #include <iterator>
@@ -68,14 +69,14 @@ std::vector<deploy::AnnotatedLines> splitLargeRuleFile(deploy::AnnotatedLines gr
     const std::string text = deploy::textOf(groups);
     if (text.size() <= sizeMax)
         return groups.empty() ? std::vector<deploy::AnnotatedLines>() : std::vector<deploy::AnnotatedLines>(1, groups);
-    const yaml::Node list = parseResolvedYaml(text);
+    const yaml::Node list = yaml::parseResolvedYaml(text);
     auto items = splitListItems(std::move(groups));
     items.resize(list.items.size());
     std::vector<deploy::AnnotatedLines> out;
     std::size_t size = 0;
     for (std::size_t i = 0; i < items.size(); ++i) {
         deploy::AnnotatedLines group =
-            embeddableLines(std::move(items[i]), makeListNode({list.items[i]})); // resolves aliases
+            embeddableLines(std::move(items[i]), yaml::makeListNode({list.items[i]})); // resolves aliases
         const std::size_t groupSize = deploy::textOf(group).size();
         if (out.empty() || size + groupSize > sizeMax) {
             out.emplace_back();
@@ -98,14 +99,14 @@ std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan)
 {
     std::vector<EmbeddedJob> out;
     for (const ExportedFile& file : plan.prometheus.files.front()) {
-        const yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
+        const yaml::Node root = yaml::parseResolvedYaml(deploy::textOf(file.lines));
         const auto& jobs = yaml::itemsOf(yaml::memberOf(&root, "scrape_configs"));
         auto texts = splitListItems(topLevelListItems(file.lines, "scrape_configs"));
         texts.resize(jobs.size());
         for (std::size_t i = 0; i < jobs.size(); ++i)
             out.push_back({.name = memberText(&jobs[i], "job_name"),
                 .node = jobs[i],
-                .lines = embeddableLines(texts[i], makeListNode({jobs[i]}))});
+                .lines = embeddableLines(texts[i], yaml::makeListNode({jobs[i]}))});
     }
     std::erase_if(out, [&](const EmbeddedJob& job) { return plan.selection.jobs.contains(job.name); });
     return out;
@@ -113,7 +114,7 @@ std::vector<EmbeddedJob> collectScrapeJobs(const ExportPlan& plan)
 
 deploy::AnnotatedLines embeddableRuleGroups(const ExportedFile& file)
 {
-    yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
+    yaml::Node root = yaml::parseResolvedYaml(deploy::textOf(file.lines));
     yaml::Node groups = takeMember(root, "groups");
     return groups.items.empty() ? deploy::AnnotatedLines()
                                 : embeddableLines(topLevelListItems(file.lines, "groups"), std::move(groups));
@@ -136,7 +137,7 @@ std::vector<EmbeddedRuleFile> collectRuleFiles(const ExportPlan& plan)
 void reportOversizedRuleGroups(const ExportPlan& plan, ExportResult& out)
 {
     for (const ExportedFile& file : plan.prometheus.files.front()) {
-        const yaml::Node root = parseResolvedYaml(deploy::textOf(file.lines));
+        const yaml::Node root = yaml::parseResolvedYaml(deploy::textOf(file.lines));
         for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(&root, "groups")))
             if (formatYaml(group).size() > ruleResourceSizeMax)
                 out.newErrors.push_back("The operator skips the rule group " +
@@ -159,7 +160,7 @@ deploy::AnnotatedLines targetFileEntries(const ServerGroup& prometheus)
 {
     deploy::AnnotatedLines out;
     for (const ExportedFile& file : prometheus.files.front())
-        if (!file.isGenerated && parseResolvedYaml(deploy::textOf(file.lines)).kind == yaml::Node::Kind::Sequence)
+        if (!file.isGenerated && yaml::parseResolvedYaml(deploy::textOf(file.lines)).kind == yaml::Node::Kind::Sequence)
             appendLines(out, fileEntry(file.path, file.lines));
     return out;
 }
@@ -204,7 +205,7 @@ bool isSelfMonitoringJob(const ExportPlan& plan, const yaml::Node& job)
 
 std::string shardsYaml(const ServerGroup& group, std::size_t indent)
 {
-    return group.shardCount > 1 ? indentedText("shards: " + std::to_string(group.shardCount) + "\n", indent) : "";
+    return group.shardCount > 1 ? yaml::indentedText("shards: " + std::to_string(group.shardCount) + "\n", indent) : "";
 }
 
 std::string threeReplicasComment(const ServerGroup& alertmanagers)

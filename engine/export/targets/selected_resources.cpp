@@ -1,8 +1,10 @@
 #include "export/targets/selected_resources.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "export/plan.h"
+#include "export/targets/embedded_yaml.h"
 #include "export/targets/operator_translator.h"
-#include "export/targets/yaml_nodes.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -48,8 +50,8 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
     auto expressions = takeMember(selector, "matchExpressions").items;
     yaml::Node labels = takeMember(selector, "matchLabels");
     if (const yaml::Node* required = yaml::memberOf(&labels, key); required != nullptr && required->scalar != value) {
-        expressions.push_back(parseResolvedYaml("{key: " + key + ", operator: In}"));
-        ensureMember(expressions.back(), "values") = makeListNode({takeMember(labels, key)});
+        expressions.push_back(yaml::parseResolvedYaml("{key: " + key + ", operator: In}"));
+        ensureMember(expressions.back(), "values") = yaml::makeListNode({takeMember(labels, key)});
     }
     std::string other;
     for (yaml::Node& expression : expressions) {
@@ -57,14 +59,14 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
             continue;
         auto values = takeMember(expression, "values").items;
         if (std::ranges::count(values, value, &yaml::Node::scalar) == 0)
-            values.push_back(makeStringNode(value));
+            values.push_back(yaml::makeStringNode(value));
         other = values.front().scalar == value ? other : values.front().scalar;
-        ensureMember(expression, "values") = makeListNode(std::move(values));
+        ensureMember(expression, "values") = yaml::makeListNode(std::move(values));
     }
     if (!labels.members.empty())
         ensureMember(selector, "matchLabels") = std::move(labels);
     if (!expressions.empty())
-        ensureMember(selector, "matchExpressions") = makeListNode(std::move(expressions));
+        ensureMember(selector, "matchExpressions") = yaml::makeListNode(std::move(expressions));
     return other;
 }
 
@@ -98,7 +100,7 @@ void keepSelectors(const ExportPlan& plan, const deploy::PlatformSettings& input
         yaml::Node namespaces = writtenScope != nullptr ? *writtenScope : yaml::Node{};
         if (writtenScope == nullptr) // it means the namespace of the resource
             ensureMember(ensureMember(namespaces, "matchLabels"), namespaceNameLabel) =
-                makeStringNode(input.nameSpace.empty() ? platform.nameSpace : input.nameSpace);
+                yaml::makeStringNode(input.nameSpace.empty() ? platform.nameSpace : input.nameSpace);
         alsoAccept(namespaces, namespaceNameLabel, platform.nameSpace);
         out.namespaceLabels.merge(labelsSelectedBy(namespaces));
         ensureMember(out.selectors, field) = std::move(selector);
@@ -186,13 +188,13 @@ void addSelectedManifest(ExportPlan& plan, const deploy::PlatformSettings& input
         collectReferencedNames(*yaml::memberOf(resource.root.get(), "spec"), references);
     for (const std::string& name : references)
         out.monitorsByReference[nameSpace + "/" + name].insert(resource.name);
-    yaml::Node head = parseResolvedYaml("{apiVersion: monitoring.coreos.com/" +
+    yaml::Node head = yaml::parseResolvedYaml("{apiVersion: monitoring.coreos.com/" +
         std::string(resource.kind == "ScrapeConfig" ? "v1alpha1" : "v1") + ", kind: " + resource.kind + "}");
     yaml::Node& metadata = ensureMember(head, "metadata");
-    ensureMember(metadata, "name") = makeStringNode(resource.name);
-    ensureMember(metadata, "namespace") = makeStringNode(nameSpace);
+    ensureMember(metadata, "name") = yaml::makeStringNode(resource.name);
+    ensureMember(metadata, "namespace") = yaml::makeStringNode(nameSpace);
     for (const auto& [name, value] : resource.labels)
-        ensureMember(ensureMember(metadata, "labels"), name) = makeStringNode(value);
+        ensureMember(ensureMember(metadata, "labels"), name) = yaml::makeStringNode(value);
     appendLines(out.manifests,
         deploy::linesOf(
             (out.manifests.empty() ? "# The rules and monitors of your input, under their own names. Removing the "

@@ -1,11 +1,11 @@
 // Replaces the ServiceMonitors of the input's own servers, which would not find the exported ones, with scrape jobs.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/targets/writers.h"
-#include "export/targets/yaml_nodes.h"
 #include "lint/expressions.h"
 #include "promql/engine.h"
 
@@ -36,7 +36,7 @@ std::string renderServerJob(const ServerGroup& group, const std::string& name, c
     const std::string prefix = routePrefixOf(group);
     std::string out = "\n- job_name: " + quotedForYaml(name) + "\n" +
         (prefix.empty() ? "" : "  metrics_path: " + quotedForYaml(prefix + "/metrics") + "\n") +
-        indentedText(group.web.clientYaml, 2) +
+        yaml::indentedText(group.web.clientYaml, 2) +
         "  static_configs:\n  # Your rules select the servers by these labels, which their ServiceMonitor gave them.\n"
         "  - targets:\n";
     for (const PlannedServer& member : group.members)

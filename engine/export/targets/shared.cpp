@@ -1,5 +1,6 @@
 // Implements the helpers in writers.h that several export targets share.
 
+#include "base/shell_quote.h"
 #include "base/url.h"
 #include "deploy/paths.h"
 #include "export/configuration/reasons.h"
@@ -193,20 +194,6 @@ std::string quotedForCompose(std::string_view text)
     for (const char c : text)
         escaped.append(c == '$' ? 2 : 1, c);
     return yaml::quoteScalar(escaped);
-}
-
-std::string quotedForShell(std::string_view text)
-{
-    const auto isPlain = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-            std::string_view("-_=.,/:@%+").find(c) != std::string_view::npos;
-    };
-    if (std::ranges::all_of(text, isPlain))
-        return std::string(text);
-    std::string out = "'";
-    for (const char c : text)
-        out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return out + "'";
 }
 
 std::string numberSequence(std::size_t count)

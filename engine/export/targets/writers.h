@@ -96,7 +96,6 @@ std::string composeProjectName(const ExportPlan& plan);
 std::string quotedForYaml(std::string_view text);
 /// Quotes `text` as a YAML scalar if necessary, and doubles each `$` so that Compose does not expand it.
 std::string quotedForCompose(std::string_view text);
-std::string quotedForShell(std::string_view text);
 
 /// Returns a text such as "Two Prometheus servers and two Alertmanagers".
 std::string describeServerCounts(const ExportPlan& plan);

@@ -1,9 +1,9 @@
 #include "deploy/sources/kubernetes/alertmanager_configs.h"
 
 #include "base/ascii.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/gotext.h"
 #include "deploy/sources/kubernetes/manifest.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // Detects Helm values that kube-prometheus-stack ignores because they are misplaced or misspelled.
 
 #include "base/ascii.h"
+#include "base/edit/yaml_nodes.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 // Assembles prometheus.yml and the rule files from the values of the Helm chart `prometheus` (29.27,
 // templates/cm.yaml).
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/rendering.h"
 #include "settings/yaml_values.h"
 

@@ -1,10 +1,10 @@
 // Emulates the prometheus and alertmanager Helm charts, which create pods without an operator.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 // Emulates the kube-prometheus-stack chart, which creates prometheus-operator resources. The defaults are those of
 // version 88.5.3.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/upstream_releases.h"
 #include "settings/yaml_values.h"
 

@@ -1,5 +1,6 @@
 // Emulates `kubectl kustomize`, as far as it matters for high availability.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "deploy/paths.h"

@@ -1,10 +1,10 @@
 // Merges the values files of a release as Helm does: maps key by key, while everything else is replaced.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

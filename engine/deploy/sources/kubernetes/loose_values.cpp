@@ -1,6 +1,7 @@
 // Reads Helm values that no Kubernetes object refers to. A script or helmfile may show how they are installed;
 // otherwise that is inferred from their file names and content.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/json.h"
 #include "base/regex.h"
@@ -8,7 +9,6 @@
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/sources/rendering.h"
 #include "settings/yaml_values.h"
 

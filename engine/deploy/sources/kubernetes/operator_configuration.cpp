@@ -2,6 +2,7 @@
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/config/schema.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
@@ -11,7 +12,6 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/operator_keys.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "promql/ast.h"
 #include "promql/functions.h"
 #include "settings/yaml_values.h"

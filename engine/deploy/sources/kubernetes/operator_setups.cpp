@@ -2,12 +2,12 @@
 // configuration.
 
 #include "base/ascii.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/fields/tables.h"
 #include "deploy/sources/kubernetes/monitor_targets.h"
 #include "deploy/sources/kubernetes/operator.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 #include "deploy/sources/kubernetes/patch.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "deploy/sources/kubernetes/manifest.h"
 #include "settings/yaml_values.h"
 
@@ -149,40 +150,6 @@ bool applyOperation(Node& base, const Node& operation)
 }
 
 } // namespace
-
-void setPosition(Node& node, const Node& locationNode)
-{
-    node.line = locationNode.line;
-    node.column = locationNode.column;
-    node.anchorLine = node.anchorColumn = 0;
-    for (Node& item : node.items)
-        setPosition(item, node);
-    for (yaml::Member& member : node.members) {
-        setPosition(member.key, node);
-        setPosition(member.value, node);
-    }
-}
-
-Node& ensureMember(Node& map, std::string_view key)
-{
-    if (Node* found = findMutableMember(map, key))
-        return *found;
-    map.kind = Node::Kind::Map;
-    Node name;
-    setScalar(name, key);
-    map.members.push_back({std::move(name), Node{}});
-    setPosition(map.members.back().key, map);
-    setPosition(map.members.back().value, map);
-    return map.members.back().value;
-}
-
-void setScalar(Node& node, std::string_view text)
-{
-    node.kind = Node::Kind::Scalar;
-    node.scalar = text;
-    node.items.clear();
-    node.members.clear();
-}
 
 void mergePatch(Node& base, const Node& patch)
 {

@@ -16,11 +16,4 @@ void mergePatch(yaml::Node& base, const yaml::Node& patch);
 /// fails or is unsupported.
 bool applyJsonPatch(yaml::Node& base, const yaml::Node& operations);
 
-/// Returns the value of `key`, inserting a null value if it is missing.
-yaml::Node& ensureMember(yaml::Node& map, std::string_view key);
-/// Turns `node` into a scalar with the value `text`.
-void setScalar(yaml::Node& node, std::string_view text);
-/// Gives `node` and all its descendants the line and column of `locationNode`.
-void setPosition(yaml::Node& node, const yaml::Node& locationNode);
-
 } // namespace halab::deploy::kubernetes

@@ -1,8 +1,8 @@
 // Helpers shared by the chart emulations; declared in charts.h.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/yaml_writer.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_block.h"
 #include "settings/yaml_values.h"
 

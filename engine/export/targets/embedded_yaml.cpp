@@ -1,5 +1,6 @@
-#include "export/targets/yaml_nodes.h"
+#include "export/targets/embedded_yaml.h"
 
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/yaml_writer.h"
 
@@ -25,7 +26,7 @@ bool quoteStringSettings(yaml::Node& node, bool isString)
     for (auto& [key, value] : node.members) {
         isChanged = isChanged || yaml::tagOf(key) != "!!str" || key.part != 0 || (isString && value.isNull());
         if (isString && value.isNull())
-            value = makeStringNode("");
+            value = yaml::makeStringNode("");
         isChanged = quoteStringSettings(value, isString || containsValue(stringKeys, key.scalar)) || isChanged;
     }
     return isChanged;
@@ -33,45 +34,12 @@ bool quoteStringSettings(yaml::Node& node, bool isString)
 
 } // namespace
 
-yaml::Node parseResolvedYaml(const std::string& text)
-{
-    yaml::Node out = yaml::load(text, {}, yaml::Dialect::GoV2).value_or(yaml::Node{});
-    if (yaml::memberOf(&out, "groups") != nullptr &&
-        text.find("<<") != std::string::npos) // rule files merge differently
-        out = yaml::load(text, {}, yaml::Dialect::GoV3).value_or(out);
-    removeOverriddenMembers(out);
-    return out;
-}
-
-yaml::Node makeStringNode(std::string text)
-{
-    return {.kind = yaml::Node::Kind::Scalar, .scalar = std::move(text), .quoted = true, .items = {}, .members = {}};
-}
-
-yaml::Node makeListNode(std::vector<yaml::Node> items)
-{
-    return {.kind = yaml::Node::Kind::Sequence, .scalar = {}, .items = std::move(items), .members = {}};
-}
-
-yaml::Node takeMember(yaml::Node& map, std::string_view key)
-{
-    const yaml::Node* found = yaml::memberOf(&map, key);
-    yaml::Node out = found != nullptr ? *found : yaml::Node{};
-    std::erase_if(map.members, [&](const yaml::Member& member) { return member.key.scalar == key; });
-    return out;
-}
-
 void convertToStrings(yaml::Node& node) { quoteStringSettings(node, true); }
-
-std::string indentedText(std::string_view text, std::size_t spaces)
-{
-    return deploy::textOf(deploy::indented(deploy::linesOf(text), spaces));
-}
 
 deploy::AnnotatedLines embeddableLines(deploy::AnnotatedLines lines, yaml::Node node)
 {
     std::erase_if(lines, [](const deploy::AnnotatedLine& line) { return line.text == "---"; });
-    yaml::Node embedded = parseResolvedYaml("value:\n" + indentedText(deploy::textOf(lines), 2));
+    yaml::Node embedded = yaml::parseResolvedYaml("value:\n" + yaml::indentedText(deploy::textOf(lines), 2));
     if (quoteStringSettings(node, false) ||
         yaml::canonicalYaml(takeMember(embedded, "value")) != yaml::canonicalYaml(node))
         return deploy::linesOf(formatYaml(node));

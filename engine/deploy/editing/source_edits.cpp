@@ -1,4 +1,4 @@
-#include "convert/source_edits.h"
+#include "deploy/editing/source_edits.h"
 
 #include "base/edit/line_diff.h"
 #include "base/text.h"
@@ -8,11 +8,11 @@
 #include <cctype>
 #include <map>
 
-namespace halab::convert {
+namespace halab::deploy {
 
 namespace {
 
-std::string argumentOf(const deploy::ServerFlag& flag)
+std::string argumentOf(const ServerFlag& flag)
 {
     return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
 }
@@ -42,7 +42,7 @@ struct WrittenFlag {
 };
 
 /// Returns the range of `flag` in `line`, in any of its spellings. It begins at npos if the line lacks the flag.
-std::pair<std::size_t, std::size_t> findFlagInLine(const std::string& line, const deploy::ServerFlag& flag)
+std::pair<std::size_t, std::size_t> findFlagInLine(const std::string& line, const ServerFlag& flag)
 {
     const std::string name = "--" + flag.name, &value = flag.value.value;
     for (const std::string& text : {name + "=\"" + value + '"', name + "='" + value + "'", name + "=" + value,
@@ -60,11 +60,11 @@ bool isHarmlessArgument(const std::string& argument)
     });
 }
 
-std::optional<WrittenFlag> findWrittenFlag(edit::FileTexts& texts, const deploy::ServerFlag& flag)
+std::optional<WrittenFlag> findWrittenFlag(edit::FileTexts& texts, const ServerFlag& flag)
 {
     constexpr std::size_t linesSearchedMax = 40; // The location of a flag in a folded text is that of its start.
     const auto file = texts.find(flag.value.location.file);
-    if (file == texts.end() || flag.value.location.line <= 0 || flag.value.origin() == deploy::ValueOrigin::Default)
+    if (file == texts.end() || flag.value.location.line <= 0 || flag.value.origin() == ValueOrigin::Default)
         return std::nullopt;
     auto lines = splitAt(file->second, '\n');
     const auto first = std::size_t(flag.value.location.line - 1);
@@ -159,14 +159,13 @@ std::optional<std::string> replaceDocument(
     return joined(lines, "\n");
 }
 
-bool hasArgument(const deploy::DeployedServer& server, const std::string& argument)
+bool hasArgument(const DeployedServer& server, const std::string& argument)
 {
-    return std::ranges::any_of(server.flags, [&](const deploy::ServerFlag& flag) {
-        return argumentOf(flag) == argument || argumentOf(flag) + "=" == argument;
-    });
+    return std::ranges::any_of(server.flags,
+        [&](const ServerFlag& flag) { return argumentOf(flag) == argument || argumentOf(flag) + "=" == argument; });
 }
 
-bool addArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument)
+bool addArgument(edit::FileTexts& texts, const DeployedServer& server, const std::string& argument)
 {
     std::optional<WrittenFlag> anchor;
     for (auto flag = server.flags.rbegin(); !anchor && flag != server.flags.rend(); ++flag)
@@ -193,7 +192,7 @@ bool addArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, c
     return true;
 }
 
-bool replaceArgument(edit::FileTexts& texts, const deploy::ServerFlag& flag, const std::string& argument)
+bool replaceArgument(edit::FileTexts& texts, const ServerFlag& flag, const std::string& argument)
 {
     auto written = findWrittenFlag(texts, flag);
     if (!written || !isHarmlessArgument(argument))
@@ -205,7 +204,7 @@ bool replaceArgument(edit::FileTexts& texts, const deploy::ServerFlag& flag, con
     return true;
 }
 
-bool removeArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument)
+bool removeArgument(edit::FileTexts& texts, const DeployedServer& server, const std::string& argument)
 {
     const auto flag = std::ranges::find(server.flags, argument, argumentOf);
     auto written = flag == server.flags.end() ? std::nullopt : findWrittenFlag(texts, *flag);
@@ -228,4 +227,4 @@ bool removeArgument(edit::FileTexts& texts, const deploy::DeployedServer& server
     return true;
 }
 
-} // namespace halab::convert
+} // namespace halab::deploy

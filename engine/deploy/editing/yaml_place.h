@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::pairing {
+namespace halab::deploy {
 
 using edit::operator/;
 
@@ -43,4 +43,4 @@ Status prependItems(edit::YamlEditor& editor, const edit::YamlPath& list, const 
 /// Sets a scalar, and creates the maps that lead to it.
 Status setValue(edit::YamlEditor& editor, const edit::YamlPath& path, const std::string& value);
 
-} // namespace halab::pairing
+} // namespace halab::deploy

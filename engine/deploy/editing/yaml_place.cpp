@@ -1,32 +1,32 @@
-#include "pairing/yaml_place.h"
+#include "deploy/editing/yaml_place.h"
 
 #include "base/edit/line_diff.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/sources/source.h"
-#include "export/targets/yaml_nodes.h"
 
 #include <algorithm>
 #include <span>
 
-namespace halab::pairing {
+namespace halab::deploy {
 
 namespace {
 
-std::vector<deploy::SourceDocument> splitIntoDocuments(const std::string& text, const std::string& file)
+std::vector<SourceDocument> splitIntoDocuments(const std::string& text, const std::string& file)
 {
-    deploy::DeploymentInput input;
+    DeploymentInput input;
     input.files[file] = text;
-    return deploy::documentsOf(input, file);
+    return documentsOf(input, file);
 }
 
-bool isLiteralBlock(const yaml::Node& node, const deploy::SourceDocument& embedded)
+bool isLiteralBlock(const yaml::Node& node, const SourceDocument& embedded)
 {
     return embedded.location.line == node.line + 1 && embedded.root;
 }
 
-std::optional<YamlPlace> searchPlace(const deploy::SourceDocument& document, const yaml::Node& node,
-    const YamlPlace& place, const SourceLocation& wanted)
+std::optional<YamlPlace> searchPlace(
+    const SourceDocument& document, const yaml::Node& node, const YamlPlace& place, const SourceLocation& wanted)
 {
     const auto isWanted = [&](const yaml::Node& other) {
         return other.line == wanted.line && other.column == wanted.column;
@@ -43,14 +43,14 @@ std::optional<YamlPlace> searchPlace(const deploy::SourceDocument& document, con
             return found;
     if (!node.quoted || node.line + std::ranges::count(node.scalar, '\n') + 1 < wanted.line)
         return std::nullopt;
-    const auto embedded = deploy::embeddedDocument(document, node);
+    const auto embedded = embeddedDocument(document, node);
     YamlPlace inner = place.at({});
     inner.blocks.push_back(place.path);
     return isLiteralBlock(node, embedded) ? searchPlace(embedded, *embedded.root, inner, wanted) : std::nullopt;
 }
 
 /// Returns `outer` with the lines in which `edited` differs from `part`, which is a document or a block of `outer`.
-std::string replacePart(const std::string& outer, const deploy::SourceDocument& part, const std::string& edited)
+std::string replacePart(const std::string& outer, const SourceDocument& part, const std::string& edited)
 {
     auto lines = splitAt(outer, '\n');
     auto updated = edit::splitLines(edited);
@@ -67,7 +67,7 @@ std::string replacePart(const std::string& outer, const deploy::SourceDocument& 
 }
 
 Result<std::string> editInnermost(
-    const deploy::SourceDocument& document, std::span<const edit::YamlPath> blocks, const YamlChange& change)
+    const SourceDocument& document, std::span<const edit::YamlPath> blocks, const YamlChange& change)
 {
     const std::string& file = document.location.file;
     auto editor = edit::YamlEditor::openVerbatim(document.text, file);
@@ -79,8 +79,7 @@ Result<std::string> editInnermost(
     const yaml::Node* node = editor->at(blocks.front());
     if (node == nullptr)
         return refuseToChange(file);
-    const auto embedded =
-        deploy::embeddedDocument({.text = document.text, .location = {file, 1, 1}, .root = {}}, *node);
+    const auto embedded = embeddedDocument({.text = document.text, .location = {file, 1, 1}, .root = {}}, *node);
     if (!isLiteralBlock(*node, embedded))
         return refuseToChange(file);
     const auto edited = editInnermost(embedded, blocks.subspan(1), change);
@@ -163,4 +162,4 @@ Status setValue(edit::YamlEditor& editor, const edit::YamlPath& path, const std:
                             : editor.addMembers({path.begin(), path.end() - 1}, path.back() + ": " + value + "\n", {});
 }
 
-} // namespace halab::pairing
+} // namespace halab::deploy

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace halab::convert {
+namespace halab::deploy {
 
 /// Returns the position of `word` in `text` where it is not part of a longer name, address or flag, or npos.
 std::size_t findWholeWord(const std::string& text, const std::string& word);
@@ -24,10 +24,10 @@ std::optional<std::string> replaceDocument(
     const std::string& file, const std::string& document, const std::string& updated);
 
 /// `argument` is a flag as on a command line, such as "--cluster.peer=am-2:9094".
-bool hasArgument(const deploy::DeployedServer& server, const std::string& argument);
+bool hasArgument(const DeployedServer& server, const std::string& argument);
 /// Writes `argument` after another flag of the server, in the same style. Returns false if none stands in `texts`.
-bool addArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument);
-bool replaceArgument(edit::FileTexts& texts, const deploy::ServerFlag& flag, const std::string& argument);
-bool removeArgument(edit::FileTexts& texts, const deploy::DeployedServer& server, const std::string& argument);
+bool addArgument(edit::FileTexts& texts, const DeployedServer& server, const std::string& argument);
+bool replaceArgument(edit::FileTexts& texts, const ServerFlag& flag, const std::string& argument);
+bool removeArgument(edit::FileTexts& texts, const DeployedServer& server, const std::string& argument);
 
-} // namespace halab::convert
+} // namespace halab::deploy
