@@ -246,6 +246,11 @@ void PairDraft::warn(const std::string& pattern, std::initializer_list<std::stri
     appendUnique(m_result.warnings, formatText(pattern, values));
 }
 
+void PairDraft::note(const std::string& pattern, std::initializer_list<std::string_view> values)
+{
+    appendUnique(m_result.notes, formatText(pattern, values));
+}
+
 void PairDraft::reportSingle(const std::string& pattern, std::initializer_list<std::string_view> values)
 {
     appendUnique(m_result.stillSingle, formatText(pattern, values));

@@ -82,6 +82,7 @@ public:
 
     PairResult& result() { return m_result; }
     void warn(const std::string& pattern, std::initializer_list<std::string_view> values = {});
+    void note(const std::string& pattern, std::initializer_list<std::string_view> values = {});
     void reportSingle(const std::string& pattern, std::initializer_list<std::string_view> values = {});
 
 private:

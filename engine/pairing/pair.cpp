@@ -18,20 +18,6 @@ namespace halab::pairing {
 
 namespace {
 
-Result<std::unique_ptr<PairPlatform>> choosePlatform(PairDraft& draft)
-{
-    const auto makerOf = [](const PairMember& member) {
-        return member->syntax == deploy::ServerSyntax::Compose ? makeComposePlatform
-            : member->syntax == deploy::ServerSyntax::Other    ? makeSystemdPlatform
-                                                               : makeKubernetesPlatform;
-    };
-    const auto maker = makerOf(draft.members().front());
-    if (std::ranges::count(draft.members(), maker, makerOf) != std::ssize(draft.members()))
-        return refuse(I18n::tr(
-            "Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other."));
-    return maker(draft);
-}
-
 Status checkServers(const PairDraft& draft)
 {
     const lint::DeploymentView view(draft.input());

@@ -6,6 +6,7 @@
 #include "base/edit/text_edit.h"
 #include "deploy/sources/source.h"
 #include "lint/finding.h"
+#include "pairing/rollout/actions.h"
 
 #include <functional>
 #include <map>
@@ -32,12 +33,6 @@ struct FailureComparison {
     PageOutcome before = PageOutcome::NotTried, after = PageOutcome::NotTried;
 };
 
-struct RolloutStep {
-    std::string text;
-    std::vector<std::string> commands = {};
-    std::string machine = {}; ///< The address of the second machine, if the commands run there.
-};
-
 /// Why lines were added, by file and by the index of the line.
 using LineReasons = std::map<std::string, std::vector<std::string>>;
 
@@ -49,7 +44,9 @@ struct PairResult {
     std::string headline = {};
     edit::FileTexts files = {}; ///< The changed and the new files, by their names in the input.
     LineReasons reasons = {};
-    std::vector<std::string> warnings = {}, stillSingle = {};
+    std::vector<std::string> warnings = {}; ///< What may cost a page, data or a secret. A summary shows these first.
+    std::vector<std::string> notes = {}; ///< Routine facts about the patch, such as the ports that it opens.
+    std::vector<std::string> stillSingle = {};
     bool hasSingleReceiver = false; ///< True if notifications pass a program on the first of two machines.
     std::vector<FailureComparison> failures = {};
     std::vector<std::string> assumptions = {}; ///< What the simulation of `failures` could not know.

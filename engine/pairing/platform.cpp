@@ -53,6 +53,20 @@ RolloutStep PairPlatform::makeWaitingStep() const
                 {formatDuration(std::chrono::ceil<minutes>(wait))})};
 }
 
+Result<std::unique_ptr<PairPlatform>> choosePlatform(PairDraft& draft)
+{
+    const auto makerOf = [](const PairMember& member) {
+        return member->syntax == deploy::ServerSyntax::Compose ? makeComposePlatform
+            : member->syntax == deploy::ServerSyntax::Other    ? makeSystemdPlatform
+                                                               : makeKubernetesPlatform;
+    };
+    const auto maker = makerOf(draft.members().front());
+    if (std::ranges::count(draft.members(), maker, makerOf) != std::ssize(draft.members()))
+        return refuse(I18n::tr(
+            "Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other."));
+    return maker(draft);
+}
+
 bool isManaged(const PairMember& member)
 {
     using enum deploy::ServerSyntax;
@@ -88,11 +102,6 @@ tl::unexpected<Error> refuseSecondWriter()
 {
     return refuse(I18n::tr("A second Prometheus would write each sample to your remote store again. Give it a "
                            "configuration without remote write."));
-}
-
-tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting)
-{
-    return refuse(I18n::tr("HA Lab cannot tell that a copy of %1 is safe, because of “%2”."), {server, setting});
 }
 
 std::string formatRemotePath(const std::string& host, const std::string& path)

@@ -2,6 +2,7 @@
 
 // What differs between the ways to deploy a server: how to add one, how to reach it, and how to roll the change out.
 
+#include "pairing/copy_rules.h"
 #include "pairing/draft.h"
 
 #include <memory>
@@ -47,7 +48,12 @@ public:
     }
     /// Lets the servers of two machines reach each other's ports.
     virtual Status connectMachines() { return {}; }
+    /// Returns the words that run a program in the container of `member`, or none if it has no container.
+    virtual action::Words enterServer(const PairMember& /*member*/) const { return {}; }
     virtual std::vector<RolloutStep> describeRollout() = 0;
+    /// Returns the steps that lead from the pair in PairDraft::input() back to PairDraft::original(). They run after
+    /// the files have been changed back.
+    virtual std::vector<RolloutStep> describeUndo() { return {}; }
 
     /// Returns the addresses of the first machine that the second one must reach.
     const std::set<std::string>& sharedAddresses() const { return m_sharedAddresses; }
@@ -70,6 +76,8 @@ private:
 Result<std::unique_ptr<PairPlatform>> makeComposePlatform(PairDraft& draft);
 Result<std::unique_ptr<PairPlatform>> makeSystemdPlatform(PairDraft& draft);
 Result<std::unique_ptr<PairPlatform>> makeKubernetesPlatform(PairDraft& draft);
+/// Calls the one that fits the servers of `draft`.
+Result<std::unique_ptr<PairPlatform>> choosePlatform(PairDraft& draft);
 
 /// Returns true if a chart or the operator writes the server's flags and connects its replicas.
 bool isManaged(const PairMember& member);
@@ -77,7 +85,6 @@ bool isManaged(const PairMember& member);
 bool losesDataInRestart(const PairMember& member);
 /// Returns the flags of the image's default command as list items, followed by `arguments`.
 std::string formatArgumentItems(const PairMember& member, const std::vector<std::string>& arguments);
-tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting);
 /// Returns "HOST:PATH" for rsync and scp.
 std::string formatRemotePath(const std::string& host, const std::string& path);
 /// Returns the command that creates `folder` with the owner and the mode of `model`.

@@ -43,10 +43,10 @@ inline edit::FileTexts withChanges(const edit::FileTexts& files, edit::FileTexts
 inline std::string printPair(const pairing::PairResult& result)
 {
     std::string out = result.problem + "\n";
-    for (const auto* lines : {&result.warnings, &result.stillSingle, &result.manualLines})
+    for (const auto* lines : {&result.warnings, &result.notes, &result.stillSingle, &result.manualLines})
         out += joined(*lines, "\n") + "\n";
     for (const pairing::RolloutStep& step : result.rollout)
-        out += joined(step.commands, "\n") + "\n";
+        out += joined(formatCommands(step), "\n") + "\n";
     for (const auto& [file, text] : result.files)
         out += "== " + file + "\n" + text;
     return out;

@@ -83,6 +83,7 @@ void printPairSummary(const pairing::PairResult& result, const FilePatch& patch)
         printWrapped("  ", "Not certain: " + result.assumptions[i]);
     printPairSection("Still single", result.stillSingle);
     printPairSection("Warnings", result.warnings);
+    printPairSection("Notes", result.notes);
 }
 
 void printRollout(const std::vector<pairing::RolloutStep>& steps)
@@ -91,7 +92,7 @@ void printRollout(const std::vector<pairing::RolloutStep>& steps)
     for (const pairing::RolloutStep& step : steps) {
         printWrapped(
             std::to_string(++number) + ". ", (step.machine.empty() ? "" : "On " + step.machine + ": ") + step.text);
-        for (const std::string& command : step.commands)
+        for (const std::string& command : formatCommands(step))
             printRolloutCommand(command);
     }
 }

@@ -25,19 +25,20 @@ public:
     {
         setObjectName(QStringLiteral("pairSummary"));
         m_column->setContentsMargins(0, 0, 0, 0);
+        addSection(tr("Warnings"), result.warnings, "pending");
         if (!result.failures.empty())
             addFailures(result.failures);
         addSection(tr("Not certain"), result.assumptions, "muted");
         addSection(tr("Still single"), result.stillSingle, "");
-        addSection(tr("Warnings"), result.warnings, "pending");
+        addSection(tr("Notes"), result.notes, "");
         if (!result.rollout.empty())
             addHeading(tr("Then"));
         for (int number = 0; const pairing::RolloutStep& step : result.rollout) {
             m_column->addWidget(makeLabel(sanitizeLine(std::to_string(++number) + ". " +
                                               (step.machine.empty() ? "" : step.machine + ": ") + step.text),
                 ""));
-            if (!step.commands.empty())
-                addCommands(step.commands);
+            if (const auto commands = formatCommands(step); !commands.empty())
+                addCommands(commands);
         }
     }
 

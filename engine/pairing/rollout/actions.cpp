@@ -1,0 +1,177 @@
+#include "pairing/rollout/actions.h"
+
+#include "base/shell_quote.h"
+#include "base/text.h"
+#include "export/configuration/startup_needs.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace halab::pairing {
+
+namespace {
+
+using action::Words;
+
+std::string formatWords(const Words& words) { return joined(words, " ", quotedForShell); }
+
+std::string formatOptions(const std::string& option, const Words& values)
+{
+    return joined(values, "", [&](const std::string& value) { return " " + option + " " + quotedForShell(value); });
+}
+
+/// Quotes a path so that the shell still expands a leading "~/", and no program takes it for an option.
+std::string formatPath(const std::string& path)
+{
+    if (path.starts_with("~/"))
+        return "~/" + quotedForShell(path.substr(2));
+    return quotedForShell(path.starts_with('-') ? "./" + path : path);
+}
+
+Words formatAction(const action::EnterFolder& action) { return {"cd " + formatPath(action.path)}; }
+
+Words formatAction(const action::MakeDataFolder& action)
+{
+    const std::string owner = action.model.empty()
+        ? "-o " + quotedForShell(action.owner)
+        : "$(sudo stat -Lc '-o %u -g %g -m %a' " + formatPath(action.model) + ")";
+    // HA Lab sees only the input. A folder that is in use elsewhere must not get another owner.
+    const std::string path = formatPath(action.path);
+    return {"[ -e " + path + " ] && echo STOP: " + path + " exists || sudo install -d " + owner + " " + path};
+}
+
+Words formatAction(const action::MakeAccount& action)
+{
+    Words out;
+    for (const std::string& group : action.groups)
+        out.push_back("sudo groupadd --system --force " + quotedForShell(group));
+    if (action.user.empty())
+        return out;
+    const std::string user = quotedForShell(action.user);
+    const std::string groups = action.groups.empty()
+        ? "--user-group"
+        : "--gid " + quotedForShell(action.groups.front()) + " --groups " + quotedForShell(joined(action.groups, ","));
+    out.push_back("id " + user + " || sudo useradd --system " + groups + " " + user);
+    return out;
+}
+
+Words formatAction(const action::InstallPackages& action)
+{
+    const std::string names = formatWords(action.names);
+    return {"sudo systemctl mask --runtime " + names, "sudo apt update",
+        "sudo apt install --no-install-recommends ca-certificates curl " + names,
+        "sudo systemctl unmask --runtime " + names};
+}
+
+Words formatAction(const action::InstallFile& action)
+{
+    const std::string program = action.isNew ? "sudo install -Dm644 " : "sudo cp ";
+    return {program + formatPath(action.source) + " " + formatPath(action.path)};
+}
+
+Words formatAction(const action::RemoveFiles& action)
+{
+    return {"sudo rm -f " + joined(action.paths, " ", formatPath)};
+}
+
+Words formatAction(const action::AllowLateAddress& action)
+{
+    return {exports::formatNonlocalBindCommand(action.isIpv6)};
+}
+
+Words formatAction(const action::ProbePorts& action)
+{
+    const std::string ports = joined(action.ports, " ", [](std::uint16_t port) { return std::to_string(port); });
+    return {"for p in " + ports + "; do timeout 9 bash -c \": </dev/tcp/" + action.host + "/$p\" || echo $p; done"};
+}
+
+Words formatAction(const action::ControlUnits& action)
+{
+    using enum action::ControlUnits::Verb;
+    const std::string units = formatWords(action.units);
+    switch (action.verb) {
+    case ReadUnitFiles:
+        return {"sudo systemctl daemon-reload"};
+    case Start:
+        return {"sudo systemctl enable --now " + units};
+    case Restart:
+        return {"sudo systemctl restart " + units};
+    case Reload:
+        return {"sudo systemctl kill --kill-who=main --signal=HUP " + units};
+    case Stop:
+        return {"sudo systemctl disable --now " + units};
+    }
+    return {};
+}
+
+Words formatAction(const action::ControlServices& action)
+{
+    using enum action::ControlServices::Verb;
+    std::string out = "docker compose" + formatOptions("-f", action.files);
+    out += action.verb == Restart ? " restart" : " up -d --no-deps";
+    if (action.verb == BuildAndStart || action.verb == BuildAndRecreate)
+        out += " --build";
+    if (action.verb == Recreate || action.verb == BuildAndRecreate)
+        out += " --force-recreate";
+    return {out + " " + formatWords(action.services)};
+}
+
+Words formatAction(const action::RemoveContainers& action)
+{
+    // `up --remove-orphans` would also remove the containers of other Compose files in this folder.
+    const std::string filter = " -f label=com.docker.compose.";
+    Words out;
+    for (const std::string& service : action.services)
+        out.push_back("docker ps -aq" + filter + "project.working_dir=\"$PWD\"" + filter +
+            "service=" + quotedForShell(service) + " | xargs -r docker stop | xargs -r docker rm");
+    return out;
+}
+
+Words formatAction(const action::RunPairScript& action)
+{
+    return {"sh " + formatPath(action.path) + " " + action.command};
+}
+
+Words formatAction(const action::RunAmtool& action)
+{
+    Words words = action.prefix;
+    words.insert(words.end(), {"amtool", "--alertmanager.url=" + action.url});
+    words.insert(words.end(), action.arguments.begin(), action.arguments.end());
+    return {formatWords(words)};
+}
+
+Words formatAction(const action::ApplyManifests& action)
+{
+    return {"kubectl apply" +
+        (action.kustomization.empty() ? formatOptions("-f", action.files) : " -k " + formatPath(action.kustomization))};
+}
+
+Words formatAction(const action::UpgradeRelease& action)
+{
+    return {"helm upgrade RELEASE CHART --version VERSION --reuse-values" + formatOptions("-f", action.valuesFiles)};
+}
+
+Words formatAction(const action::RunKubectl& action)
+{
+    const std::string nameSpace = action.nameSpace.empty() ? "" : "-n " + quotedForShell(action.nameSpace) + " ";
+    return {"kubectl " + nameSpace + formatWords(action.arguments)};
+}
+
+Words formatAction(const action::CommitFiles& action)
+{
+    const std::string files = joined(action.files, " ", formatPath);
+    return {"git add " + files, "git commit -m " + quotedForShell(action.message) + " " + files, "git push"};
+}
+
+} // namespace
+
+std::vector<std::string> formatCommands(const RolloutStep& step)
+{
+    Words out = step.commands;
+    for (const RolloutAction& action : step.actions)
+        std::ranges::move(
+            std::visit([](const auto& typed) { return formatAction(typed); }, action), std::back_inserter(out));
+    return out;
+}
+
+} // namespace halab::pairing

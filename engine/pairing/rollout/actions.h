@@ -1,0 +1,128 @@
+#pragma once
+
+// The rollout of a patch as data. The platforms list typed actions, rollout_checks.h compares them with the patched
+// deployment, and formatCommands() is the only function that turns them into shell.
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace halab::pairing {
+
+/// Paths are relative to the folder of the last EnterFolder. A leading "~/" stands for the user's home folder.
+namespace action {
+
+using Words = std::vector<std::string>;
+
+struct EnterFolder {
+    std::string path;
+};
+
+/// Creates the data folder of a new server. It gets the owner and mode of the folder `model`, or else `owner`.
+struct MakeDataFolder {
+    std::string path;
+    std::string model = {}, owner = {};
+};
+
+/// Creates a system user and its groups, unless they exist.
+struct MakeAccount {
+    std::string user;
+    Words groups = {};
+};
+
+/// Installs Debian's packages without starting their units, which would run with the example configuration.
+struct InstallPackages {
+    Words names;
+};
+
+/// Puts one of the user's files where a server reads it. A replaced file keeps its owner and mode.
+struct InstallFile {
+    std::string source, path;
+    bool isNew = false;
+};
+
+struct RemoveFiles {
+    Words paths;
+};
+
+/// Lets programs bind an address that the machine gets only later in its boot.
+struct AllowLateAddress {
+    bool isIpv6 = false;
+};
+
+/// Prints the TCP ports of `host` that do not answer.
+struct ProbePorts {
+    std::string host;
+    std::vector<std::uint16_t> ports;
+};
+
+struct ControlUnits {
+    enum class Verb { ReadUnitFiles, Start, Restart, Reload, Stop };
+
+    Verb verb;
+    Words units = {};
+};
+
+struct ControlServices {
+    enum class Verb { Start, BuildAndStart, Recreate, BuildAndRecreate, Restart };
+
+    Verb verb;
+    Words files; ///< Empty if Compose finds the project's files by itself.
+    Words services;
+};
+
+/// Removes the containers of services that the Compose project in the current folder no longer has. Volumes stay.
+struct RemoveContainers {
+    Words services;
+};
+
+/// Runs a command of the script that keeps two machines alike. See pair_script.h.
+struct RunPairScript {
+    std::string path, command;
+};
+
+struct RunAmtool {
+    Words prefix; ///< The words that run a program beside the Alertmanager, such as those of `docker compose exec`.
+    std::string url;
+    Words arguments;
+};
+
+struct ApplyManifests {
+    Words files = {};
+    std::string kustomization = {}; ///< A folder, in place of `files`.
+};
+
+struct UpgradeRelease {
+    Words valuesFiles;
+};
+
+struct RunKubectl {
+    std::string nameSpace; ///< Empty for the current one.
+    Words arguments;
+};
+
+/// Commits and pushes files, for a controller such as Flux or Argo CD.
+struct CommitFiles {
+    Words files;
+    std::string message;
+};
+
+} // namespace action
+
+using RolloutAction = std::variant<action::EnterFolder, action::MakeDataFolder, action::MakeAccount,
+    action::InstallPackages, action::InstallFile, action::RemoveFiles, action::AllowLateAddress, action::ProbePorts,
+    action::ControlUnits, action::ControlServices, action::RemoveContainers, action::RunPairScript, action::RunAmtool,
+    action::ApplyManifests, action::UpgradeRelease, action::RunKubectl, action::CommitFiles>;
+
+struct RolloutStep {
+    std::string text;
+    std::vector<RolloutAction> actions = {};
+    std::vector<std::string> commands = {};
+    std::string machine = {}; ///< The address of the second machine, if the actions run there.
+};
+
+/// Returns the shell commands of a step. Each is one line.
+std::vector<std::string> formatCommands(const RolloutStep& step);
+
+} // namespace halab::pairing
