@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "deploy/fields/field_table.h"
+#include "deploy/image_user.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/machines.h"
 #include "deploy/sources/docker_run.h"
@@ -38,9 +39,7 @@ bool mayLackAccessToData(const ComposeService& service, const DeployedServer& se
         return (volume.type == ContainerVolume::Type::Bind || volume.type == ContainerVolume::Type::Tmpfs) &&
             (server.storage.path + "/").starts_with(normalizePath(volume.target) + "/");
     };
-    const bool isImageUser = server.image.find("-distroless") != std::string::npos
-        ? user == "nonroot" || user == "65532"
-        : user == "nobody" || user == "65534";
+    const bool isImageUser = user == imageUserName(server.image) || user == std::to_string(imageUserId(server.image));
     return !user.empty() && user != "root" && user != "0" && !isImageUser &&
         std::ranges::none_of(service.volumes, holdsData);
 }

@@ -1,6 +1,7 @@
 // Export target "kubernetes": writes plain manifests and a kustomization.yaml that combines them.
 
 #include "base/text.h"
+#include "deploy/image_user.h"
 #include "export/targets/writers.h"
 
 namespace halab::exports {
@@ -82,9 +83,9 @@ spec:
       @ZONES@
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65534
-        runAsGroup: 65534
-        fsGroup: 65534
+        runAsUser: @USER-ID@
+        runAsGroup: @USER-ID@
+        fsGroup: @USER-ID@
         seccompProfile: {type: RuntimeDefault}
       terminationGracePeriodSeconds: 60
       containers:
@@ -197,9 +198,9 @@ spec:
       @ZONES@
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65534
-        runAsGroup: 65534
-        fsGroup: 65534
+        runAsUser: @USER-ID@
+        runAsGroup: @USER-ID@
+        fsGroup: @USER-ID@
         seccompProfile: {type: RuntimeDefault}
       terminationGracePeriodSeconds: 300
       containers:
@@ -369,6 +370,7 @@ std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group
     return fillPlaceholders(isPrometheus ? prometheusManifestTemplate : alertmanagerManifestTemplate,
         {{"PODS", pods}, {"PEERS", peers}, {"REPLICAS", std::to_string(group.size())},
             {"RETENTION", retentionTime(group)},
+            {"USER-ID", std::to_string(deploy::imageUserId(group.release.imageTag()))},
             {"SIZE",
                 size.empty() ? ""
                              : "        # Deletes the oldest blocks before the volume is full.\n        - "

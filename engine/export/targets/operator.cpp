@@ -2,6 +2,7 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/text.h"
+#include "deploy/image_user.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/shipped_tests.h"
 #include "export/targets/embedded_yaml.h"
@@ -132,9 +133,9 @@ constexpr std::string_view podSecurityContext =
     R"yaml(  # Makes the volumes writable for the server, which does not run as root.
   securityContext:
     runAsNonRoot: true
-    runAsUser: 65534
-    runAsGroup: 65534
-    fsGroup: 65534
+    runAsUser: @USER-ID@
+    runAsGroup: @USER-ID@
+    fsGroup: @USER-ID@
     seccompProfile: {type: RuntimeDefault}
 )yaml";
 
@@ -194,6 +195,7 @@ deploy::AnnotatedLines renderOperatorTemplate(
                     : "The servers are independent: each one scrapes all targets and evaluates all rules."},
             {"WHY-THREE", yaml::indentedText(threeReplicasComment(group), 2)},
             {"REPLICAS", std::to_string(group.replicaCount())}, {"WRITABLE", std::string(podSecurityContext)},
+            {"USER-ID", std::to_string(deploy::imageUserId(group.release.imageTag()))},
             {"ZONES", zoneSpreadYaml(group, pods, 2)}, {"RESOURCES", kubernetesResourcesYaml(group, 2)},
             {"CLAIM", claimSpecYaml(group, 8)}, {"VERSION", group.release.imageTag()}, {"SHARDS", shardsYaml(group, 2)},
             {"SELECTORS", selectorsYaml(plan)}, {"FIELDS", yaml::indentedText(formatYaml(fields), 2)}}));

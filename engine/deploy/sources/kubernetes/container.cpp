@@ -1,6 +1,7 @@
 #include "deploy/sources/kubernetes/container.h"
 
 #include "base/i18n.h"
+#include "deploy/image_user.h"
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
 #include "settings/yaml_values.h"
@@ -169,7 +170,7 @@ std::vector<Gap> findUnverifiableUser(
     };
     const yaml::Node* nonRoot = findSetting("securityContext.runAsNonRoot");
     const yaml::Node* user = findSetting("securityContext.runAsUser");
-    const bool namesItsUser = hasDirectEntrypoint(image) && image.find("-distroless") == std::string::npos;
+    const bool namesItsUser = hasDirectEntrypoint(image) && !isDistrolessImage(image);
     if (!isTrue(nonRoot) || (user != nullptr ? user->scalar != "0" : !namesItsUser))
         return {};
     return {{.location = locationOf(*nonRoot, file),
