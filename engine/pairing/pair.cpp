@@ -8,6 +8,7 @@
 #include "lint/deployment_view.h"
 #include "lint/linter.h"
 #include "lint/rule_table.h"
+#include "pairing/input_checks.h"
 #include "pairing/review.h"
 #include "pairing/steps.h"
 #include "redact/messages.h"
@@ -18,24 +19,9 @@ namespace halab::pairing {
 
 namespace {
 
-Status checkServers(const PairDraft& draft)
+Status checkMachines(const PairDraft& draft)
 {
-    const lint::DeploymentView view(draft.input());
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
-        if (draft.members(kind).empty())
-            return refuse(I18n::tr("These files start no %1. A pair needs both programs."), {lint::kindName(kind, 1)});
     const auto prometheus = draft.members(ServerKind::Prometheus);
-    for (const PairMember& member : prometheus) {
-        if (prometheus.size() > 1 && view.groupOf(*member.server).servers.size() == 1)
-            return refuse(I18n::tr("There are several Prometheus servers, and %1 has other targets than the rest. HA "
-                                   "Lab pairs only one."),
-                {member->name});
-        if (const auto& setup = member->prometheus; setup && !isManaged(member) &&
-            member->operatorGeneratedFiles.empty() &&
-            std::ranges::none_of(setup->alertmanagers, lint::hasAlertmanagerTargets))
-            return refuse(
-                I18n::tr("%1 sends its alerts to no Alertmanager. Connect them first."), {member->baseName()});
-    }
     if (draft.addsMachine() &&
         (draft.members().size() > 2 || (!draft.isOnOneMachine() && !prometheus.front()->machine.empty())))
         return refuse(
@@ -109,6 +95,7 @@ Status buildPair(PairDraft& draft)
 {
     PairResult& result = draft.result();
     HALAB_TRY(checkServers(draft));
+    HALAB_TRY(checkMachines(draft));
     const auto findings = checkSelection(draft.input(), result.deployment);
     std::vector<ServerKind> singleKinds;
     for (const ServerKind kind : draft.options().kinds)
