@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -219,6 +220,8 @@ struct DeployedServer {
     }
 };
 
+struct KubernetesWorkload;
+
 /// Something that creates a number of equal servers: a StatefulSet, an operator resource or a service with replicas.
 struct WorkloadResource {
     enum class AntiAffinity { Unknown, No, Preferred, Required };
@@ -235,6 +238,8 @@ struct WorkloadResource {
     int pendingPods = 0; ///< The number of pods for which the placement rules leave no node.
     std::optional<SourceLocation> blockingBudget = {}; ///< A disruption budget that allows no eviction at all.
     std::optional<SourceValue> rejectedBudget = {}; ///< Why Kubernetes rejects a disruption budget for these pods.
+    /// Set if manifests or Helm values describe the pods. See kubernetes_workload.h.
+    std::shared_ptr<const KubernetesWorkload> kubernetes = {};
 };
 
 /// A Service, proxy or DNS name in front of several servers.

@@ -63,6 +63,7 @@ std::string_view untaughtFindingIds()
         "receiver-unreached repeat-beyond-retention replica-variable-not-expanded replica-variable-unset "
         "route-unreached rule-file-missing rule-not-loaded scrape-path-wrong secret-not-mounted series-not-scraped "
         "teams-webhooks-ended template-undefined value-in-label "
+        "claim-never-binds service-not-headless update-skips-pods update-waits-for-volume "
         // Rules for running servers
         "alertmanager-not-reached alerts-dropped cannot-be-asked cannot-save clocks-differ everything-muted "
         "heartbeat-lost notification-logs-differ notifications-fail releases-differ rule-fails server-named-twice "

@@ -42,6 +42,8 @@ extern const LintRule noDeadMansSwitch, deadMansSwitchMuted;
 extern const LintRule replicasOnOneMachine, replicasInOneZone, replicasOnSameNode, singleReplica, drainedTogether,
     queriesAlternateBetweenReplicas;
 extern const LintRule budgetBlocksDrains, disruptionBudgetRejected, podUnschedulable;
+// kubernetes_pods.cpp: claims, update strategies and the DNS names of pods
+extern const LintRule claimNeverBinds, updateWaitsForVolume, updateSkipsPods, serviceNotHeadless;
 // storage.cpp: data directories, volumes and mounts
 extern const LintRule sharedDataFolder, storageNotPersistent, fileMountedAlone, networkFileSystem, killedWhileReplaying;
 // alerts.cpp: alerts that fail to fire, or fire falsely
@@ -82,6 +84,10 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &budgetBlocksDrains,
     &disruptionBudgetRejected,
     &podUnschedulable,
+    &claimNeverBinds,
+    &updateWaitsForVolume,
+    &updateSkipsPods,
+    &serviceNotHeadless,
     &killedWhileReplaying,
     &peerTimeoutTooShort,
     &peerWaitExceedsGroupInterval,

@@ -3,6 +3,7 @@
 // Test cases for the lint rules. Every rule has a case with a mistake that the rule must report. Many rules also have
 // similar, correct configurations that must cause no finding.
 
+#include "deploy/kubernetes_workload.h"
 #include "valid_pair.h"
 
 namespace halab::test::deployed {
@@ -69,6 +70,15 @@ inline ModelChange asPods(ServerKind kind, const std::function<void(WorkloadReso
             }
         deployment.resources.push_back(resource);
     };
+}
+
+/// Like asPods() for Prometheus, with the facts that a reader of manifests records.
+inline ModelChange asWorkload(int replicas, const deploy::KubernetesWorkload& workload)
+{
+    return asPods(ServerKind::Prometheus, [=](WorkloadResource& resource) {
+        resource.replicas = replicas;
+        resource.kubernetes = std::make_shared<const deploy::KubernetesWorkload>(workload);
+    });
 }
 
 /// Returns a change that puts a load balancer or DNS name in front of `servers`.
@@ -471,6 +481,24 @@ inline const std::vector<RuleCase>& ruleCases()
             "budget-refused"},
         {"a pending pod", {}, asPods(ServerKind::Prometheus, [](WorkloadResource& r) { r.pendingPods = 1; }),
             "pod-unschedulable"},
+        {"one volume for two claims", {},
+            asWorkload(2, {.volumeSupply = deploy::KubernetesWorkload::VolumeSupply::VolumeTaken}),
+            "claim-never-binds"},
+        {"volumes outside the files", {},
+            asWorkload(2, {.volumeSupply = deploy::KubernetesWorkload::VolumeSupply::Unknown}), ""},
+        {"a rolling update with a claim", {},
+            asWorkload(1, {.update = deploy::KubernetesWorkload::Update::StartsNewPodFirst, .holdsVolumeAlone = true}),
+            "update-waits-for-volume"},
+        {"updates on delete", {}, asWorkload(2, {.update = deploy::KubernetesWorkload::Update::WaitsForDelete}),
+            "update-skips-pods"},
+        {"a pod below an ordinary Service", {},
+            [](Deployment& d) {
+                asPods(ServerKind::Alertmanager, [](WorkloadResource&) {})(d);
+                withFrontend("am", {"am-1", "am-2"}, Routing::LoadBalanced, Tristate::No)(d);
+                serverNamed(d, "am-2").names.emplace_back("am-2.am");
+                setFlag(serverNamed(d, "am-1"), "cluster.peer", "am-2.am:9094");
+            },
+            "service-not-headless"},
         {"an impatient probe", {},
             [](Deployment& d) {
                 serverNamed(d, "prom-2").startupDeadline = {std::chrono::seconds{30}, "livenessProbe", {}};

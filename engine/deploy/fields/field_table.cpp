@@ -52,6 +52,15 @@ void FieldTable::addParents(std::string_view path)
     }
 }
 
+std::vector<std::string> FieldTable::listFields() const
+{
+    std::vector<std::string> out;
+    for (const auto& [path, field] : m_fields)
+        if (path.find('.') == std::string::npos)
+            out.push_back(path);
+    return out;
+}
+
 FieldTable& FieldTable::include(std::string_view parent, const FieldTable& table)
 {
     addParents(parent);

@@ -39,6 +39,9 @@ public:
     /// Returns true if the members of the field are classified one by one.
     bool hasMembers(const std::string& path) const { return m_fields.contains(path) && m_fields.at(path).hasMembers; }
 
+    /// Returns the names of the top-level fields.
+    std::vector<std::string> listFields() const;
+
     /// Returns a gap for each field of `node` that is set, and neither modelled nor irrelevant.
     std::vector<Gap> findGaps(const yaml::Node* node, const std::string& file) const;
 

@@ -9,6 +9,7 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/cluster_context.h"
 #include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/workload_facts.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/readers.h"
 #include "settings/yaml_values.h"
@@ -78,7 +79,8 @@ void addClusterGaps(DeploymentInput& input, const ManifestCluster& cluster, std:
         input.variants[cluster.site] = {.family = "kubernetes", .file = cluster.file};
 }
 
-void readCluster(DeploymentInput& input, const ManifestCluster& cluster)
+void readCluster(
+    DeploymentInput& input, const ManifestCluster& cluster, const std::vector<const Manifest*>& looseObjects)
 {
     const auto firstServer = input.deployment.servers.size();
     ClusterContext site(input, cluster);
@@ -95,6 +97,7 @@ void readCluster(DeploymentInput& input, const ManifestCluster& cluster)
     applyNetworkPolicies(site);
     evaluatePlacement(site);
     evaluateBudgets(site);
+    describeWorkloads(site, looseObjects);
     addOperatorSetups(site);
     addOperatorFiles(site);
     recordNamespaceMismatches(site);
@@ -206,10 +209,11 @@ void readKubernetes(DeploymentInput& input)
     const auto orphans = findOrphanResources(input, clusters);
     std::ranges::move(chartClusters, std::back_inserter(clusters));
     std::ranges::move(readHelmClusters(input, inferHelmRelease(orphans)), std::back_inserter(clusters));
+    const auto looseObjects = findLooseClusterObjects(clusters);
     for (ManifestCluster& cluster : clusters) {
         if (hasOperatorManagedServer(cluster))
             adoptOrphanResources(orphans, cluster);
-        readCluster(input, cluster);
+        readCluster(input, cluster, looseObjects);
     }
     recordUnselectedRules(clusters, input.deployment);
 }

@@ -148,7 +148,8 @@ void setStorage(Node& spec, const Node* persistence, std::string_view storageCla
         ensureMember(spec, "volumeClaimTemplates") =
             parseSnippetAt("[{metadata: {name: storage}, spec: {}}]", *persistence);
         Node& claimSpec = ensureMember(ensureMember(spec, "volumeClaimTemplates").items.front(), "spec");
-        setScalar(ensureMember(claimSpec, "storageClassName"), memberText(persistence, storageClassKey));
+        if (const auto* storageClass = memberOf(persistence, storageClassKey); isNonEmpty(storageClass))
+            ensureMember(claimSpec, "storageClassName") = *storageClass;
         if (const auto* size = memberOf(persistence, "size"))
             ensureMember(ensureMember(ensureMember(claimSpec, "resources"), "requests"), "storage") = *size;
         return;
@@ -311,11 +312,11 @@ void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster
     Node spec = parseSnippetAt(prometheusWorkloadYaml, server);
     ensureMember(spec, "replicas") = replicaCountOr(server, server);
     setScalar(ensureMember(spec, "serviceName"), name + "-headless");
+    copySchedulingFields(server, podSpecOf(spec));
     setLabelsAndAntiAffinity(spec, "prometheus", release.name, server);
     setScalar(ensureMember(ensureMember(ensureMember(ensureMember(spec, "template"), "metadata"), "labels"),
                   "app.kubernetes.io/component"),
         "server");
-    copySchedulingFields(server, podSpecOf(spec));
     setImageTag(spec, server);
     addFlagFromValue(spec, "storage.tsdb.retention.time", server, "retention");
     addFlagFromValue(spec, "storage.tsdb.retention.size", server, "retentionSize");

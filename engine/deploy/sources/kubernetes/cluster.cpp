@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/folders.h"
+#include "deploy/sources/kubernetes/appliers.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/rendering.h"
@@ -32,14 +33,7 @@ std::string chartOfTemplate(const DeploymentInput& input, std::string_view name)
 /// objects.
 std::string serverIdentity(const Manifest& manifest)
 {
-    constexpr std::array<std::string_view, 5> serverKinds{
-        "Prometheus", "Alertmanager", "HelmRelease", "HelmChart", "Application"};
-    const auto* pod = memberAt(manifest.root.get(), manifest.kind == "Pod" ? "spec" : "spec.template.spec");
-    const bool mayDefineServer = std::ranges::find(serverKinds, manifest.kind) != serverKinds.end() ||
-        std::ranges::any_of(itemsOf(memberOf(pod, "containers")), [](const auto& container) {
-            return detectServerKind(memberText(&container, "image"), {}) != ServerKind::Other;
-        });
-    return mayDefineServer ? manifest.kind + "/" + manifest.name : std::string();
+    return mayDefineServer(manifest) ? manifest.kind + "/" + manifest.name : std::string();
 }
 
 /// Appends `cluster`, a set of Kubernetes manifests, to `out`. If several files define the same server, first splits
@@ -113,6 +107,17 @@ void splitByNamespace(ManifestCluster cluster, std::vector<ManifestCluster>& out
 
 } // namespace
 
+bool mayDefineServer(const Manifest& manifest)
+{
+    constexpr std::array<std::string_view, 5> serverKinds{
+        "Prometheus", "Alertmanager", "HelmRelease", "HelmChart", "Application"};
+    const auto* pod = memberAt(manifest.root.get(), manifest.kind == "Pod" ? "spec" : "spec.template.spec");
+    return std::ranges::find(serverKinds, manifest.kind) != serverKinds.end() ||
+        std::ranges::any_of(itemsOf(memberOf(pod, "containers")), [](const auto& container) {
+            return detectServerKind(memberText(&container, "image"), {}) != ServerKind::Other;
+        });
+}
+
 void ManifestCluster::markIncomplete(Gap::Reason reason, SourceLocation location, std::string text, ServerAspect aspect)
 {
     isComplete = false;
@@ -176,6 +181,7 @@ std::vector<ManifestCluster> readClusters(DeploymentInput& input)
     }
     if (!loose.objects.empty())
         splitByFolder(std::move(loose), found);
+    dropUnappliedDuplicates(input, found);
     std::vector<ManifestCluster> out;
     for (ManifestCluster& cluster : found)
         splitByNamespace(std::move(cluster), out);

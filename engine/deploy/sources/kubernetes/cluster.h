@@ -32,6 +32,9 @@ struct ManifestCluster {
     const Manifest* find(std::string_view kind, std::string_view nameSpace, std::string_view name) const;
 };
 
+/// Returns true for a workload with a server, an operator resource, or an object that installs a chart.
+bool mayDefineServer(const Manifest& manifest);
+
 /// Reads the Kubernetes objects of all input files, grouped into sets that are applied together. Files used by a
 /// kustomization are not also read as plain manifests.
 std::vector<ManifestCluster> readClusters(DeploymentInput& input);

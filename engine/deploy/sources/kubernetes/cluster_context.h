@@ -28,6 +28,8 @@ struct PodGroup {
     bool hasResource = false;
     /// For each of `serverIndexes`, the labels that its controller gives only this pod.
     std::vector<std::map<std::string, std::string>> ownLabels = {};
+    const Manifest* manifest = nullptr; ///< The workload or operator resource.
+    std::string container = {}; ///< The name of the container that runs the server.
 
     /// Returns the number of a named port, or 0 if there is none.
     std::uint16_t portNamed(const yaml::Node* name) const;

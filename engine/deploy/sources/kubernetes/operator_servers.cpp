@@ -307,7 +307,9 @@ void addServersForResource(ClusterContext& site, const Manifest& manifest, Serve
         .spec = spec,
         .serverIndexes = {},
         .resourceIndex = site.deployment.resources.size() - 1,
-        .hasResource = true};
+        .hasResource = true,
+        .manifest = &manifest,
+        .container = program};
     if (isTrue(memberOf(spec, "hostNetwork")))
         pods.hostPorts = {pods.ports.front().number};
     if (isPrometheus) {

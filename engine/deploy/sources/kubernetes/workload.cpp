@@ -264,6 +264,8 @@ void addPods(ClusterContext& site, const Manifest& manifest, const yaml::Node& p
         kind == ServerKind::Other ? ReplicaCount{.replicas = std::nullopt} : readReplicaCount(site.cluster, manifest);
     const PodVolumes volumes(site.cluster, &pod, memberAt(manifest.root.get(), "spec.volumeClaimTemplates"), manifest);
     PodGroup out{.nameSpace = manifest.nameSpace, .labels = labels, .ports = {}, .spec = &pod, .serverIndexes = {}};
+    out.manifest = &manifest;
+    out.container = memberText(&container, "name");
     for (const auto& port : itemsOf(memberOf(&container, "ports"))) {
         const int number = numberOf(memberOf(&port, "containerPort")).value_or(0);
         const std::string protocol = memberText(&port, "protocol");
