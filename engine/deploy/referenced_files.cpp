@@ -1,7 +1,9 @@
-// Loads the files that the input files refer to: rule files, mounted configurations and kustomize bases.
+// Loads the files that the input files refer to: rule files, mounted configurations, kustomize bases, and
+// the other half of a pair.
 
 #include "base/i18n.h"
 #include "base/unzip.h"
+#include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
@@ -25,6 +27,8 @@ namespace {
 constexpr std::size_t referencesMax = 200;
 /// Longest chain of references that is followed, such as compose file -> configuration -> rules, or overlay -> base.
 constexpr int referenceDepthMax = 16;
+/// Maximum number of individually given files whose pair is looked for.
+constexpr std::size_t pairedFilesMax = 16;
 
 constexpr std::array<std::string_view, 3> kustomizationFileNames{
     "kustomization.yaml", "kustomization.yml", "Kustomization"};
@@ -136,12 +140,36 @@ std::map<std::string, std::string> findNewReferences(
     return out;
 }
 
+/// Adds the other files of each pair whose main file was given individually, and returns how many were added. Skips a
+/// pair that is not inside `folder`.
+std::size_t addPairFiles(const Disk& disk, const std::optional<std::string>& folder, InputFiles& files)
+{
+    const std::size_t countBefore = files.texts.size();
+    const auto isOutside = [&](const auto& entry) { return folder && relativeToFolder(*folder, entry.first).empty(); };
+    std::size_t examined = 0;
+    for (const std::string& name : std::set(files.individualFiles)) {
+        if (++examined > pairedFilesMax)
+            break;
+        InputFiles pair = collectPairFiles(disk, name);
+        if (pair.texts.empty() || std::ranges::any_of(pair.texts, isOutside))
+            continue;
+        if (pair.individualFiles.empty()) { // units come with their folders, and with `name` itself
+            files.texts.erase(name);
+            files.individualFiles.erase(name);
+        }
+        files.texts.merge(pair.texts);
+        files.unread.merge(pair.unread);
+        files.individualFiles.merge(pair.individualFiles);
+    }
+    return files.texts.size() - countBefore;
+}
+
 } // namespace
 
 std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string>& folder, InputFiles& files)
 {
     std::set<std::string> scanned;
-    std::size_t addedCount = 0, followed = 0;
+    std::size_t addedCount = addPairFiles(disk, folder, files), followed = 0;
     for (int round = 0;; ++round) {
         const auto references = findNewReferences(disk, folder, files, scanned);
         if (references.empty())

@@ -59,10 +59,10 @@ std::string_view untaughtFindingIds()
         "network-file-system nobody-is-told one-machine one-zone open-to-be-stopped operator-ignores-secret "
         "operator-refuses-key operator-skips-config operator-writes-no-config opsgenie-ends path-prefix-missing "
         "peer-names-equal peer-not-resolvable pod-unschedulable port-taken-twice range-too-short "
-        "receiver-address-wrong receiver-on-localhost scrape-address-wrong "
+        "reached-by-one-replica receiver-address-wrong receiver-on-localhost scrape-address-wrong "
         "receiver-unreached repeat-beyond-retention replica-variable-not-expanded replica-variable-unset "
         "route-unreached rule-file-missing rule-not-loaded scrape-path-wrong secret-not-mounted series-not-scraped "
-        "teams-webhooks-ended template-undefined value-in-label "
+        "targets-with-same-labels teams-webhooks-ended template-undefined value-in-label "
         "claim-never-binds service-not-headless update-skips-pods update-waits-for-volume "
         // Rules for running servers
         "alertmanager-not-reached alerts-dropped cannot-be-asked cannot-save clocks-differ everything-muted "

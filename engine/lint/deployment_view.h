@@ -31,6 +31,7 @@ class DeploymentView {
 public:
     explicit DeploymentView(const deploy::DeploymentInput& input);
 
+    const deploy::DeploymentInput& input() const { return m_input; }
     const deploy::Deployment& deployment() const { return m_input.deployment; }
     const std::vector<ReplicaGroup>& groups() const { return m_groups; }
     const ReplicaGroup& groupOf(const deploy::DeployedServer& server) const;

@@ -15,6 +15,8 @@ extern const LintRule alertsThroughLoadBalancer, alertmanagerNotTargeted, gossip
     alertmanagerUnknown;
 // addresses.cpp: targets and receivers that are not reached, and ports that are taken twice
 extern const LintRule scrapeAddressWrong, receiverAddressWrong, portTakenTwice;
+// shared_targets.cpp: targets that only one replica reaches, or that have the labels of another
+extern const LintRule targetReachedByOneReplica, targetsWithSameLabels;
 // gossip.cpp: Alertmanagers that cannot reach each other
 extern const LintRule clusterNotConnected, gossipHalfOpen, clusterSwitchedOff, duplicatePeerKeyInHelmValues,
     peerNotResolvable;
@@ -108,6 +110,8 @@ inline constexpr auto builtInRules = std::to_array<const LintRule*>({
     &pathPrefixMissing,
     &scrapePathWrong,
     &scrapeAddressWrong,
+    &targetReachedByOneReplica,
+    &targetsWithSameLabels,
     &portTakenTwice,
     &clusterWithoutALabel,
     &clusterLabelsDiffer,

@@ -4,18 +4,16 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
+#include <string_view>
+#include <utility>
 
 namespace halab::deploy {
 
 namespace {
 
-/// Returns the labels of a target's series, or std::nullopt if relabelling drops the target.
-std::optional<model::Labels> relabelTarget(
-    model::Labels labels, const prometheus::RelabelConfigs& rules, bool addsDefaultPort)
+/// Returns the labels of a target's series, given its `labels` after relabelling.
+model::Labels seriesLabelsOf(const model::Labels& labels, bool addsDefaultPort)
 {
-    if (!prometheus::relabel(labels, rules))
-        return std::nullopt;
     std::string instance(labels.get("__address__"));
     if (addsDefaultPort && !splitHostPort(instance))
         instance += labels.get("__scheme__") == "https" ? ":443" : ":80";
@@ -24,6 +22,15 @@ std::optional<model::Labels> relabelTarget(
         if (!name.starts_with("__"))
             pairs.emplace_back(name, value);
     return model::Labels::from(std::move(pairs)); // for a duplicate name, the last value wins
+}
+
+std::string requestOf(const model::Labels& labels)
+{
+    std::string out;
+    for (const auto& [name, value] : labels)
+        if (name == "__address__" || name == "__scheme__" || name == "__metrics_path__" || name.starts_with("__param_"))
+            out += std::string(name) + '=' + std::string(value) + '\n';
+    return out;
 }
 
 } // namespace
@@ -44,11 +51,29 @@ std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, 
                 labels.set(label, value);
             for (std::size_t k = 0; k < group.addresses.size(); ++k) {
                 labels.set("__address__", group.addresses[k]);
-                if (auto kept = relabelTarget(labels, rules, addsDefaultPort))
-                    out.push_back({{job.name.value, i, k}, group.addresses[k], std::move(*kept), metricRules});
+                if (model::Labels kept = labels; prometheus::relabel(kept, rules))
+                    out.push_back({.position = {job.name.value, i, k},
+                        .address = group.addresses[k],
+                        .labels = seriesLabelsOf(kept, addsDefaultPort),
+                        .metricRelabelling = metricRules,
+                        .scrapedAddress = std::string(kept.get("__address__")),
+                        .request = requestOf(kept)});
             }
         }
     }
+    return out;
+}
+
+std::vector<LocatedTarget> locateStaticTargets(const ScrapeJob& job)
+{
+    std::map<std::string_view, const SourceValue*> sources;
+    for (const SourceValue& source : job.targets.staticTargets)
+        if (source.known)
+            sources.emplace(source.value, &source);
+    std::vector<LocatedTarget> out;
+    for (StaticTarget& target : listStaticTargets({job}))
+        if (const auto source = sources.find(target.address); source != sources.end())
+            out.push_back({std::move(target), source->second->location});
     return out;
 }
 

@@ -24,11 +24,21 @@ struct StaticTarget {
     std::string address; ///< As the file has it.
     model::Labels labels; ///< After relabelling.
     std::shared_ptr<const prometheus::RelabelConfigs> metricRelabelling;
+    std::string scrapedAddress = {}; ///< After relabelling.
+    std::string request = {}; ///< Equal for targets of one job that are scraped at the same URL.
+};
+
+struct LocatedTarget {
+    StaticTarget target;
+    SourceLocation location;
 };
 
 /// Returns the targets that relabelling keeps. If `addsDefaultPort` is true, an address without a port gets that of its
 /// scheme, as in Prometheus 2.
 std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, bool addsDefaultPort = false);
+
+/// Returns the targets of `job` that relabelling keeps, with their places. Omits those that a template supplies.
+std::vector<LocatedTarget> locateStaticTargets(const ScrapeJob& job);
 
 /// Targets of one job that rules and routes treat alike, so that one of them can be evaluated for all.
 struct TargetClass {

@@ -41,7 +41,8 @@ const std::vector<ModuleLayers>& layeredModules()
         {"engine/deploy/", "deploy/",
             {{"annotated_line", "image_user", "paths", "yaml_block"}, {"yaml_editor", "gaps"},
                 {"placeholders", "platform_settings", "fields"}, {"deployment"}, {"upstream_releases"}, {"sources"},
-                {"setups", "referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"},
+                {"setups", "referenced_files", "pair_discovery", "collect", "document", "list_gaps", "secrets",
+                    "unread_files"},
                 {"editing"}}},
         {"engine/alertmanager/", "alertmanager/",
             {

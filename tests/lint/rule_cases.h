@@ -625,6 +625,21 @@ inline const std::vector<RuleCase>& ruleCases()
             "rule-not-loaded"},
         {"a scrape target with a wrong port", {{"prometheus.yml", "prom-2:9090", "prom-2:9091"}}, {},
             "scrape-address-wrong"},
+        {"a container that publishes no port to the second machine", {},
+            [](Deployment& deployment) {
+                serverNamed(deployment, "node-1").image = "prom/node-exporter";
+                serverNamed(deployment, "node-1").machine = "machine-1";
+                serverNamed(deployment, "prom-1").publishedPorts = {
+                    {.port = 9090, .address = "10.0.0.1", .hostPort = 9090, .location = {}}};
+                serverNamed(deployment, "prom-2").extraHostNames = {"node-1"};
+                serverNamed(deployment, "prom-2").addressByName = {{"node-1", "10.0.0.1"}};
+            },
+            "reached-by-one-replica"},
+        {"one instance label for two targets",
+            {{"prometheus.yml", ", node-1:9100]",
+                "]\n  - {targets: [node-1:9100, node-1:9101], labels: {instance: a}}"}},
+            {}, "targets-with-same-labels"},
+        {"one target twice", {{"prometheus.yml", "node-1:9100]", "node-1:9100, node-1:9100]"}}, {}, ""},
         {"a webhook with a wrong port", {{"alertmanager.yml", "https://pager.example.com/", "http://prom-1:9091/"}}, {},
             "receiver-address-wrong"},
         {"one port for the API and for gossip",

@@ -11,6 +11,7 @@
 #include "common/file_patch.h"
 #include "common/terminal.h"
 #include "common/text_wrap.h"
+#include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 #include "host/world.h"
 
@@ -170,7 +171,8 @@ int pairDeployment(const Arguments& arguments)
     const QFileInfo path(QString::fromStdString(paths.front()));
     if (!path.isDir() && (!path.isFile() || path.suffix() == u"zip"))
         return reportPairError(paths.front() + " is not a folder", 2);
-    options.folder = deploy::normalizePath(path.isDir() ? paths.front() : folderOf(paths.front()));
+    options.folder = deploy::normalizePath(
+        path.isDir() ? paths.front() : deploy::findPairFolder(makeMachineHost()->host().disk(), paths.front()));
     const auto input = readDeploymentFiles(makeMachineHost()->host().disk(), paths, fileOptions);
     return input ? runPair(*input, options, applies) : reportPairError(input.error().toString(), 2);
 }

@@ -5,6 +5,7 @@
 
 #include "base/edit/yaml_editor.h"
 #include "deploy/deployment.h"
+#include "deploy/pair_discovery.h"
 #include "settings/static_targets.h"
 
 #include <set>
@@ -15,8 +16,7 @@ namespace halab::exports {
 
 struct HaRuleOptions;
 
-/// The name of the added scrape job, and of the added rule group.
-inline constexpr char selfMonitoringName[] = "high-availability";
+using deploy::selfMonitoringName;
 
 /// The servers that the added rules watch.
 struct WatchedServers {

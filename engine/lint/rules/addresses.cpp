@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/spelling.h"
 #include "lint/finding_message.h"
+#include "lint/one_sided_addresses.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/service_addresses.h"
@@ -85,7 +86,9 @@ void checkReceiverAddress(const DeploymentView& view, const deploy::DeployedServ
     const bool mayExistElsewhere = resolved.obstacle == AddressObstacle::NoServer &&
         (server.dockerNetworks.empty() || address->value.find('.') != std::string::npos ||
             address->value == "webhook:8080");
-    if (resolved.reach == AddressReach::Nothing && !mayExistElsewhere)
+    const auto isThisAddress = [&](const OneSidedAddress& other) { return other.address.value == address->value; };
+    if (resolved.reach == AddressReach::Nothing && !mayExistElsewhere &&
+        std::ranges::none_of(findOneSidedAddresses(view, server), isThisAddress)) // which has its own rule
         reportObstacle(
             server, *address, resolved, I18n::tr("Each notification to it fails."), Severity::Warning, report);
 }

@@ -2,6 +2,7 @@
 // must not carry it.
 
 #include "base/i18n.h"
+#include "deploy/pair_discovery.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
@@ -181,6 +182,11 @@ void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
             const auto& labels = a.prometheus->externalLabels;
             const bool areStoredTogether = areSamplesStoredTogether(view, group);
             if (!areStoredTogether && view.deployment().hasRealIntervals) // the export of a design adds the label
+                break;
+            // `halab pair` adds no label, so that the series and alerts of the first server stay the same. A
+            // configuration that relabels its alerts may be meant to have one.
+            if (!areStoredTogether && a.prometheus->alertRelabelling.empty() &&
+                std::ranges::count(a.prometheus->alerts, deploy::selfMonitoringName, &deploy::AlertRule::group) > 0)
                 break;
             const std::string consequence = areStoredTogether
                 ? I18n::tr("Their samples are stored together and collide.")
