@@ -77,6 +77,7 @@ constexpr char notificationsMetric[] = "alertmanager_notifications_total",
                failedAttemptsMetric[] = "alertmanager_notification_requests_failed_total",
                nflogSizeMetric[] = "alertmanager_nflog_snapshot_size_bytes",
                reloadSuccessMetric[] = "alertmanager_config_last_reload_successful",
+               configurationHashMetric[] = "alertmanager_config_hash",
                nflogSavesMetric[] = "alertmanager_nflog_maintenance_total",
                failedNflogSavesMetric[] = "alertmanager_nflog_maintenance_errors_total",
                silenceSavesMetric[] = "alertmanager_silences_maintenance_total",
@@ -92,8 +93,8 @@ void readAlertmanagerMetrics(const ObservedServer& server, AlertmanagerFacts& fa
 {
     const auto metrics = parseServerMetrics(server,
         {notificationsMetric, failedNotificationsMetric, attemptsMetric, failedAttemptsMetric, nflogSizeMetric,
-            reloadSuccessMetric, nflogSavesMetric, failedNflogSavesMetric, silenceSavesMetric,
-            failedSilenceSavesMetric});
+            reloadSuccessMetric, nflogSavesMetric, failedNflogSavesMetric, silenceSavesMetric, failedSilenceSavesMetric,
+            configurationHashMetric});
     if (!recordReadResult(metrics.has_value(), "/metrics", out))
         return;
     for (const auto& [integration, count] : metrics->sumBy("integration", notificationsMetric))
@@ -103,6 +104,7 @@ void readAlertmanagerMetrics(const ObservedServer& server, AlertmanagerFacts& fa
     auto failures = metrics->sumBy("integration", failedAttemptsMetric);
     for (const auto& [integration, count] : metrics->sumBy("integration", attemptsMetric))
         facts.notifications[integration].attempts = AttemptCounts{.total = count, .failed = failures[integration]};
+    facts.configurationHash = metrics->firstValue(configurationHashMetric);
     facts.nflogSnapshotBytes = metrics->sum(nflogSizeMetric);
     if (metrics->firstValue(failedNflogSavesMetric) || metrics->firstValue(failedSilenceSavesMetric))
         facts.saves = AttemptCounts{.total = metrics->sum(nflogSavesMetric) + metrics->sum(silenceSavesMetric),

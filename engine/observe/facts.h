@@ -122,6 +122,7 @@ struct AlertmanagerFacts {
     /// Counts of the attempts to write snapshots of the silences and the notification log. Alertmanager 0.25 has no
     /// such counters.
     std::optional<AttemptCounts> saves{};
+    std::optional<double> configurationHash{}; ///< Of the whole loaded file, with its secrets and comments.
     double nflogSnapshotBytes = 0; ///< The size of the last notification log snapshot, or 0 if none was written yet.
 };
 

@@ -33,6 +33,8 @@ ResponsesByServer healthyCluster()
             "errors_total{alertmanager=\"http://alertmanager-1:9093/api/v2/alerts\"} 0");
         replaceAll(pages["/metrics"], "reason=\"other\"} 2", "reason=\"other\"} 0");
         replaceAll(pages["/metrics"], "reload_successful 0", "reload_successful 1");
+        if (name.starts_with("alertmanager"))
+            pages["/metrics"] += "alertmanager_config_hash 7\n";
     }
     return out;
 }
@@ -83,6 +85,7 @@ private Q_SLOTS:
         row("alertmanager-1", "/api/v2/status", "ready", "disabled", "cluster-not-connected");
         row("alertmanager-2", "/api/v2/status", "0.28.1", "0.33.1", "releases-differ");
         row("alertmanager-2", "/api/v2/status", "receiver: team", "receiver: other", "alertmanager-configs-differ");
+        row("alertmanager-2", "/metrics", "config_hash 7", "config_hash 8", "alertmanager-configs-differ");
         row("alertmanager-2", "/api/v2/silences", "active", "expired", "silences-differ");
         row("alertmanager-2", "/api/v2/alerts", "f1", "f2", "alert-on-one-alertmanager");
         row("alertmanager-2", "/metrics", "reason=\"other\"} 0", "reason=\"other\"} 2", "notifications-fail");

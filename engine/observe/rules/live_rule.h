@@ -82,6 +82,7 @@ void checkFailingRules(const LiveCluster& cluster, lint::RuleReporter& report);
 extern const lint::LintRule silencesDiffer, notificationLogsDiffer, alertOnOneAlertmanager;
 void checkDisconnectedMembers(const LiveCluster& cluster, lint::RuleReporter& report);
 void checkGossipWithoutUdp(const LiveCluster& cluster, lint::RuleReporter& report);
+void checkConfigurationHashes(const LiveCluster& cluster, lint::RuleReporter& report);
 void checkSilenceMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
 void checkNotificationLogMismatch(const LiveCluster& cluster, lint::RuleReporter& report);
 /// Returns a gap if an alert is missing on an Alertmanager, but Prometheus may still send it there.

@@ -36,6 +36,7 @@ std::span<const LiveRule> liveRules()
         {everythingMuted, checkEverythingMuted},
         {targetsDiffer, checkTargetMismatch},
         {alertOnOneAlertmanager, checkAlertMismatch},
+        {alertmanagerConfigsDiffer, checkConfigurationHashes},
         {silencesDiffer, checkSilenceMismatch},
         {notificationLogsDiffer, checkNotificationLogMismatch},
         {heartbeatLost, checkLostHeartbeat},

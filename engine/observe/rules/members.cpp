@@ -9,6 +9,7 @@
 #include "observe/rules/live_rule.h"
 
 #include <algorithm>
+#include <vector>
 
 namespace halab::observe {
 
@@ -112,6 +113,26 @@ void checkGossipWithoutUdp(const LiveCluster& cluster, RuleReporter& report)
         if (gossip.pings > 0) // UDP has worked before, so this may be a brief network problem.
             finding.severity = Severity::Warning;
     }
+}
+
+void checkConfigurationHashes(const LiveCluster& cluster, RuleReporter& report)
+{
+    std::vector<lint::CheckFinding> visibleDifferences;
+    RuleReporter comparison(lint::alertmanagerConfigsDiffer, visibleDifferences);
+    lint::alertmanagerConfigsDiffer.check(cluster.view, comparison);
+    bool isReported = !visibleDifferences.empty();
+    forEachAlertmanagerPair(cluster, [&](const LiveServer& a, const LiveServer& b) {
+        const auto &hashA = a.facts.alertmanager->configurationHash, &hashB = b.facts.alertmanager->configurationHash;
+        if (isReported || !hashA || !hashB || *hashA == *hashB)
+            return;
+        isReported = true;
+        report
+            .add(b.pageLocation("/#/status"),
+                formatMessage(I18n::tr("%1 and %2 have the same routes, but loaded different files. They may differ in "
+                                       "a secret that the API hides, such as a webhook URL, or only in a comment."),
+                    asSubject(a.name()), asSubject(b.name())))
+            .severity = lint::Severity::Warning;
+    });
 }
 
 void checkSilenceMismatch(const LiveCluster& cluster, RuleReporter& report)
