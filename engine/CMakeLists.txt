@@ -7,8 +7,8 @@ halab_optimize(pch_labs_hot)
 
 # From the ground up: each module links only what stands below it.
 halab_module(base DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expected PkgConfig::RE2 PkgConfig::XXHASH PkgConfig::ZSTD ZLIB::ZLIB Snappy::snappy
-    HOT compression crc32c display_escape durations file_path flags.cpp golayout gotext hash human_duration i18n json
-        letters text.cpp timezone url.cpp utf8 yaml_)
+    HOT compression crc32c display_escape durations edit/line_ file_path flags.cpp golayout gotext hash human_duration
+        i18n json letters text.cpp timezone url.cpp utf8 yaml_)
 target_link_libraries(halab_base PRIVATE PkgConfig::ZIP)
 halab_module(host DEPENDS halab::base Qt6::Network crypt
     HOT address clock http/ kernel/ links loopback/.*timeline loopback/reactor outbound/client.cpp simulated/ trace

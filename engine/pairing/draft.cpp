@@ -169,13 +169,8 @@ void PairDraft::restore(Checkpoint checkpoint)
 int PairDraft::currentLine(const SourceLocation& location) const
 {
     const auto read = input().files.find(location.file);
-    int shift = 0;
-    if (read != input().files.end())
-        for (const edit::DiffHunk& hunk :
-            edit::findHunks(edit::splitLines(text(location.file)), edit::splitLines(read->second)))
-            if (hunk.originalTo < location.line)
-                shift = hunk.to - hunk.originalTo;
-    return location.line + shift;
+    return read == input().files.end() ? location.line
+                                       : edit::followLine(read->second, text(location.file), location.line);
 }
 
 Result<YamlPlace> PairDraft::placeOf(const SourceLocation& location) const

@@ -9,25 +9,13 @@ namespace halab::edit {
 
 namespace {
 
-using DiffLines = std::vector<std::string>;
-
-/// Splits `text` into lines that keep their line breaks.
-DiffLines splitKeepingBreaks(const std::string& text)
-{
-    DiffLines out;
-    for (std::size_t begin = 0; begin < text.size();) {
-        const std::size_t end = std::min(text.find('\n', begin), text.size() - 1) + 1;
-        out.push_back(text.substr(begin, end - begin));
-        begin = end;
-    }
-    return out;
-}
+using DiffLines = std::vector<std::string_view>;
 
 void appendDiffLines(std::string& out, char sign, const DiffLines& lines, int from, int to)
 {
     for (int i = from; i < to; ++i) {
-        const std::string& line = lines[std::size_t(i)];
-        out += sign + line + (line.ends_with('\n') ? "" : "\n\\ No newline at end of file\n");
+        const std::string_view line = lines[std::size_t(i)];
+        out += sign + std::string(line) + (line.ends_with('\n') ? "" : "\n\\ No newline at end of file\n");
     }
 }
 
@@ -48,6 +36,29 @@ std::string quoteDiffPath(const std::string& path)
 }
 
 } // namespace
+
+std::vector<std::string_view> splitKeepingBreaks(std::string_view text)
+{
+    DiffLines out;
+    for (std::size_t begin = 0; begin < text.size();) {
+        const std::size_t end = std::min(text.find('\n', begin), text.size() - 1) + 1;
+        out.push_back(text.substr(begin, end - begin));
+        begin = end;
+    }
+    return out;
+}
+
+int followLine(std::string_view before, std::string_view after, int line)
+{
+    int shift = 0;
+    if (before != after)
+        for (const DiffHunk& hunk :
+            findHunksOfBytes(splitKeepingBreaks(std::string(after) + (after.ends_with('\n') ? "" : "\n")),
+                splitKeepingBreaks(std::string(before) + (before.ends_with('\n') ? "" : "\n"))))
+            if (hunk.originalTo < line)
+                shift = hunk.to - hunk.originalTo;
+    return line + shift;
+}
 
 std::optional<std::string> mergeLineChanges(
     const std::string& target, const std::string& before, const std::string& after)
@@ -78,32 +89,38 @@ std::optional<std::string> encodeLikeOriginal(const std::string& text, const std
 {
     std::string out = original.starts_with("\xEF\xBB\xBF") ? original.substr(0, 3) : "";
     std::string decoded = original.substr(out.size());
-    const auto raw = splitKeepingBreaks(decoded), lines = splitKeepingBreaks(text);
+    const auto raw = splitKeepingBreaks(std::string_view(original).substr(out.size()));
+    const auto lines = splitKeepingBreaks(text);
     replaceAll(decoded, "\r\n", "\n");
     if (decoded != decodeTextFile(original))
         return std::nullopt;
     const bool usesCrLf = !raw.empty() && raw.front().ends_with("\r\n");
     auto next = raw.begin();
     for (const DiffHunk& hunk : findHunks(lines, splitKeepingBreaks(decoded))) {
-        std::string added = joined(DiffLines(lines.begin() + hunk.from, lines.begin() + hunk.to), "");
-        if (usesCrLf)
-            replaceAll(added, "\n", "\r\n");
-        out += joined(DiffLines(next, raw.begin() + hunk.originalFrom), "") + added;
+        out += joined(DiffLines(next, raw.begin() + hunk.originalFrom), "");
+        for (int line = hunk.from, old = hunk.originalFrom; line < hunk.to; ++line, ++old) {
+            const bool keepsEnding = old < hunk.originalTo && raw[std::size_t(old)].ends_with('\n');
+            std::string added(lines[std::size_t(line)]);
+            if (keepsEnding ? raw[std::size_t(old)].ends_with("\r\n") : usesCrLf)
+                replaceAll(added, "\n", "\r\n");
+            out += added;
+        }
         next = raw.begin() + hunk.originalTo;
     }
     return out + joined(DiffLines(next, raw.end()), "");
 }
 
 std::string formatUnifiedDiff(
-    const std::string& path, const std::optional<std::string>& before, const std::string& after)
+    const std::string& path, const std::optional<std::string>& before, const std::optional<std::string>& after)
 {
     constexpr int context = 3;
-    const auto old = splitKeepingBreaks(before.value_or("")), updated = splitKeepingBreaks(after);
+    const auto old = before ? splitKeepingBreaks(*before) : DiffLines();
+    const auto updated = after ? splitKeepingBreaks(*after) : DiffLines();
     const auto hunks = findHunks(updated, old);
     if (hunks.empty())
         return {};
-    std::string out =
-        "--- " + (before ? quoteDiffPath("a/" + path) : "/dev/null") + "\n+++ " + quoteDiffPath("b/" + path) + "\n";
+    std::string out = "--- " + (before ? quoteDiffPath("a/" + path) : "/dev/null") + "\n+++ " +
+        (after ? quoteDiffPath("b/" + path) : "/dev/null") + "\n";
     for (std::size_t first = 0, last = 0; first < hunks.size(); first = ++last) {
         while (last + 1 < hunks.size() && hunks[last + 1].originalFrom - hunks[last].originalTo <= 2 * context)
             ++last;
