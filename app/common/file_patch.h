@@ -7,7 +7,9 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <vector>
 
 namespace halab::app {
 
@@ -15,6 +17,7 @@ struct FilePatch {
     struct File {
         std::optional<std::string> before; ///< std::nullopt for a new file.
         std::string after;
+        bool isRemoved = false; ///< If true, `after` is empty.
     };
 
     std::string folder;
@@ -22,11 +25,15 @@ struct FilePatch {
 
     /// Returns the patch as `git apply` reads it in `folder`.
     std::string toUnifiedDiff() const;
+    /// Returns the git command that takes toUnifiedDiff() on standard input, in the current working directory.
+    std::string formatGitCommand() const;
+    /// Returns a warning if git would make a private file readable, or change an owner. Otherwise returns "".
+    std::string describeGitRisk() const;
     /// Returns a line such as "compose.yaml +9 -1, ha.yml new".
     std::string summarize() const;
     /// Fails if a file has changed meanwhile, or is read-only.
     Status checkFiles() const;
-    /// Changes all files or none. Returns the folder with the previous files.
+    /// Changes all files or none. Removes the folders that become empty. Returns the folder with the previous files.
     Result<std::string> apply() const;
 };
 
@@ -41,7 +48,8 @@ struct OriginalFiles {
 };
 
 /// Returns the patch to the `changed` texts. Fails if a file is outside the folder, or has an encoding that git cannot
-/// patch.
-Result<FilePatch> makeFilePatch(const OriginalFiles& originals, const edit::FileTexts& changed);
+/// patch. `removed` names files of `originals` that the patch deletes.
+Result<FilePatch> makeFilePatch(
+    const OriginalFiles& originals, const edit::FileTexts& changed, const std::set<std::string>& removed = {});
 
 } // namespace halab::app

@@ -9,6 +9,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 
 #include <map>
 
@@ -20,6 +21,9 @@ using TextsByPath = std::map<std::string, std::string>;
 
 /// The first line of a list of checksums. The other lines have the format of sha256sum.
 constexpr std::string_view checksumsHeader = "# halab-checksums 1\n";
+
+/// Turns the name of a backup into that of its list of new files. The list is outside, so that a backup can be copied.
+constexpr std::string_view newFilesSuffix = ".new-files";
 
 /// Returns no checksums if the list is missing or has another version, so that every changed file is backed up.
 TextsByPath readChecksums(const Disk& disk, const std::string& path)
@@ -72,33 +76,53 @@ void moveRemainingFiles(const QString& from, const QString& to)
 std::string findUnusedBackupFolder(const Disk& disk, const std::string& root)
 {
     for (int number = 1;; ++number)
-        if (auto name = std::string(outputBackupName) + '/' + std::to_string(number); !disk.exists(root + name))
+        if (auto name = std::string(outputBackupName) + '/' + std::to_string(number);
+            !disk.exists(root + name) && !disk.exists(root + name + std::string(newFilesSuffix)))
             return name;
+}
+
+/// Fails if a folder between `root` and one of the files is a symbolic link. Its target has other uses.
+Status checkForLinkedFolders(const std::string& root, const FileChanges& changes)
+{
+    for (const auto& entry : changes.files) {
+        const std::string& path = entry.first;
+        for (auto end = path.find('/', root.size()); end != std::string::npos; end = path.find('/', end + 1))
+            if (QFileInfo(QString::fromStdString(path.substr(0, end))).isSymLink())
+                return fail(ErrorKind::InvalidInput,
+                    formatText(I18n::tr("%1 is a symbolic link, so no file is changed. Remove or rename the link."),
+                        {path.substr(0, end)}));
+    }
+    return {};
 }
 
 /// Applies `changes`, and writes `backups` below the backup folder of `root`, which only its owner can read.
 Status applyWithBackups(Disk& disk, const std::string& root, FileChanges changes, const TextsByPath& backups)
 {
-    if (backups.empty())
-        return disk.apply(changes);
     const std::string backupRoot = root + std::string(outputBackupName);
-    changes.files[backupRoot + "/.gitignore"] = {"*\n", 0600};
+    if (!backups.empty())
+        changes.files[backupRoot + "/.gitignore"] = {"*\n", 0600};
     for (const auto& [path, content] : backups)
         changes.files[path] = {content, 0600};
+    HALAB_TRY(checkForLinkedFolders(root, changes));
     HALAB_TRY(disk.apply(changes));
-    QFile::setPermissions(QString::fromStdString(backupRoot), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    if (!backups.empty())
+        QFile::setPermissions(
+            QString::fromStdString(backupRoot), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     return {};
 }
 
 } // namespace
 
-Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files)
+Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files,
+    const std::vector<std::string>& newFiles)
 {
     const auto machine = makeMachineHost();
     const std::string root = folder + '/', name = findUnusedBackupFolder(machine->host().disk(), root);
     TextsByPath backups;
     for (const auto& [path, content] : files)
         backups[root + name + '/' + path] = content;
+    for (const std::string& path : newFiles)
+        backups[root + name + std::string(newFilesSuffix)] += path + '\n';
     HALAB_TRY(applyWithBackups(machine->host().disk(), root, {}, backups));
     return name;
 }

@@ -27,12 +27,15 @@ struct PreservedEdits {
 enum class OutputLayout { Plain, ByMachine };
 
 /// Applies all of `files` or none. Their paths are relative to `folder`. The checksums of files below `secretsFolder`,
-/// which must end with a slash, are stored in that folder, because a checksum allows guessing a secret.
+/// which must end with a slash, are stored in that folder, because a checksum allows guessing a secret. Fails
+/// rather than write through a symbolic link to a folder.
 Result<PreservedEdits> writeOutputFolder(const std::string& folder, const FileChanges& files,
     std::string_view secretsFolder = {}, OutputLayout layout = OutputLayout::Plain);
 
 /// Writes `files` into a new backup below `folder`, and returns its path. All paths are relative to `folder`.
-Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files);
+/// `newFiles` did not exist before the change, and are listed in a file beside the backup.
+Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files,
+    const std::vector<std::string>& newFiles = {});
 
 /// Returns true if `path`, relative to the folder, is a list of checksums or a part of a backup.
 bool isOutputMetadata(std::string_view path);
