@@ -5,6 +5,7 @@
 #include "base/regex.h"
 #include "base/text_file.h"
 #include "base/unzip.h"
+#include "deploy/pair_files.h"
 #include "deploy/paths.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
@@ -37,6 +38,8 @@ constexpr std::array<std::string_view, 41> ignoredExtensions{"7z", "a", "bz2", "
 
 bool isRelevantFile(std::string_view name)
 {
+    if (hasPairFileName(name))
+        return true;
     if (name.starts_with('.') && !name.starts_with(".env"))
         return false;
     const auto dot = name.rfind('.');
@@ -107,7 +110,8 @@ public:
         if (bytes->size() > fileBytesMax)
             return fail(ErrorKind::Limit, name + " is larger than 16 MiB");
         m_files.individualFiles.insert(name);
-        return storeText(name, *bytes);
+        HALAB_TRY(storeText(name, *bytes));
+        return isStandardInput ? Status() : addPairFiles(folderOf(name));
     }
 
     InputFiles files() && { return std::move(m_files); }
@@ -134,6 +138,18 @@ private:
             else if (entry.starts_with('.'))
                 m_hiddenEntries.push_back(path);
         }
+        return {};
+    }
+
+    /// Adds the files of `halab pair` that are in `folder`.
+    Status addPairFiles(const std::string& folder)
+    {
+        const auto real = m_disk.follow(pathOrDot(folder));
+        m_resolvedRoot = real ? real->path : folder;
+        for (const std::string_view name : pairFileNames)
+            if (const auto path = resolvePath(folder, name);
+                isPairFile(m_files.texts, path) && !m_files.texts.contains(path) && m_disk.exists(path))
+                HALAB_TRY(addFile(path));
         return {};
     }
 

@@ -11,6 +11,7 @@
 #include "pairing/input_checks.h"
 #include "pairing/review.h"
 #include "pairing/steps.h"
+#include "pairing/undo/undo.h"
 #include "redact/messages.h"
 
 #include <algorithm>
@@ -184,6 +185,7 @@ PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& opt
             .manualLines =
                 result.manualLines.empty() ? listManualLines(selected->deployment, options) : result.manualLines,
             .warnings = result.manualLines.empty() ? inputWarnings : result.warnings};
+    addUndoRecord(draft, selected->name);
     return std::move(result);
 }
 

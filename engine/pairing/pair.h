@@ -43,6 +43,7 @@ struct PairResult {
 
     std::string headline = {};
     edit::FileTexts files = {}; ///< The changed and the new files, by their names in the input.
+    std::set<std::string> removedFiles = {}; ///< Only an undo removes files.
     LineReasons reasons = {};
     std::vector<std::string> warnings = {}; ///< What may cost a page, data or a secret. A summary shows these first.
     std::vector<std::string> notes = {}; ///< Routine facts about the patch, such as the ports that it opens.

@@ -4,8 +4,8 @@
 
 #include "base/display_escape.h"
 #include "base/flags.h"
-#include "base/shell_quote.h"
 #include "cli/commands.h"
+#include "cli/operate/pair_undo.h"
 #include "common/command_line.h"
 #include "common/deployment_files.h"
 #include "common/file_patch.h"
@@ -75,7 +75,8 @@ void printPairSummary(const pairing::PairResult& result, const FilePatch& patch)
     const auto printRow = [](const std::string& failure, const std::string& before, const std::string& after) {
         terminal::errorPage(padText(failure, 30) + padText(before, 12) + after + "\n");
     };
-    terminal::errorPage(result.failures.empty() ? "\nIt could not be tried in a simulation.\n" : "\n");
+    if (result.removedFiles.empty())
+        terminal::errorPage(result.failures.empty() ? "\nIt could not be tried in a simulation.\n" : "\n");
     if (!result.failures.empty())
         printRow("If this fails (simulated)", "Today", "As a pair");
     for (const pairing::FailureComparison& row : result.failures)
@@ -109,18 +110,19 @@ int printRefusal(const pairing::PairResult& result)
     return 1;
 }
 
-int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& options, bool applies)
+int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& options, bool applies, bool undoes)
 {
     const OriginalFiles originals{.folder = options.folder, .base = {}, .texts = input.files};
-    const auto result =
-        pairing::makePair(input, options, [shown = SIZE_MAX](std::size_t done, std::size_t total) mutable {
-            if (std::exchange(shown, done) != done && total > 0 && terminal::errorColumns())
-                terminal::statusOnStderr("Trying failures: " + std::to_string(done) + " of " + std::to_string(total));
-            return true;
-        });
+    const auto result = undoes
+        ? planUndoInFolder(input, options)
+        : pairing::makePair(input, options, [shown = SIZE_MAX](std::size_t done, std::size_t total) mutable {
+              if (std::exchange(shown, done) != done && total > 0 && terminal::errorColumns())
+                  terminal::statusOnStderr("Trying failures: " + std::to_string(done) + " of " + std::to_string(total));
+              return true;
+          });
     if (!result.problem.empty())
         return printRefusal(result);
-    const auto patch = makeFilePatch(originals, result.files);
+    const auto patch = makeFilePatch(originals, result.files, result.removedFiles);
     const auto backup = !patch             ? tl::unexpected(patch.error())
         : applies && !patch->files.empty() ? patch->apply()
                                            : std::string();
@@ -133,9 +135,11 @@ int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& op
         return 0;
     terminal::errorPage("\n");
     printWrapped({},
-        applies ? "Your files are changed. The backup is in " + *backup + ". Next:"
-                : "Nothing is changed yet. Add --apply, or pipe the patch into git " +
-                (options.folder.empty() ? "" : "-C " + quotedForShell(options.folder) + " ") + "apply. Then:");
+        applies
+            ? "Your files are changed. The backup is in " + *backup + ". Next:"
+            : "Nothing is changed yet. Add --apply, or pipe the patch into " + patch->formatGitCommand() + ". Then:");
+    if (const std::string risk = patch->describeGitRisk(); !applies && !risk.empty())
+        printWrapped("Warning: ", risk);
     printRollout(result.rollout);
     return 0;
 }
@@ -147,10 +151,11 @@ int pairDeployment(const Arguments& arguments)
     pairing::PairOptions options;
     DeploymentFileOptions fileOptions{.command = "halab pair"};
     std::vector<std::string> paths;
-    bool applies = false;
+    bool applies = false, undoes = false;
     Flags flags("halab pair", pairDescription);
     flags.boolean(
         "apply", applies, "Change the files instead of printing the patch. The old ones go to .halab-backup.");
+    flags.boolean("undo", undoes, "Take the pair back, and keep your later edits.");
     flags.strings("machine", options.machines,
         "Puts the new servers on a second machine. Give it twice: the IP address of your machine, then that of the new "
         "one.");
@@ -173,8 +178,12 @@ int pairDeployment(const Arguments& arguments)
         return reportPairError(paths.front() + " is not a folder", 2);
     options.folder = deploy::normalizePath(
         path.isDir() ? paths.front() : deploy::findPairFolder(makeMachineHost()->host().disk(), paths.front()));
+    if (undoes && (!options.machines.empty() || !options.heartbeatUrl.empty()))
+        return reportPairError("--undo takes everything back, so it needs no other option than --apply", 2);
+    if (undoes) // the record names files that the main file does not
+        paths = {options.folder.empty() ? "." : options.folder};
     const auto input = readDeploymentFiles(makeMachineHost()->host().disk(), paths, fileOptions);
-    return input ? runPair(*input, options, applies) : reportPairError(input.error().toString(), 2);
+    return input ? runPair(*input, options, applies, undoes) : reportPairError(input.error().toString(), 2);
 }
 
 } // namespace halab::app

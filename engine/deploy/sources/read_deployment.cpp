@@ -1,6 +1,7 @@
 // Runs all deployment sources over the input files and post-processes their result.
 
 #include "base/i18n.h"
+#include "deploy/pair_files.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/manifest.h"
@@ -175,7 +176,12 @@ const std::string& entryFileOf(const DeploymentInput& input, const DeployedServe
 DeploymentInput readDeployment(InputFiles files)
 {
     DeploymentInput input;
+    std::map<std::string, std::string> pairFiles; // no reader may take them for a part of the deployment
+    for (const auto& [path, text] : files.texts)
+        if (isPairFile(files.texts, path))
+            pairFiles[path] = text;
     input.files = std::move(files.texts);
+    std::erase_if(input.files, [&](const auto& file) { return pairFiles.contains(file.first); });
     input.unread = std::move(files.unread);
     input.individualFiles = std::move(files.individualFiles);
     input.deployment.gaps = std::move(files.gaps);
@@ -188,6 +194,7 @@ DeploymentInput readDeployment(InputFiles files)
     reportInvalidYaml(input);
     reportUnsupportedTools(input);
     addUnreadFileGaps(input);
+    input.files.merge(pairFiles);
     return input;
 }
 
