@@ -2,9 +2,12 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "export/plan.h"
-#include "pairing/kubernetes_objects.h"
+#include "pairing/kubernetes_steps.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
+#include <functional>
+#include <optional>
 
 namespace halab::pairing {
 
@@ -12,18 +15,42 @@ namespace {
 
 using deploy::ServerSyntax;
 
+Status checkThanosSidecar(PairDraft& draft, const yaml::Node& thanos, const std::string& label, bool hasLabel)
+{
+    if (hasLabel) {
+        draft.warn(I18n::tr("Thanos gets each series twice. Give its querier --query.replica-label=%1."), {label});
+        return {};
+    }
+    draft.result().manualLines = {I18n::tr("Give Prometheus its replica label back, and let Thanos remove duplicates "
+                                           "by that label. Or double only Alertmanager, with --only=alertmanager.")};
+    return refuseInManifest(deploy::locationOf(thanos, draft.first(ServerKind::Prometheus)->location.file),
+        I18n::tr("The replica label is cleared, so the Thanos sidecars of two pods would offer and upload different "
+                 "samples under the same labels."));
+}
+
 /// The operator labels each series with its pod, so a second writer would double the store's samples.
 Status limitOperatorWrites(PairDraft& draft, const YamlPlace& spec)
 {
     const yaml::Node node = draft.read(spec);
-    const auto& setup = draft.first(ServerKind::Prometheus)->prometheus;
-    const yaml::Node* ownLabel = yaml::memberOf(&node, "replicaExternalLabelName");
-    const std::string label = ownLabel == nullptr || ownLabel->scalar.empty() ? "prometheus_replica" : ownLabel->scalar;
+    const PairMember first = draft.first(ServerKind::Prometheus);
+    const auto& setup = first->prometheus;
+    const std::string ownLabel = yaml::memberText(&node, "replicaExternalLabelName");
+    const std::string label = ownLabel.empty() ? "prometheus_replica" : ownLabel;
     const std::size_t count = yaml::itemsOf(node.find("remoteWrite")).size();
     const bool hasLabel = setup && setup->externalLabels.contains(label);
-    if ((setup && setup->remoteWriteLocations.size() > count) || (count > 0 && !hasLabel) ||
-        !yaml::itemsOf(node.find("additionalRemoteWrite")).empty())
+    const yaml::Node* thanos = yaml::memberOf(originalWorkloadOf(draft, first).spec.get(), "thanos");
+    if (thanos != nullptr)
+        HALAB_TRY(checkThanosSidecar(draft, *thanos, label, hasLabel));
+    if (hasLabel && label == "__replica__" && count > 0) {
+        draft.warn(I18n::tr("Both pods use remote write. Your store must remove duplicates by the label __replica__."));
+        return {};
+    }
+    const std::size_t storeCount = count + (thanos == nullptr ? 0 : 1);
+    if ((setup && setup->remoteWriteLocations.size() > storeCount) || (count > 0 && !hasLabel) ||
+        !yaml::itemsOf(node.find("additionalRemoteWrite")).empty()) {
+        draft.result().manualLines = {I18n::tr("To double only Alertmanager, use --only=alertmanager.")};
         return refuseSecondWriter();
+    }
     if (count > 0)
         draft.reportSingle(describeSingleWriter());
     return draft.edit(spec, describeSingleWriter(), [&](edit::YamlEditor& editor) -> Status {
@@ -34,24 +61,10 @@ Status limitOperatorWrites(PairDraft& draft, const YamlPlace& spec)
     });
 }
 
-Status scaleOperatorResource(PairDraft& draft, const PairMember& first)
-{
-    const auto object = findObjectOf(draft, first);
-    HALAB_TRY(object);
-    const std::string program = exports::programName(first->kind);
-    const yaml::Node selector = yaml::parseResolvedYaml("matchLabels:\n  app.kubernetes.io/name: " + program + "\n  " +
-        program + ": " + yaml::quoteScalar(draft.read(*object / "metadata" / "name").scalar));
-    HALAB_TRY(draft.set(*object / "spec" / "replicas", "2", describeSibling()));
-    if (mayChangePod(first))
-        HALAB_TRY(addAntiAffinity(draft, first, *object / "spec", selector));
-    addBudget(draft, first, *object, selector);
-    return first->kind == ServerKind::Prometheus ? limitOperatorWrites(draft, *object / "spec") : Status();
-}
-
 /// Returns the maps that may hold the chart's values for `first`. Its location is at or near them.
 std::vector<YamlPlace> listValuesCandidates(const PairDraft& draft, const PairMember& first)
 {
-    std::vector<YamlPlace> roots, out;
+    std::vector<YamlPlace> roots;
     if (const auto place = draft.placeOf(first->location)) {
         roots.push_back(*place);
         while (!roots.back().path.empty())
@@ -59,57 +72,99 @@ std::vector<YamlPlace> listValuesCandidates(const PairDraft& draft, const PairMe
         std::ranges::reverse(roots);
     }
     const std::string program = exports::programName(first->kind);
+    std::vector<YamlPlace> out;
     for (const YamlPlace& root : roots) {
         if (first->syntax == ServerSyntax::AlertmanagerChart)
             out.push_back(root);
-        out.push_back(first->syntax == ServerSyntax::StackChart ? root / program / (program + "Spec")
-                : first->kind == ServerKind::Prometheus         ? root / "server"
-                                                                : root / program);
+        if (first->syntax == ServerSyntax::StackChart)
+            out.push_back(root / program / (program + "Spec"));
+        else
+            out.push_back(root / (first->kind == ServerKind::Prometheus ? "server" : program));
     }
     return out;
 }
 
-/// Sets the number of replicas in the values, and returns their map. The reader decides which candidate has an effect.
-Result<YamlPlace> raiseChartReplicas(PairDraft& draft, ServerKind kind)
+/// Applies `change` to the first candidate for which the reader then says `hasEffect`, and returns that map.
+std::optional<YamlPlace> changeChartValues(PairDraft& draft, ServerKind kind,
+    const std::function<Status(const YamlPlace& values)>& change, const std::function<bool()>& hasEffect)
 {
-    const std::string key = draft.first(kind)->syntax == ServerSyntax::StackChart ? "replicas" : "replicaCount";
     const auto before = draft.checkpoint();
     for (const YamlPlace& values : listValuesCandidates(draft, draft.first(kind))) {
-        if (!draft.set(values / key, "2", describeSibling()))
-            continue;
+        const bool isChanged = change(values).has_value();
         draft.reread();
-        if (draft.members(kind).size() == 2)
+        if (isChanged && !draft.members(kind).empty() && hasEffect())
             return values;
         draft.restore(before);
     }
-    return refuseToChange(draft.first(kind)->location.file);
+    return std::nullopt;
 }
 
-} // namespace
-
-Status addManagedReplica(PairDraft& draft, ServerKind kind)
+Result<YamlPlace> raiseChartReplicas(PairDraft& draft, ServerKind kind)
 {
-    const ServerSyntax syntax = draft.first(kind)->syntax;
-    if (syntax == ServerSyntax::Operator)
-        return scaleOperatorResource(draft, draft.first(kind));
-    const auto values = raiseChartReplicas(draft, kind);
-    HALAB_TRY(values);
+    const std::string key = draft.first(kind)->syntax == ServerSyntax::StackChart ? "replicas" : "replicaCount";
+    const auto values = changeChartValues(
+        draft, kind, [&](const YamlPlace& place) { return draft.set(place / key, "2", describeSibling()); },
+        [&] { return draft.members(kind).size() == 2; });
+    if (!values)
+        return refuseToChange(draft.first(kind)->location.file);
     const auto members = draft.members(kind);
     if (const std::string& data = members.front()->storage.identity;
         !data.empty() && data == members.back()->storage.identity)
         return refuse(I18n::tr("Two pods of %1 would share one claim. A StatefulSet has one for each, but you must "
                                "move the data there yourself."),
             {lint::kindName(kind, 1)});
-    if (members.front()->placement.mayShareMachine && mayChangePod(members.front())) {
-        HALAB_TRY(draft.set(*values / "podAntiAffinity", "hard", describeSeparateNodes()));
-        draft.warn(describeSeparateNodes());
-    }
-    const YamlPlace budget = (syntax == ServerSyntax::StackChart ? values->parent() : *values) / "podDisruptionBudget";
-    if (syntax != ServerSyntax::PrometheusChart && draft.read(budget).isNull() && !draft.isOnOneMachine())
-        HALAB_TRY(draft.set(budget / (syntax == ServerSyntax::StackChart ? "enabled" : "maxUnavailable"),
-            syntax == ServerSyntax::StackChart ? "true" : "1",
-            I18n::tr("A drain of the nodes stops only one replica at a time.")));
-    return kind == ServerKind::Prometheus ? limitOperatorWrites(draft, *values) : Status();
+    return *values;
+}
+
+Result<YamlPlace> raiseOperatorReplicas(PairDraft& draft, ServerKind kind)
+{
+    const auto object = findObjectOf(draft, draft.first(kind));
+    HALAB_TRY(object);
+    HALAB_TRY(draft.set(*object / "spec" / "replicas", "2", describeSibling()));
+    return *object / "spec";
+}
+
+} // namespace
+
+Status addManagedReplica(PairDraft& draft, ServerKind kind)
+{
+    const auto spec = draft.first(kind)->syntax == ServerSyntax::Operator ? raiseOperatorReplicas(draft, kind)
+                                                                          : raiseChartReplicas(draft, kind);
+    HALAB_TRY(spec);
+    return kind == ServerKind::Prometheus ? limitOperatorWrites(draft, *spec) : Status();
+}
+
+void separateChartPods(PairDraft& draft, ServerKind kind)
+{
+    const bool hasDefaultRule = draft.first(kind)->syntax == ServerSyntax::StackChart;
+    const auto change = [&](const YamlPlace& values) -> Status {
+        const YamlPlace strength = values / "podAntiAffinity";
+        if (draft.read(values / "affinity" / "podAntiAffinity").isNull())
+            return draft.set(strength, "hard", describeSeparateNodes());
+        // The charts write their own podAntiAffinity as a second key beside the user's.
+        if (hasDefaultRule || !draft.read(strength).scalar.empty())
+            HALAB_TRY(draft.set(strength, "''", describeSeparateNodes()));
+        const auto selector =
+            yaml::parseResolvedYaml("matchLabels: {app.kubernetes.io/name: " + exports::programName(kind) + "}");
+        return draft.append(antiAffinityTermsOf(values), formatAntiAffinityTerm(selector), describeSeparateNodes());
+    };
+    changeChartValues(draft, kind, change, [&] { return !draft.first(kind)->placement.mayShareMachine; });
+}
+
+void addChartBudget(PairDraft& draft, ServerKind kind)
+{
+    const ServerSyntax syntax = draft.first(kind)->syntax;
+    const auto change = [&](const YamlPlace& values) -> Status {
+        if (syntax == ServerSyntax::StackChart)
+            return draft.set(values.parent() / "podDisruptionBudget" / "enabled", "true", describeBudget());
+        const YamlPlace budget = values / "podDisruptionBudget";
+        if (syntax == ServerSyntax::PrometheusChart)
+            HALAB_TRY(draft.set(budget / "enabled", "true", describeBudget()));
+        return draft.read(budget / "minAvailable").isNull()
+            ? draft.set(budget / "maxUnavailable", "1", describeBudget())
+            : Status();
+    };
+    changeChartValues(draft, kind, change, [&] { return workloadOf(draft, draft.first(kind)).hasBudget; });
 }
 
 } // namespace halab::pairing

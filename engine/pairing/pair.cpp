@@ -9,6 +9,7 @@
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "pairing/input_checks.h"
+#include "pairing/kubernetes_review.h"
 #include "pairing/review.h"
 #include "pairing/steps.h"
 #include "pairing/undo/undo.h"
@@ -59,6 +60,7 @@ Status runSteps(
     const std::vector<std::pair<bool, std::function<Status()>>> steps{
         {addsServers, [&] { return addSiblings(platform, singleKinds); }},
         {addsServers, [&] { return separateExternalUrls(platform); }},
+        {connects, [&] { return platform.nameServers(); }},
         {connects, [&] { return connectGossip(platform); }},
         {connects, [&] { return platform.connectMachines(); }},
         {connects, [&] { return connectAlerts(platform); }},
@@ -67,6 +69,7 @@ Status runSteps(
         {addsServers, [&] { return limitRemoteWrite(platform); }},
         {addsServers, [&] { return addSelfMonitoring(platform); }},
         {!draft.options().heartbeatUrl.empty(), [&] { return addHeartbeat(platform); }},
+        {true, [&] { return platform.protectReplicas(); }},
     };
     const std::size_t serverCount = draft.members().size() + singleKinds.size();
     for (const auto& [isNeeded, step] : steps) {
@@ -81,6 +84,8 @@ Status runSteps(
 
 std::string describeChanges(PairDraft& draft, const std::vector<ServerKind>& added)
 {
+    if (added.empty() && draft.result().files.empty() && mayShareNode(draft))
+        return I18n::tr("Nothing changes, but the replicas may fail together.");
     if (added.empty())
         return draft.result().files.empty() ? I18n::tr("This is a pair already. Nothing changes.")
                                             : I18n::tr("The patch completes your pair.");
@@ -103,7 +108,7 @@ Status buildPair(PairDraft& draft)
         if (draft.members(kind).size() == 1)
             singleKinds.push_back(kind);
     if (singleKinds.empty() && draft.options().heartbeatUrl.empty() &&
-        std::ranges::none_of(findings, isDisconnection)) {
+        std::ranges::none_of(findings, isDisconnection) && std::ranges::none_of(findings, isMissingSafeguard)) {
         reportWhatIsSingle(draft, findings);
         for (const lint::CheckFinding& finding : findings)
             if (finding.severity == lint::Severity::Error)
@@ -114,8 +119,9 @@ Status buildPair(PairDraft& draft)
         HALAB_TRY(runSteps(**platform, singleKinds, findings));
         HALAB_TRY(reviewChanges(**platform, findings));
         if (!result.files.empty()) {
-            const bool spansOwnMachines =
-                !draft.addsMachine() && !draft.isOnOneMachine() && !draft.members().front()->machine.empty();
+            const bool spansOwnMachines = !draft.addsMachine() && !draft.isOnOneMachine() &&
+                !draft.members().front()->machine.empty() &&
+                draft.members().front()->syntax != deploy::ServerSyntax::Workload;
             if (spansOwnMachines) // the files do not say how they get there
                 result.rollout = {{.text = I18n::tr("On one machine at a time, install its changed files. Restart its "
                                                     "Alertmanager, and then its Prometheus.")}};
@@ -161,7 +167,7 @@ bool hasSingleServer(const deploy::Deployment& deployment)
 
 bool isRepairedByPair(const lint::CheckFinding& finding)
 {
-    return finding.rule == lint::singleReplica.id || isDisconnection(finding);
+    return finding.rule == lint::singleReplica.id || isDisconnection(finding) || isMissingSafeguard(finding);
 }
 
 PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options)

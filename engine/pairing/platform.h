@@ -31,6 +31,10 @@ public:
     {
         return sibling->storage.path + "/replica-2";
     }
+    /// Gives each server a name for hostNameOf(), before the servers are connected.
+    virtual Status nameServers() { return {}; }
+    /// Adds what keeps the replicas from failing together. It is the last change.
+    virtual Status protectReplicas() { return {}; }
     /// Returns the name of a container or pod on its network, or an empty string if it has none of its own.
     virtual std::string hostNameOf(const PairMember& /*member*/) const { return {}; }
     /// Writes flags for a server of which deploy::addArgument() finds none.

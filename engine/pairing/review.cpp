@@ -12,6 +12,8 @@
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "lint/sockets.h"
+#include "pairing/kubernetes_review.h"
+#include "pairing/shared_files.h"
 #include "redact/messages.h"
 
 #include <algorithm>
@@ -148,10 +150,13 @@ Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFindin
                    isError = finding.severity == lint::Severity::Error;
         if (isError && (!isOld || isDisconnection(finding)))
             return refuse(I18n::tr("The pair would not work: %1"), {formatFinding(finding)});
+        if (finding.rule == lint::replicasOnSameNode.id) // reportSharedNodes() knows why the patch has left it
+            continue;
         if ((isError || isDisconnection(finding) || (!isOld && finding.severity == lint::Severity::Warning)) &&
             reported.insert(finding.rule).second)
             reportFinding(draft, finding);
     }
+    HALAB_TRY(checkSharedFiles(draft));
     reportOpenPorts(platform);
     reportWhatIsSingle(draft, findings);
     return reviewFiles(draft);
@@ -178,11 +183,8 @@ void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>&
     if (prometheus.back().isNew && std::ranges::any_of(prometheus.front()->flags, receivesSamples))
         draft.reportSingle(I18n::tr("Pushed samples reach only one Prometheus. Let their senders write to both, or the "
                                     "other may report them as absent."));
-    if (prometheus.front()->placement.mayShareMachine && losesDataInRestart(prometheus.front()))
-        draft.reportSingle(I18n::tr("Both Prometheus pods may share a node. Give them a volume, and then require "
-                                    "podAntiAffinity: now that restart would lose your samples."));
-    const bool isBalanced =
-        !prometheus.front()->resource.empty() && prometheus.front()->resource == prometheus.back()->resource;
+    reportSharedNodes(draft);
+    const bool isBalanced = isBehindOneService(draft, ServerKind::Prometheus);
     if (prometheus.back().isNew)
         draft.reportSingle(
             (isBalanced

@@ -195,10 +195,6 @@ Status connectGossip(PairPlatform& platform)
         const auto own = findGossipAddress(platform, member);
         HALAB_TRY(own);
         auto changes = planGossipSocket(member, *own);
-        // Pods reuse addresses. A label keeps other clusters out, but would split one that is running.
-        if (member->syntax == deploy::ServerSyntax::Workload && members.back().isNew &&
-            member->flag("cluster.label") == nullptr && member->version >= deploy::Version{.minor = 26})
-            changes.push_back({"cluster.label", platform.hostNameOf(members.front())});
         const bool areFlagsShared = std::ranges::count(members, locateFlags(member), locateFlags) > 1;
         if (areFlagsShared && !member.machineAddress.empty()) // each needs its own address
             return refuseToChange(locateFlags(member).file);
