@@ -4,6 +4,7 @@
 // but they deploy nothing.
 
 #include "base/text.h"
+#include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 
 #include <algorithm>
@@ -14,8 +15,8 @@
 
 namespace halab::deploy {
 
-inline constexpr std::string_view pairRecordName = ".halab-pair";
-inline constexpr std::array<std::string_view, 3> pairFileNames{pairRecordName, "PAIR.md", "pair.sh"};
+inline constexpr std::array<std::string_view, 3> pairFileNames{
+    pairRecordFileName, pairStepsFileName, pairScriptFileName};
 
 inline bool hasPairFileName(std::string_view path)
 {
@@ -26,7 +27,7 @@ inline bool hasPairFileName(std::string_view path)
 inline bool isPairFile(const std::map<std::string, std::string>& files, const std::string& path)
 {
     return hasPairFileName(path) &&
-        (!path.ends_with(".sh") || files.contains(resolvePath(folderOf(path), pairRecordName)));
+        (!path.ends_with(".sh") || files.contains(resolvePath(folderOf(path), pairRecordFileName)));
 }
 
 } // namespace halab::deploy

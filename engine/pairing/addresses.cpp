@@ -144,7 +144,54 @@ bool discoversOnOwnMachine(const PairDraft& draft, const PairMember& scraper, co
     return false;
 }
 
-Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy::ScrapeJob& job, const yaml::Node& node)
+/// The old and the new addresses of targets, by the name of their job.
+using TargetRedirects = std::map<std::string, std::vector<std::pair<std::string, std::string>>>;
+
+/// Edits the jobs of `document` in one pass, and removes them from `redirects`. Leaves those with anchors or in flow
+/// style, which need the whole document for each edit.
+void redirectJobsAtOnce(
+    PairDraft& draft, const deploy::SourceDocument& document, TargetRedirects& redirects, const std::string& reason)
+{
+    const auto root = draft.placeOf(document, "scrape_configs");
+    if (!root)
+        return;
+    const YamlPlace list = *root / "scrape_configs";
+    TargetRedirects rest = redirects;
+    const auto editJob = [&](edit::YamlEditor& editor) -> Status {
+        if (const auto job = rest.extract(memberText(&editor.root(), "job_name")))
+            for (const auto& [from, to] : job.mapped())
+                HALAB_TRY(redirectTarget(editor, {}, from, to));
+        return {};
+    };
+    const auto editJobs = [&](edit::YamlEditor& editor) {
+        const auto hasAnchor = [&](const yaml::Node& job) { return editor.hasAnchor(job); };
+        return std::ranges::any_of(itemsOf(editor.at(list.path)), hasAnchor) ? Status()
+                                                                             : editor.editItems(list.path, editJob);
+    };
+    if (draft.edit(list, reason, editJobs))
+        redirects = std::move(rest);
+}
+
+Status redirectJobs(PairDraft& draft, const deploy::PrometheusSetup& setup,
+    const std::vector<const deploy::SourceDocument*>& documents, TargetRedirects redirects)
+{
+    const std::string reason = I18n::tr("Both servers scrape the same target, and its labels stay.");
+    for (const deploy::SourceDocument* document : documents)
+        if (redirects.size() > 1)
+            redirectJobsAtOnce(draft, *document, redirects, reason);
+    for (const deploy::ScrapeJob& job : setup.jobs)
+        for (const auto& redirect : redirects[job.name.value]) {
+            const auto name = draft.placeOf(job.name.location);
+            HALAB_TRY(name);
+            HALAB_TRY(draft.edit(*name, reason, [&](edit::YamlEditor& editor) {
+                return redirectTarget(editor, name->parent().path, redirect.first, redirect.second);
+            }));
+        }
+    return {};
+}
+
+Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy::ScrapeJob& job, const yaml::Node& node,
+    TargetRedirects& redirects)
 {
     PairDraft& draft = platform.draft();
     if (draft.addsMachine() && discoversOnOwnMachine(draft, scraper, node))
@@ -158,10 +205,7 @@ Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy:
             continue;
         if (memberText(&node, "scheme") == "https")
             return refuse(I18n::tr("%1 uses TLS. Its certificate may not fit the new address."), {address});
-        const auto name = draft.placeOf(job.name.location);
-        HALAB_TRY(name);
-        HALAB_TRY(draft.edit(*name, I18n::tr("Both servers scrape the same target, and its labels stay."),
-            [&](edit::YamlEditor& editor) { return redirectTarget(editor, name->parent().path, address, *common); }));
+        redirects[job.name.value].emplace_back(address, *common);
     }
     return {};
 }
@@ -178,10 +222,11 @@ Status shareJobs(PairPlatform& platform, const PairMember& scraper)
     for (const deploy::SourceDocument* document : documents)
         for (const yaml::Node& node : itemsOf(yaml::memberOf(document->root.get(), "scrape_configs")))
             nodes[memberText(&node, "job_name")] = &node;
+    TargetRedirects redirects;
     for (const deploy::ScrapeJob& job : setup->jobs)
         if (const auto node = nodes.find(job.name.value); node != nodes.end())
-            HALAB_TRY(shareJob(platform, scraper, job, *node->second));
-    return {};
+            HALAB_TRY(shareJob(platform, scraper, job, *node->second, redirects));
+    return redirectJobs(platform.draft(), *setup, documents, std::move(redirects));
 }
 
 /// Shares the receivers, proxies, stores and discovery servers that the configuration of `first` names.

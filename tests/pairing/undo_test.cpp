@@ -170,6 +170,9 @@ private Q_SLOTS:
                 "a: 1\ncommand: [--config.file=x, --y]\n"});
         row("an alias that we wrote out", "c.yml",
             {"a: *x\n", "a:\n  - 1\n  - 2\n", "a:\n  - 1\n  - 2\nb: 1\n", "a: *x\nb: 1\n"});
+        row("a port beside those that a merge key brought", "c.yml",
+            {"x: &x\n  p: [1]\na:\n  <<: *x\n", "x: &x\n  p: [1]\na:\n  <<: *x\n  p: [1, 2]\n",
+                "x: &x\n  p: [1]\na:\n  <<: *x\n  p: [1, 2, 3]\n", "x: &x\n  p: [1]\na:\n  <<: *x\n  p: [1, 3]\n"});
         row("an item that we removed", "p.yml",
             {"t: [a, b, c]\n", "t: [a, c]\n", "t:\n  - a\n  - c\n  - d\n", "t:\n  - a\n  - b\n  - c\n  - d\n"});
         row("our job is gone, and another is like it", "p.yml",
@@ -208,6 +211,24 @@ private Q_SLOTS:
             const auto result = pairing::planUndo(deploy::readDeployment(files), {});
             QVERIFY2(reformat(applyPairResult(files, result)) == reformat(single), printPair(result).c_str());
         }
+    }
+
+    void redirectsAndRestoresJobsOfEachStyle()
+    {
+        const std::string jobs =
+            "scrape_configs:\n"
+            "  - job_name: one\n    static_configs:\n    - targets: [localhost:7001] # first\n\n"
+            "  # Second.\n  - job_name: two\n    static_configs: [{targets: [localhost:7002, b:1]}]\n"
+            "  - {job_name: three, static_configs: [{targets: ['localhost:7003']}]}\n";
+        auto single = readPairInput("debian", {{"scrape_configs:\n", jobs}});
+        auto files = pairTexts(single, {.machines = twoMachines});
+        const std::string name = "etc/prometheus/prometheus.yml";
+        for (const char* port : {"7001", "7002", "7003", "9100"})
+            QVERIFY2(files[name].find("10.0.0.11:" + std::string(port)) != std::string::npos, files[name].c_str());
+        for (auto* texts : {&single, &files})
+            replaceAll(texts->at(name), "job_name: two", "job_name: second");
+        const auto restored = applyPairResult(files, pairing::planUndo(deploy::readDeployment(files), {}));
+        QVERIFY2(restored == single, restored.at(name).c_str());
     }
 
     void namesWhatIsLeftOrDropped_data()

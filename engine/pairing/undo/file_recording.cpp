@@ -8,8 +8,10 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 
 namespace halab::pairing {
 
@@ -156,8 +158,10 @@ public:
         }
         if (!m_undo.digest)
             m_undo.splices.clear();
-        m_oldRoot = parseOutline(file, m_before);
-        m_undo.steps = compareChildren(m_oldRoot, parseOutline(file, m_after));
+        const OutlineNode oldRoot = parseOutline(file, m_before);
+        if (m_before.find("<<") != std::string_view::npos)
+            collectOldEntries(oldRoot);
+        m_undo.steps = compareChildren(oldRoot, parseOutline(file, m_after));
         return std::move(m_undo);
     }
 
@@ -248,12 +252,13 @@ private:
             step.blanksBelow = countAddedBlank(lineAround(m_after, end + 1));
     }
 
-    /// Returns true if a node in the old file, such as a map with an anchor, has the member `key` with this `child`.
-    static bool hasMemberWith(const OutlineNode& node, std::string_view key, const OutlineNode& child)
+    void collectOldEntries(const OutlineNode& node)
     {
-        return std::ranges::any_of(node.children, [&](const OutlineNode& other) {
-            return (node.label == key && other.digest == child.digest) || hasMemberWith(other, key, child);
-        });
+        for (const OutlineNode& child : node.children) {
+            if (node.kind == Kind::Member && child.kind != Kind::Word)
+                m_oldEntries.emplace(node.label, child.digest);
+            collectOldEntries(child);
+        }
     }
 
     /// Returns true if `child` of the new member `node` was in effect before: as the image's command, or by a merge.
@@ -262,7 +267,7 @@ private:
         if (node.label == "command" || node.label == "args")
             return !child.children.empty() && !child.children.front().label.starts_with("--cluster.");
         return std::ranges::count(parent.children, "<<", &OutlineNode::label) > 0 &&
-            hasMemberWith(m_oldRoot, node.label, child);
+            m_oldEntries.contains({node.label, child.digest});
     }
 
     UndoStep describeAdded(const OutlineNode& parent, std::size_t index, MarkOwners& owners) const
@@ -310,6 +315,9 @@ private:
         if (node.kind != Kind::Word)
             return setOldText(old, std::string(m_before.substr(old.valueBegin, old.end - old.valueBegin)), step);
         TextSplice splice = makeShortestSplice(old.label, node.label);
+        const bool isPlain =
+            !isInQuotes(m_before, old.begin, old.end) && old.label.find_first_of(",[]{}") == std::string_view::npos;
+        step.quotes = isPlain && isInQuotes(m_after, node.begin, node.end) ? 1 : 0;
         step.head = splice.offset;
         step.tail = node.label.size() - splice.offset - splice.length;
         setOldText(old, std::move(splice.text), step);
@@ -339,7 +347,8 @@ private:
 
     std::string_view m_before, m_after;
     const redact::SecretSet& m_secrets;
-    OutlineNode m_oldRoot;
+    /// The children of all old members, as keys and digests. A merge key may have brought them.
+    std::set<std::pair<std::string_view, std::uint64_t>> m_oldEntries;
     std::unordered_set<const char*> m_addedLines; ///< Their first bytes in `m_after`.
     FileUndo m_undo;
 };

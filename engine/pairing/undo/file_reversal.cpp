@@ -165,8 +165,7 @@ private:
         constexpr std::string_view space = " \t\n\\";
         std::size_t begin = words[first].begin, end = words[last].end;
         const auto gapBefore = [&](std::size_t at) { return m_text.substr(0, at).find_last_not_of(space) + 1; };
-        const bool isQuoted = begin > 1 && end < m_text.size() && m_text[begin - 1] == m_text[end] &&
-            (m_text[end] == '"' || m_text[end] == '\'') && gapBefore(begin - 1) < begin - 1;
+        const bool isQuoted = isInQuotes(m_text, begin, end) && gapBefore(begin - 1) < begin - 1;
         if (isQuoted && last - first + 1 < words.size()) {
             --begin;
             ++end;
@@ -204,7 +203,9 @@ private:
         const UndoStep& step)
     {
         const OutlineNode* sibling = kept.empty() ? nullptr : kept[std::min(position, kept.size() - 1)];
+        constexpr std::size_t indentMax = 256;
         if (sibling == nullptr || sibling->kind != step.kind ||
+            (!sibling->isInFlow && step.kind != Kind::Word && columnOf(*sibling) > indentMax) ||
             (sibling->isInFlow && step.text.find('\n') != std::string::npos))
             return failAt(parent,
                 formatText(I18n::tr("The patch removed “%1” here, and HA Lab cannot put it back. Give this entry the "
@@ -263,6 +264,10 @@ private:
         if (const std::size_t size = node.end - node.valueBegin;
             step.action == Action::Replace && step.head + step.tail <= size)
             m_splices.push_back({node.valueBegin + step.head, size - step.head - step.tail, step.text});
+        if (step.quotes > 0 && isInQuotes(m_text, node.begin, node.end)) {
+            cut(node.begin - 1, node.begin);
+            cut(node.end, node.end + 1);
+        }
         return step.action == Action::Drop;
     }
 

@@ -106,7 +106,7 @@ Status checkServiceNames(PairDraft& draft, const deploy::Deployment& restored)
     return {};
 }
 
-Status checkForNewErrors(const PairDraft& draft)
+Status checkForNewErrors(const PairDraft& draft, std::set<std::string> known)
 {
     const auto refuseAt = [&](const SourceLocation& location, const std::string& message) {
         return tl::unexpected(locateLeftover(draft, location,
@@ -115,10 +115,7 @@ Status checkForNewErrors(const PairDraft& draft)
     for (const Error& error : draft.original().errors)
         if (std::ranges::count(draft.input().errors, error.file, &Error::file) == 0)
             return refuseAt({error.file, error.line}, error.message);
-    std::set<std::string> known;
-    for (const lint::CheckFinding& finding : lint::checkDeployment(draft.input()))
-        if (finding.severity == lint::Severity::Error)
-            known.insert(finding.rule);
+    known.merge(listFailedRules(draft.input()));
     for (const lint::CheckFinding& finding : lint::checkDeployment(draft.original()))
         if (finding.severity == lint::Severity::Error && !known.contains(finding.rule) && !isRepairedByPair(finding))
             return refuseAt(finding.location, finding.message + " [" + finding.rule + "]");
@@ -127,12 +124,21 @@ Status checkForNewErrors(const PairDraft& draft)
 
 } // namespace
 
-Status checkForLeftovers(PairDraft& draft, const deploy::Deployment& restored)
+std::set<std::string> listFailedRules(const deploy::DeploymentInput& input)
+{
+    std::set<std::string> out;
+    for (const lint::CheckFinding& finding : lint::checkDeployment(input))
+        if (finding.severity == lint::Severity::Error)
+            out.insert(finding.rule);
+    return out;
+}
+
+Status checkForLeftovers(PairDraft& draft, const deploy::Deployment& restored, const std::set<std::string>& oldErrors)
 {
     HALAB_TRY(checkServersAreSingle(draft));
     HALAB_TRY(checkAddresses(draft, restored));
     HALAB_TRY(checkServiceNames(draft, restored));
-    return checkForNewErrors(draft);
+    return checkForNewErrors(draft, oldErrors);
 }
 
 } // namespace halab::pairing

@@ -285,6 +285,11 @@ std::vector<OutlineMark> listMarks(const OutlineNode& node)
     return out;
 }
 
+bool isInQuotes(std::string_view text, std::size_t begin, std::size_t end)
+{
+    return begin > 0 && end < text.size() && text[begin - 1] == text[end] && (text[end] == '"' || text[end] == '\'');
+}
+
 std::size_t columnAt(std::string_view text, std::size_t offset)
 {
     return offset - (text.substr(0, offset).rfind('\n') + 1);

@@ -42,6 +42,8 @@ struct OutlineMark {
 /// Returns the distinct marks of `node`, in the order of the file.
 std::vector<OutlineMark> listMarks(const OutlineNode& node);
 
+/// Returns true if the same quote stands directly before `begin` and at `end`.
+bool isInQuotes(std::string_view text, std::size_t begin, std::size_t end);
 /// Returns the line that contains `offset`, with its line break.
 std::string_view lineAround(std::string_view text, std::size_t offset);
 /// Returns the number of bytes between the start of its line and `offset`.

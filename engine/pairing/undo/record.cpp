@@ -25,9 +25,9 @@ constexpr std::array<std::string_view, 7> undoActionNames{
     "enter", "drop", "prune", "default", "replace", "insert", "lost"};
 constexpr std::array<std::string_view, 5> outlineKindNames{"document", "member", "item", "line", "word"};
 
-constexpr std::array<std::pair<std::string_view, std::size_t UndoStep::*>, 6> stepNumbers{
-    {{"index", &UndoStep::index}, {"shared", &UndoStep::sharedMarks}, {"above", &UndoStep::blanksAbove},
-        {"below", &UndoStep::blanksBelow}, {"head", &UndoStep::head}, {"tail", &UndoStep::tail}}};
+constexpr std::array<std::pair<std::string_view, std::size_t UndoStep::*>, 7> stepNumbers{{{"index", &UndoStep::index},
+    {"shared", &UndoStep::sharedMarks}, {"above", &UndoStep::blanksAbove}, {"below", &UndoStep::blanksBelow},
+    {"head", &UndoStep::head}, {"tail", &UndoStep::tail}, {"quotes", &UndoStep::quotes}}};
 
 std::string formatRecordHash(std::uint32_t hash)
 {
@@ -114,6 +114,10 @@ private:
             patch.machines.assign(values.begin(), values.end());
             return validateOptions({.machines = patch.machines}).has_value();
         }
+        if (key == "errors") {
+            patch.errors.insert(values.begin(), values.end());
+            return true;
+        }
         if (key == "servers") {
             for (const auto kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
                 if (std::ranges::count(values, nameRecordedKind(kind)) > 0)
@@ -195,6 +199,8 @@ std::string formatUndoRecord(const UndoRecord& record)
             out += "machines " + joined(patch.machines, " ") + "\n";
         if (!patch.kinds.empty())
             out += "servers " + joined(patch.kinds, " ", nameRecordedKind) + "\n";
+        if (!patch.errors.empty())
+            out += "errors " + joined(patch.errors, " ") + "\n";
         for (const auto& [path, digest] : patch.addedFiles)
             out += "added " + escapePath(path) + " " + formatRecordHash(digest) + "\n";
         for (const auto& [path, file] : patch.changedFiles) {
@@ -219,11 +225,15 @@ Result<UndoRecord> parseUndoRecord(const std::string& text, const std::string& f
     if (!text.starts_with(std::string(recordHeader) + "\n"))
         return failAt(0, I18n::tr("This is not a record of format 1. Use the release of HA Lab that wrote it."));
     const auto lines = edit::splitLines(text);
+    const std::string damaged = I18n::tr("The record is damaged or too long. Restore it from version control.");
     UndoRecordParser parser;
     for (std::size_t i = 1; i < lines.size(); ++i)
         if (i >= recordLinesMax || (!lines[i].empty() && !edit::isComment(lines[i]) && !parser.parseLine(lines[i])))
-            return failAt(i, I18n::tr("The record is damaged or too long. Restore it from version control."));
-    return std::move(parser).record();
+            return failAt(i, damaged);
+    auto record = std::move(parser).record();
+    if (record.empty())
+        return failAt(0, damaged);
+    return record;
 }
 
 } // namespace halab::pairing

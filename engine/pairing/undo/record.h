@@ -44,6 +44,7 @@ struct UndoStep {
     std::size_t sharedMarks = 0; ///< The most of `marks` that another sibling had.
     std::size_t blanksAbove = 0, blanksBelow = 0; ///< The blank lines that were added with the node: 0 or 1.
     std::size_t head = 0, tail = 0;
+    std::size_t quotes = 0; ///< 1 if the patch put a word in quotes.
     std::string text = {};
     std::vector<UndoStep> children = {};
 };
@@ -61,6 +62,7 @@ struct RecordedPatch {
     std::string deployment = {};
     std::vector<std::string> machines = {};
     std::set<deploy::ServerKind> kinds = {}; ///< Of the servers that it added.
+    std::set<std::string> errors = {}; ///< The rules of `halab check` that found an error before it.
     std::map<std::string, std::uint32_t> addedFiles = {}; ///< With the digest of the text that HA Lab wrote last.
     std::map<std::string, FileUndo> changedFiles = {};
 };

@@ -5,6 +5,7 @@
 #include "deploy/paths.h"
 #include "pairing/draft.h"
 #include "pairing/undo/file_undo.h"
+#include "pairing/undo/leftovers.h"
 #include "pairing/undo/undo.h"
 #include "redact/messages.h"
 
@@ -29,7 +30,7 @@ bool updateAddedFile(UndoRecord& record, const std::string& path, const std::str
 
 std::string undoRecordPath(const PairOptions& options)
 {
-    return deploy::resolvePath(options.folder, deploy::pairRecordName);
+    return deploy::resolvePath(options.folder, deploy::pairRecordFileName);
 }
 
 void addUndoRecord(PairDraft& draft, const std::string& deploymentName)
@@ -42,7 +43,8 @@ void addUndoRecord(PairDraft& draft, const std::string& deploymentName)
     if (!record)
         return draft.warn(I18n::tr("--undo cannot take this patch back. %1"), {record.error().toString()});
     RecordedPatch patch{.deployment = std::string(deploy::relativeToFolder(folder, deploymentName)),
-        .machines = draft.options().machines};
+        .machines = draft.options().machines,
+        .errors = listFailedRules(draft.original())};
     for (const PairMember& member : draft.members())
         if (member.isNew)
             patch.kinds.insert(member->kind);

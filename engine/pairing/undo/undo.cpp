@@ -13,6 +13,8 @@
 #include "redact/messages.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace halab::pairing {
 
@@ -28,7 +30,7 @@ std::string explainMissingRecord(const deploy::DeploymentInput& input, const std
     if (input.unread.contains(path))
         return formatText(I18n::tr("%1 cannot be read. Make it a readable file inside the folder."), {path});
     for (const auto& entry : input.files)
-        if (fileNameOf(entry.first) == deploy::pairRecordName)
+        if (fileNameOf(entry.first) == deploy::pairRecordFileName)
             return formatText(I18n::tr("The record of your pair is %1. Name its folder."), {entry.first});
     if (hasSingleServer(input.deployment) && input.deployment.serversOfKind(ServerKind::Alertmanager).size() == 1)
         return I18n::tr("This is no pair, so there is nothing to take back.");
@@ -95,7 +97,7 @@ std::map<std::string, PairOptions> groupByDeployment(const UndoRecord& record, c
 
 /// Checks one deployment of `restored`, and adds the steps that lead to it from `input`.
 Status addWayBack(const deploy::DeploymentInput& input, deploy::DeploymentInput& restored, const std::string& name,
-    const PairOptions& options, PairResult& result)
+    const PairOptions& options, const std::set<std::string>& oldErrors, PairResult& result)
 {
     restored.options.deploymentName = name;
     auto selected = convert::selectDeployment(restored);
@@ -112,7 +114,7 @@ Status addWayBack(const deploy::DeploymentInput& input, deploy::DeploymentInput&
     for (const auto& [file, text] : input.files)
         draft.write(file, text, {});
     draft.reread();
-    HALAB_TRY(checkForLeftovers(draft, selected->deployment));
+    HALAB_TRY(checkForLeftovers(draft, selected->deployment, oldErrors));
     auto steps = platform ? (*platform)->describeUndo() : std::vector<RolloutStep>();
     if (steps.empty())
         steps = {{.text = I18n::tr("Deploy the changed files. Remove the servers that they no longer have.")}};
@@ -153,7 +155,7 @@ Result<PairResult> buildUndo(const deploy::DeploymentInput& input, const PairOpt
             I18n::tr("A change of the pair was edited or moved, and may stay. Look at %1."), {joined(remarks.missed)}));
     auto restored = deploy::rereadDeployment(input, std::move(texts));
     for (const auto& [name, recorded] : groupByDeployment(*record, options.folder))
-        HALAB_TRY(addWayBack(input, restored, name, recorded, result));
+        HALAB_TRY(addWayBack(input, restored, name, recorded, record->front().errors, result));
     result.headline = std::ranges::all_of(*record, [](const RecordedPatch& patch) { return patch.kinds.empty(); })
         ? I18n::tr("The patch takes back the recorded changes. They added no server, so all servers stay.")
         : I18n::tr("The patch takes the pair back. The data of the second servers stays.");
