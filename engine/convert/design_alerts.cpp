@@ -110,7 +110,8 @@ private:
             return {};
         const exports::WatchedServers servers{.prometheusCount = countNodes(lab::NodeKind::Prometheus),
             .alertmanagerCount = countNodes(lab::NodeKind::Alertmanager),
-            .severity = exports::findPagingSeverity(m_deployment)};
+            .severity = exports::findPagingSeverity(m_deployment),
+            .takenNames = exports::listOwnAlertNames(setup)};
         // The export adds a server that nobody scrapes to the job of the others.
         const auto selectorOf = [&](lab::NodeKind kind) {
             std::string_view job =

@@ -6,6 +6,7 @@
 #include "deploy/setups.h"
 #include "host/address.h"
 #include "lint/sockets.h"
+#include "pairing/input_checks.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -15,6 +16,15 @@ namespace halab::pairing {
 tl::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values)
 {
     return fail(ErrorKind::Unsupported, formatText(pattern, values));
+}
+
+tl::unexpected<Error> refuseInput(
+    const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values)
+{
+    return tl::unexpected(Error{.kind = ErrorKind::InvalidInput,
+        .message = formatText(pattern, values),
+        .file = where.file,
+        .line = where.line});
 }
 
 std::string formatAddress(const std::string& host, std::uint16_t port)
@@ -193,11 +203,8 @@ Result<std::map<YamlPlace, PairMember>> PairDraft::configurations(ServerKind kin
 {
     std::map<YamlPlace, PairMember> out;
     for (const PairMember& member : members(kind)) {
+        HALAB_TRY(checkConfigurationWasRead(member));
         const deploy::ServerFile* file = deploy::configurationFile(*member.server);
-        if (file == nullptr || !file->document.root)
-            return refuse(I18n::tr("The files do not show which configuration %1 reads. A script, a template or a "
-                                   "secret may supply it."),
-                {member->baseName()});
         const auto place = placeOf(file->document, kind == ServerKind::Prometheus ? "alerting" : "route");
         HALAB_TRY(place);
         out.try_emplace(*place, member);

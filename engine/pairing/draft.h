@@ -31,6 +31,10 @@ struct PairMember {
 /// Returns the error that says why there is no patch.
 tl::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values = {});
 
+/// Like refuse(), for a fault that the user must repair first. Lines to add by hand would not help then.
+tl::unexpected<Error> refuseInput(
+    const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values = {});
+
 std::string formatAddress(const std::string& host, std::uint16_t port);
 /// Returns `name` with the first of "-2", "-3" and so on that is not taken.
 std::string nameSibling(const std::string& name, const std::function<bool(const std::string&)>& isTaken);

@@ -62,6 +62,7 @@ Status runSteps(
         {addsServers, [&] { return separateExternalUrls(platform); }},
         {connects, [&] { return platform.nameServers(); }},
         {connects, [&] { return connectGossip(platform); }},
+        {connects, [&] { return fitPeerTimeout(platform); }},
         {connects, [&] { return platform.connectMachines(); }},
         {connects, [&] { return connectAlerts(platform); }},
         {addsServers, [&] { return shareAddresses(platform); }},
@@ -71,6 +72,8 @@ Status runSteps(
         {!draft.options().heartbeatUrl.empty(), [&] { return addHeartbeat(platform); }},
         {true, [&] { return platform.protectReplicas(); }},
     };
+    if (std::ranges::any_of(findings, isDisconnection))
+        repairConnections(draft);
     const std::size_t serverCount = draft.members().size() + singleKinds.size();
     for (const auto& [isNeeded, step] : steps) {
         if (isNeeded)
@@ -133,6 +136,8 @@ Status buildPair(PairDraft& draft)
                                   "From now on, reload both replicas after a change.")});
         }
     }
+    for (const Error& error : draft.original().errors)
+        draft.warn("%1", {error.toString()});
     result.headline = describeChanges(draft, singleKinds);
     return {};
 }
@@ -176,20 +181,18 @@ PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& opt
         return {.problem = valid.error().message};
     const auto selected = convert::selectDeployment(input);
     if (!selected)
-        return {.problem = selected.error().toString()};
+        return {.problem = explainMissingDeployment(input, selected.error())};
     PairDraft draft(input, selected->deployment, options);
     PairResult& result = draft.result();
     result.deployment = selected->deployment;
     if (!selected->otherNames.empty())
-        draft.warn(I18n::tr("This is about %1. For another deployment: %2"),
-            {selected->name, convert::commandForDeployment(input.options, selected->otherNames.front())});
-    for (const Error& error : input.errors)
-        draft.warn("%1", {error.toString()});
+        draft.warn(I18n::tr("This is about %1. --deployment chooses another one."), {selected->name});
     const auto inputWarnings = result.warnings;
     if (const auto built = buildPair(draft); !built)
         return {.problem = redact::redactMessage(built.error().toString(), deploy::findSecrets(selected->deployment)),
-            .manualLines =
-                result.manualLines.empty() ? listManualLines(selected->deployment, options) : result.manualLines,
+            .manualLines = result.manualLines.empty()
+                ? listManualLines(input, selected->deployment, options, built.error())
+                : result.manualLines,
             .warnings = result.manualLines.empty() ? inputWarnings : result.warnings};
     addUndoRecord(draft, selected->name);
     return std::move(result);

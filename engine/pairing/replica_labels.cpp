@@ -4,7 +4,11 @@
 #include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "export/configuration/pair_needs.h"
+#include "lint/expressions.h"
+#include "lint/releases.h"
 #include "pairing/steps.h"
+#include "promql/ast.h"
+#include "promql/engine.h"
 
 #include <algorithm>
 
@@ -28,6 +32,29 @@ bool dependsOnExternalLabels(const PairDraft& draft, const yaml::Node& configura
                 yaml::stringMapOf(yaml::memberAt(&configuration, "global.external_labels")), hasDollar));
 }
 
+/// Names the alerts that take a server which drops all its samples for one that cannot write them.
+void warnOfRemoteWriteAlerts(PairDraft& draft, const PairMember& member)
+{
+    // These releases count a dropped sample as read, but never as sent. Source: Prometheus changelog.
+    const auto release = lint::releaseOf(*member.server);
+    const bool seemsBehind = !release ||
+        (*release >= deploy::Version{.major = 2, .minor = 54} && *release < deploy::Version{.major = 3, .minor = 7});
+    const auto isMisled = [&](const promql::VectorSelector* selector) {
+        return selector->name == "prometheus_remote_storage_samples_dropped_total" ||
+            (seemsBehind && selector->name == "prometheus_remote_storage_queue_highest_sent_timestamp_seconds");
+    };
+    std::set<std::string> names;
+    for (const deploy::AlertRule& alert : member->prometheus->alerts)
+        if (const auto expr = promql::parseOfAnyRelease(alert.expression.value);
+            expr && std::ranges::any_of(lint::allSelectors(*expr), isMisled))
+            names.insert(alert.name.value);
+    if (!names.empty())
+        draft.warn(I18n::tr("%1 may fire for good on the second Prometheus, which writes nothing. Exclude it there."),
+            {joined(names)});
+    else if (seemsBehind && isManaged(member) && !member->prometheus->areRulesKnown)
+        draft.warn(I18n::tr("If you have PrometheusRemoteWriteBehind, exclude the second pod: it writes nothing."));
+}
+
 } // namespace
 
 Status limitRemoteWrite(PairPlatform& platform)
@@ -35,8 +62,16 @@ Status limitRemoteWrite(PairPlatform& platform)
     PairDraft& draft = platform.draft();
     const auto members = draft.members(ServerKind::Prometheus);
     const auto& setup = members.front()->prometheus;
-    if (!members.back().isNew || isManaged(members.front()) || !setup || setup->remoteWriteLocations.empty())
+    if (!members.back().isNew || !setup || setup->remoteWriteLocations.empty())
         return {};
+    warnOfRemoteWriteAlerts(draft, members.front());
+    if (isManaged(members.front()))
+        return {};
+    if (exports::hasFeature(*members.front().server, exports::PairFeature::LabelVariables) == deploy::Tristate::No)
+        return refuseInput({.file = setup->remoteWriteLocations.front().file},
+            I18n::tr("With %1, both servers would write each sample to your remote store. Upgrade to 2.27 or later "
+                     "first."),
+            {lint::releaseName(*members.front().server)});
     const auto places = draft.configurations(ServerKind::Prometheus);
     HALAB_TRY(places);
     const YamlPlace& place = places->begin()->first;

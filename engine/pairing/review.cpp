@@ -1,5 +1,6 @@
 #include "pairing/review.h"
 
+#include "base/append_unique.h"
 #include "base/edit/line_diff.h"
 #include "base/ranges.h"
 #include "base/regex.h"
@@ -10,9 +11,12 @@
 #include "explain/teaching_exercise.h"
 #include "lint/advice.h"
 #include "lint/linter.h"
+#include "lint/rule.h"
 #include "lint/rule_table.h"
+#include "lint/server_facts.h"
 #include "lint/sockets.h"
 #include "pairing/kubernetes_review.h"
+#include "pairing/other_senders.h"
 #include "pairing/shared_files.h"
 #include "redact/messages.h"
 
@@ -72,9 +76,25 @@ Status reviewFiles(PairDraft& draft)
     return {};
 }
 
-std::string formatFinding(const lint::CheckFinding& finding)
+std::string formatPlace(const SourceLocation& location)
 {
-    return finding.message + " [" + finding.rule + "] " + finding.fix;
+    return Error{.message = {}, .file = location.file, .line = location.line}.toString();
+}
+
+/// Returns `finding` with its place in the user's files. A line of the changed files would mean nothing to the user.
+lint::CheckFinding placeInOriginal(
+    const PairDraft& draft, lint::CheckFinding finding, const std::vector<lint::CheckFinding>& before)
+{
+    const auto old = std::ranges::find_if(before, [&](const lint::CheckFinding& other) {
+        return other.rule == finding.rule && other.location.file == finding.location.file &&
+            other.message == finding.message;
+    });
+    const auto text = draft.original().files.find(finding.location.file);
+    if (old != before.end())
+        finding.location = old->location;
+    else if (text == draft.original().files.end() || text->second != draft.text(finding.location.file))
+        finding.location.line = 0;
+    return finding;
 }
 
 void reportOpenPorts(PairPlatform& platform)
@@ -90,12 +110,10 @@ void reportOpenPorts(PairPlatform& platform)
                 ports.insert(socket.port);
     const std::string list = joined(ports, ", ", [](std::uint16_t port) { return std::to_string(port); });
     if (draft.addsMachine())
-        draft.warn(
-            I18n::tr(
-                "Between the machines, allow TCP %1 and UDP %2. Keep everybody else out: the patch adds no password."),
+        draft.warn(I18n::tr("Allow TCP %1 and UDP %2 only between the machines. They have no password."),
             {list, std::to_string(lint::gossipPortOf(*draft.first(ServerKind::Alertmanager).server))});
     else if (!ports.empty())
-        draft.warn(I18n::tr("These ports are opened, and must be free: %1."), {list});
+        draft.note(I18n::tr("These ports are opened, and must be free: %1."), {list});
 }
 
 } // namespace
@@ -123,12 +141,14 @@ Result<deploy::Deployment> selectPair(const PairDraft& draft)
 
 bool isDisconnection(const lint::CheckFinding& finding)
 {
-    return finding.severity != lint::Severity::Hint &&
-        containsValue(std::array{&lint::clusterNotConnected, &lint::clusterSwitchedOff, &lint::gossipHalfOpen,
-                          &lint::advertiseAddressMissing, &lint::advertisedAddressUnreachable,
-                          &lint::alertmanagerNotTargeted, &lint::alertsThroughLoadBalancer, &lint::replicaLabelInAlerts,
-                          &lint::sharedDataFolder, &lint::prometheusServersDiffer, &lint::alertmanagerConfigsDiffer},
-            &lint::ruleOf(finding));
+    static constexpr std::array rules{&lint::clusterNotConnected, &lint::clusterSwitchedOff, &lint::gossipHalfOpen,
+        &lint::advertiseAddressMissing, &lint::advertiseAddressIsAName, &lint::advertisedAddressUnreachable,
+        &lint::clusterLabelsDiffer, &lint::peerNamesEqual, &lint::duplicatePeerKeyInHelmValues,
+        &lint::peerWaitExceedsGroupInterval, &lint::alertmanagerNotTargeted, &lint::alertmanagerUnknown,
+        &lint::gossipPortAsTarget, &lint::pathPrefixMissing, &lint::alertsThroughLoadBalancer,
+        &lint::replicaLabelInAlerts, &lint::sharedDataFolder, &lint::prometheusServersDiffer,
+        &lint::alertmanagerConfigsDiffer};
+    return finding.severity != lint::Severity::Hint && std::ranges::count(rules, finding.rule, &lint::LintRule::id) > 0;
 }
 
 Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFinding>& before)
@@ -148,13 +168,22 @@ Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFindin
     for (const lint::CheckFinding& finding : findings) {
         const bool isOld = std::ranges::count(before, finding.rule, &lint::CheckFinding::rule) > 0,
                    isError = finding.severity == lint::Severity::Error;
-        if (isError && (!isOld || isDisconnection(finding)))
-            return refuse(I18n::tr("The pair would not work: %1"), {formatFinding(finding)});
+        const lint::LintRule& rule = lint::ruleOf(finding);
+        const auto placed = placeInOriginal(draft, finding, before);
+        if (isError && isOld && (rule.preventsStart || isDisconnection(finding)))
+            return refuseInput({}, "%1", {formatFinding(placed)});
+        if (isError && !isOld)
+            return refuse(I18n::tr("The pair would not work: %1"), {formatFinding(placed)});
         if (finding.rule == lint::replicasOnSameNode.id) // reportSharedNodes() knows why the patch has left it
             continue;
-        if ((isError || isDisconnection(finding) || (!isOld && finding.severity == lint::Severity::Warning)) &&
-            reported.insert(finding.rule).second)
-            reportFinding(draft, finding);
+        const bool isNewWarning = !isOld && finding.severity == lint::Severity::Warning;
+        if (!(isError || isDisconnection(finding) || isNewWarning) || !reported.insert(finding.rule).second)
+            continue;
+        const bool mayLosePage = isError || rule.lossHeadline != nullptr;
+        if (mayLosePage || isDisconnection(finding))
+            reportFinding(draft, placed);
+        else
+            draft.note("%1", {formatFinding(placed)});
     }
     HALAB_TRY(checkSharedFiles(draft));
     reportOpenPorts(platform);
@@ -162,9 +191,14 @@ Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFindin
     return reviewFiles(draft);
 }
 
+std::string formatFinding(const lint::CheckFinding& finding)
+{
+    return formatPlace(finding.location) + finding.message + " [" + finding.rule + "] " + finding.fix;
+}
+
 void reportFinding(PairDraft& draft, const lint::CheckFinding& finding)
 {
-    draft.warn("halab check: %1", {formatFinding(finding)});
+    draft.warn("%1%2 [%3]", {formatPlace(finding.location), finding.message, finding.rule});
 }
 
 void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>& findings)
@@ -173,8 +207,11 @@ void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>&
         draft.reportSingle(I18n::tr("All servers run on one machine. If it fails, nobody is paged."));
     if (const auto& routes = draft.first(ServerKind::Alertmanager)->alertmanager;
         routes && !deploy::hasIntegrations(*routes))
-        draft.warn(I18n::tr(
-            "No receiver has an integration, so nobody is paged until you add one. The simulation assumes one."));
+        draft.warn(I18n::tr("No receiver has an integration, so nobody is paged until you add one."));
+    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+        if (draft.members(kind).size() == 1)
+            draft.reportSingle(I18n::tr("%1 runs only once. If it fails, nobody is paged."), {lint::kindName(kind, 1)});
+    reportOtherSenders(draft);
     const auto prometheus = draft.members(ServerKind::Prometheus);
     const auto receivesSamples = [](const deploy::ServerFlag& flag) {
         return flag.name.ends_with("-receiver") ||
@@ -196,21 +233,40 @@ void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>&
         draft.reportSingle(I18n::tr("No heartbeat leaves your network, so nobody notices if all servers stop."));
 }
 
-std::vector<std::string> listManualLines(const deploy::Deployment& deployment, const PairOptions& options)
+std::vector<std::string> listManualLines(const deploy::DeploymentInput& input, const deploy::Deployment& deployment,
+    const PairOptions& options, const Error& refusal)
 {
-    std::set<std::string> advice;
-    for (const deploy::DeployedServer& server : deployment.servers)
-        if (server.kind != ServerKind::Other && isManaged({&server}))
-            advice.insert(lint::adviceFor(lint::singleReplica, deployment, server));
-    if (!advice.empty())
-        return {advice.begin(), advice.end()};
+    if (refusal.kind == ErrorKind::InvalidInput)
+        return {};
+    std::vector<std::string> out;
+    for (const lint::CheckFinding& finding : checkSelection(input, deployment))
+        if (isDisconnection(finding))
+            appendUnique(out, redact::redactMessage(formatFinding(finding), deploy::findSecrets(deployment)));
     const auto hosts = options.machines.empty() ? std::vector<std::string>{"FIRST", "SECOND"} : options.machines;
-    return {I18n::tr("Start each server twice, with the same files and with data of its own."),
-        I18n::tr("To the flags of both Alertmanagers, add:"),
-        "  --cluster.peer=" + formatAddress(hosts.front(), 9094) +
-            " --cluster.peer=" + formatAddress(hosts.back(), 9094),
-        I18n::tr("In prometheus.yml, list both below alerting:"),
-        "  - targets: ['" + formatAddress(hosts.front(), 9093) + "', '" + formatAddress(hosts.back(), 9093) + "']"};
+    for (const ServerKind kind : options.kinds) {
+        const auto servers = deployment.serversOfKind(kind);
+        if (servers.size() != 1)
+            continue;
+        const deploy::DeployedServer& server = *servers.front();
+        if (isManaged({&server})) { // After any other refusal, more replicas would do harm.
+            if (refusal.kind == ErrorKind::Limit)
+                appendUnique(out, lint::adviceFor(lint::singleReplica, deployment, server));
+            continue;
+        }
+        out.push_back(formatPlace(server.location) +
+            formatText(I18n::tr("Start a second %1 like this one, with data of its own."), {lint::kindName(kind, 1)}));
+        if (kind != ServerKind::Alertmanager)
+            continue;
+        const auto addressesAt = [&](std::uint16_t port, const std::string& separator) {
+            return joined(hosts, separator, [&](const std::string& host) { return formatAddress(host, port); });
+        };
+        out.insert(out.end(),
+            {I18n::tr("To the flags of both Alertmanagers, add:"),
+                "  --cluster.peer=" + addressesAt(lint::gossipPortOf(server), " --cluster.peer="),
+                I18n::tr("In prometheus.yml, list both below alerting:"),
+                "  - targets: ['" + addressesAt(lint::webPortOf(server), "', '") + "']"});
+    }
+    return out;
 }
 
 } // namespace halab::pairing

@@ -19,10 +19,13 @@ bool isDisconnection(const lint::CheckFinding& finding);
 
 /// Fails if the changes are unsafe, or leave an error that a pair must not have. `before` are the input's findings.
 Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFinding>& before);
+/// Returns the finding with its place and its fix.
+std::string formatFinding(const lint::CheckFinding& finding);
 void reportFinding(PairDraft& draft, const lint::CheckFinding& finding);
 void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>& findings);
 
-/// Returns the lines that any pair of this kind needs, for a user who must add them by hand.
-std::vector<std::string> listManualLines(const deploy::Deployment& deployment, const PairOptions& options);
+/// Returns what the user can add by hand to `deployment` after `refusal`. Returns no lines if they would not help.
+std::vector<std::string> listManualLines(const deploy::DeploymentInput& input, const deploy::Deployment& deployment,
+    const PairOptions& options, const Error& refusal);
 
 } // namespace halab::pairing

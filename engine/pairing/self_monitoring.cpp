@@ -1,15 +1,21 @@
 // Lets the servers watch each other, and adds a heartbeat. The rules and the route are those of an export.
 
 #include "base/edit/yaml_nodes.h"
+#include "base/ranges.h"
 #include "base/regex.h"
+#include "base/text.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/target_selector.h"
+#include "lint/heartbeats.h"
 #include "pairing/steps.h"
+#include "promql/engine.h"
+#include "settings/alert_condition.h"
 
 #include <algorithm>
+#include <array>
 
 namespace halab::pairing {
 
@@ -150,6 +156,124 @@ Status addServerTargets(PairPlatform& platform, const YamlPlace& configuration, 
     return {};
 }
 
+/// Returns why addServerTargets() could not make every Prometheus scrape `member`.
+std::string explainUnscraped(const PairPlatform& platform, const PairMember& member)
+{
+    if (member->flag("web.config.file") != nullptr)
+        return formatText(I18n::tr("%1 may need credentials."), {member->baseName()});
+    const auto address = findWebAddress(platform, member);
+    return address ? formatText(I18n::tr("The files do not show that each Prometheus reaches %1."), {*address})
+                   : address.error().message;
+}
+
+using AlertLabels = std::map<std::string, std::string>;
+
+/// Returns true if each of `rules` notifies somebody, or if the routes do not tell.
+bool reachReceivers(const PairDraft& draft, const std::string& rules, const exports::HaRuleOptions& options)
+{
+    const auto& routes = draft.first(ServerKind::Alertmanager)->alertmanager;
+    if (!routes || !deploy::hasIntegrations(*routes))
+        return true;
+    deploy::PrometheusSetup added;
+    deploy::addRules(yaml::parseResolvedYaml("groups:\n- rules:\n" + rules), {}, added);
+    const auto externalLabels = lint::externalLabelsOf(*draft.first(ServerKind::Prometheus).server);
+    return std::ranges::all_of(added.alerts, [&](const deploy::AlertRule& alert) {
+        const deploy::AlertCondition condition(alert.expression.value);
+        const model::Labels& target = condition.metric().starts_with("alertmanager_")
+            ? options.alertmanager.labels.front()
+            : options.prometheus.labels.front();
+        model::Labels labels = condition.retainedLabels(target);
+        for (const auto& [name, value] : externalLabels.value_or(AlertLabels()))
+            if (labels.get(name).empty())
+                labels.set(name, value);
+        return exports::reachesIntegration(&*routes, alert, labels);
+    });
+}
+
+/// Returns sets of labels with which an alert may reach a receiver: those of the user's alerts, the most urgent first,
+/// and then those that the routes ask for.
+std::vector<AlertLabels> listRoutedLabels(const PairDraft& draft, const std::string& severity)
+{
+    constexpr std::size_t candidatesMax = 50;
+    const deploy::PrometheusSetup& setup = *draft.first(ServerKind::Prometheus)->prometheus;
+    std::vector<AlertLabels> out;
+    for (const deploy::AlertRule& alert : setup.alerts) {
+        AlertLabels labels = alert.labels;
+        std::erase_if(labels, [](const auto& label) { return label.second.find("{{") != std::string::npos; });
+        if (out.size() < candidatesMax && !containsValue(out, labels) &&
+            !lint::isHeartbeatOf(setup, promql::parseOfAnyRelease(alert.expression.value).get()))
+            out.push_back(labels);
+    }
+    std::ranges::stable_partition(out,
+        [&](const AlertLabels& labels) { return labels.contains("severity") && labels.at("severity") == severity; });
+    for (const deploy::DeployedRoute* route : draft.first(ServerKind::Alertmanager)->alertmanager->route.flattened()) {
+        AlertLabels labels;
+        for (const model::Matcher& matcher : route->matchers)
+            if (matcher.type() == model::Matcher::Type::Equal &&
+                !containsValue(std::array{"alertname", "instance", "job"}, matcher.name()))
+                labels[matcher.name()] = matcher.value();
+        if (out.size() < 2 * candidatesMax && !containsValue(out, labels))
+            out.push_back(labels);
+    }
+    return out;
+}
+
+/// Returns the rules that watch the servers, with labels that lead them to a receiver.
+Result<std::string> formatRoutedRules(
+    PairDraft& draft, const exports::WatchedServers& servers, const exports::HaRuleOptions& options)
+{
+    if (std::string rules = exports::formatSelfMonitoringRules(servers, options); reachReceivers(draft, rules, options))
+        return rules;
+    for (const AlertLabels& labels : listRoutedLabels(draft, servers.severity)) {
+        exports::WatchedServers routed = servers;
+        routed.routingLabels = labels;
+        if (const auto severity = routed.routingLabels.extract("severity"))
+            routed.severity = severity.mapped();
+        if (std::string rules = exports::formatSelfMonitoringRules(routed, options);
+            reachReceivers(draft, rules, options)) {
+            draft.warn(I18n::tr("To reach a receiver, the added alerts have %1. Check who gets them."),
+                {joined(labels, ", ", [](const auto& label) { return label.first + "=" + label.second; })});
+            return rules;
+        }
+    }
+    const deploy::SourceValue& receiver = draft.first(ServerKind::Alertmanager)->alertmanager->route.receiver;
+    return refuseInput(receiver.location,
+        I18n::tr("The alerts that watch the pair would reach nobody. Add a route for severity=%1 to a receiver with an "
+                 "integration, and try again."),
+        {servers.severity});
+}
+
+Status addHeartbeatRouteAndRule(PairPlatform& platform)
+{
+    PairDraft& draft = platform.draft();
+    const std::string& url = draft.options().heartbeatUrl;
+    const auto setup = draft.first(ServerKind::Prometheus)->prometheus.value_or(deploy::PrometheusSetup());
+    const std::string alert = exports::chooseHeartbeatName(setup),
+                      reason = I18n::tr("Without it, nobody notices when all servers are down.");
+    const auto places = draft.configurations(ServerKind::Alertmanager);
+    HALAB_TRY(places);
+    for (const auto& entry : *places) {
+        const YamlPlace& place = entry.first;
+        const yaml::Node configuration = draft.read(place);
+        if (const auto routing = exports::findHeartbeatRouting(configuration, setup, alert);
+            routing.hasOwnRoute && !routing.isDiscarded) {
+            draft.warn(I18n::tr("%1 already has a route, which stays as it is."), {alert});
+            continue;
+        }
+        const exports::HeartbeatRoute route{.alert = alert,
+            .urlKey = "url",
+            .url = url,
+            .alertmanagerCount = draft.members(ServerKind::Alertmanager).size(),
+            .knowsMatchers = exports::hasFeature(*entry.second.server, exports::PairFeature::RouteMatchers) ==
+                deploy::Tristate::Yes};
+        HALAB_TRY(draft.edit(place, reason,
+            [&](edit::YamlEditor& editor) { return exports::addHeartbeatRoute(editor, place.path, route); }));
+    }
+    if (std::ranges::any_of(setup.alerts, [&](const deploy::AlertRule& rule) { return rule.name.value == alert; }))
+        return {};
+    return addRuleGroup(platform, "heartbeat", exports::formatHeartbeatRule(alert), reason);
+}
+
 } // namespace
 
 Status addSelfMonitoring(PairPlatform& platform)
@@ -170,8 +294,7 @@ Status addSelfMonitoring(PairPlatform& platform)
     for (const PairMember& member : draft.members()) {
         const deploy::StaticTarget* target = findTargetOf(draft, targets, member);
         if (target == nullptr) {
-            draft.warn(I18n::tr("The servers do not watch each other: %1 needs credentials, or cannot be reached."),
-                {lint::kindName(member->kind, 1)});
+            draft.warn(I18n::tr("No rule watches the pair. %1"), {explainUnscraped(platform, member)});
             return {};
         }
         auto& series = member->kind == ServerKind::Prometheus ? options.prometheus : options.alertmanager;
@@ -181,43 +304,30 @@ Status addSelfMonitoring(PairPlatform& platform)
             options.needsDownAlert =
                 exports::findDownAlert(targets, target->address, setup->alerts, routes ? &*routes : nullptr).empty();
     }
+    options.needsDownAlert = options.needsDownAlert && options.prometheus.labels.size() > 1;
     const exports::WatchedServers servers{.prometheusCount = options.prometheus.labels.size(),
         .alertmanagerCount = options.alertmanagerCount,
-        .severity = exports::findPagingSeverity(draft.result().deployment)};
-    if (const auto added = addRuleGroup(platform, exports::selfMonitoringName,
-            withDescriptions(exports::formatSelfMonitoringRules(servers, options)), reason);
+        .severity = exports::findPagingSeverity(draft.result().deployment),
+        .takenNames = exports::listOwnAlertNames(*setup)};
+    const auto rules = formatRoutedRules(draft, servers, options);
+    HALAB_TRY(rules);
+    if (const auto added = addRuleGroup(platform, exports::selfMonitoringName, withDescriptions(*rules), reason);
         !added)
-        draft.warn(I18n::tr("No rules were added to watch the pair. %1"), {added.error().message});
+        draft.warn(I18n::tr("No rule watches the pair. %1"), {added.error().message});
     return {};
 }
 
 Status addHeartbeat(PairPlatform& platform)
 {
-    PairDraft& draft = platform.draft();
-    const std::string& url = draft.options().heartbeatUrl;
-    const auto setup = draft.first(ServerKind::Prometheus)->prometheus.value_or(deploy::PrometheusSetup());
-    const std::string alert = exports::chooseHeartbeatName(setup),
-                      reason = I18n::tr("Without it, nobody notices when all servers are down.");
-    const auto places = draft.configurations(ServerKind::Alertmanager);
-    HALAB_TRY(places);
-    for (const auto& entry : *places) {
-        const YamlPlace& place = entry.first;
-        const yaml::Node configuration = draft.read(place);
-        if (const auto routing = exports::findHeartbeatRouting(configuration, setup, alert);
-            routing.hasOwnRoute && !routing.isDiscarded) {
-            draft.warn(I18n::tr("%1 already has a route, which stays as it is."), {alert});
-            continue;
-        }
-        const exports::HeartbeatRoute route{.alert = alert,
-            .urlKey = "url",
-            .url = url,
-            .alertmanagerCount = draft.members(ServerKind::Alertmanager).size()};
-        HALAB_TRY(draft.edit(place, reason,
-            [&](edit::YamlEditor& editor) { return exports::addHeartbeatRoute(editor, place.path, route); }));
-    }
-    if (std::ranges::any_of(setup.alerts, [&](const deploy::AlertRule& rule) { return rule.name.value == alert; }))
+    const SourceLocation server = platform.draft().first(ServerKind::Alertmanager)->location;
+    const Status added = addHeartbeatRouteAndRule(platform);
+    if (added)
         return {};
-    return addRuleGroup(platform, "heartbeat", exports::formatHeartbeatRule(alert), reason);
+    const Error& error = added.error();
+    return refuseInput(
+        error.file.empty() ? SourceLocation{.file = server.file} : SourceLocation{error.file, error.line},
+        I18n::tr("The heartbeat cannot be added. %1 Leave out --heartbeat to get the pair without it."),
+        {error.message});
 }
 
 } // namespace halab::pairing

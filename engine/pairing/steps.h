@@ -26,6 +26,16 @@ Status connectGossip(PairPlatform& platform);
 /// Returns the address at which all other servers reach the web port of `member`.
 Result<std::string> findWebAddress(const PairPlatform& platform, const PairMember& member);
 
+// connection_repairs.cpp
+
+/// Applies the repairs of `halab check` for replicas that do not work together. Call it before a server is added.
+void repairConnections(PairDraft& draft);
+
+// peer_timeout.cpp
+
+/// Makes the last Alertmanager wait less than each group_interval.
+Status fitPeerTimeout(PairPlatform& platform);
+
 // addresses.cpp
 
 /// Makes each Prometheus send its alerts to each Alertmanager.

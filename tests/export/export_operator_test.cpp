@@ -7,6 +7,7 @@
 #include "deploy/operator_inputs.h"
 #include "export/plan.h"
 #include "oracle/processes.h"
+#include "settings/yaml_values.h"
 #include "support/registry.h"
 #include "support/sweep.h"
 

@@ -52,4 +52,14 @@ inline std::string printPair(const pairing::PairResult& result)
     return out;
 }
 
+/// Returns the first of `parts` that `text` lacks, followed by `text`, or an empty string. With a leading "!", `text`
+/// must lack the part.
+inline std::string findUnmetExpectation(const std::string& text, const std::vector<std::string>& parts)
+{
+    for (const std::string& part : parts)
+        if ((text.find(part.substr(part.starts_with('!') ? 1 : 0)) == std::string::npos) != part.starts_with('!'))
+            return part + "\n" + text;
+    return {};
+}
+
 } // namespace halab::test

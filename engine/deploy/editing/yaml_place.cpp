@@ -109,7 +109,7 @@ Status checkIsUnshared(const edit::YamlEditor& editor, const edit::YamlPath& pat
 
 tl::unexpected<Error> refuseToChange(const std::string& file)
 {
-    return fail(ErrorKind::Unsupported, formatText(I18n::tr("HA Lab finds no safe way to change %1."), {file}));
+    return fail(ErrorKind::Limit, formatText(I18n::tr("HA Lab finds no safe way to change %1."), {file}));
 }
 
 std::optional<YamlPlace> findPlace(const std::string& text, const SourceLocation& location)

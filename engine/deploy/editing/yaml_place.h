@@ -30,7 +30,7 @@ struct YamlPlace {
 /// Returns the outermost node of the file `text` that begins at `location`. For a key, returns its value.
 std::optional<YamlPlace> findPlace(const std::string& text, const SourceLocation& location);
 
-/// Returns the error for a file whose form allows no safe edit.
+/// Returns the error for a file whose form allows no safe edit. Its kind is ErrorKind::Limit.
 tl::unexpected<Error> refuseToChange(const std::string& file);
 
 using YamlChange = std::function<Status(edit::YamlEditor& editor)>;

@@ -78,8 +78,6 @@ constexpr std::array unsupportedTools{UnsupportedTool{isNomadFile, "Nomad", chec
     UnsupportedTool{isPuppetFile, "Puppet", checkInstalledFilesAdvice},
     UnsupportedTool{isJsonnetFile, "Jsonnet", checkRenderedFilesAdvice}};
 
-constexpr std::string_view liveCheckCommand = "halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093";
-
 /// Returns the number of the first line with a flag specific to Prometheus or Alertmanager, or 0 if there is none.
 int findServerStartLine(std::string_view text)
 {
@@ -115,22 +113,8 @@ std::array<std::size_t, 3> relevanceOf(const std::string& name, const std::strin
 std::vector<Gap> unsupportedToolGaps(const DeploymentInput& input)
 {
     std::vector<Gap> out;
-    for (const UnsupportedTool& tool : unsupportedTools) {
-        std::array<std::size_t, 3> bestRelevance{};
-        std::string bestFile;
-        for (const auto& [name, text] : input.files) {
-            if (input.usedFiles.contains(name) || !tool.matchesFile(name, text))
-                continue;
-            if (const auto relevance = relevanceOf(name, text); relevance > bestRelevance) {
-                bestRelevance = relevance;
-                bestFile = name;
-            }
-        }
-        if (!bestFile.empty())
-            out.push_back({.reason = Gap::Reason::Skipped,
-                .location = {.file = bestFile},
-                .text = formatText(I18n::tr(tool.advice), {tool.name, liveCheckCommand})});
-    }
+    for (const UnsupportedToolUse& use : findUnsupportedTools(input))
+        out.push_back({.reason = Gap::Reason::Skipped, .location = {.file = use.file}, .text = use.advice});
     return out;
 }
 
@@ -158,6 +142,32 @@ std::set<std::string> handledFiles(const DeploymentInput& input)
 bool mentionsServers(std::string_view text)
 {
     return containsAny(lowerAscii(std::string(text)), {"prometheus", "alertmanager"});
+}
+
+std::vector<UnsupportedToolUse> findUnsupportedTools(const DeploymentInput& input)
+{
+    std::vector<UnsupportedToolUse> out;
+    for (const UnsupportedTool& tool : unsupportedTools) {
+        std::array<std::size_t, 3> bestRelevance{};
+        std::string bestFile;
+        for (const auto& [name, text] : input.files) {
+            if (input.usedFiles.contains(name) || !tool.matchesFile(name, text))
+                continue;
+            if (const auto relevance = relevanceOf(name, text); relevance > bestRelevance) {
+                bestRelevance = relevance;
+                bestFile = name;
+            }
+        }
+        if (!bestFile.empty())
+            out.push_back({tool.name, bestFile, formatText(I18n::tr(tool.advice), {tool.name, liveCheckCommand})});
+    }
+    return out;
+}
+
+bool namesAlertmanagers(const ServerFlag& flag)
+{
+    return flag.name.starts_with("alertmanagers.") || flag.name == "notifier.url" || flag.name == "notifier.config" ||
+        flag.name == "ruler.alertmanager-url";
 }
 
 Gap otherSenderGap(const std::string& name, const SourceLocation& location)

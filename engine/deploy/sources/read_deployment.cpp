@@ -83,22 +83,13 @@ bool isNamedLikeServer(const DeployedServer& server)
     return name == "prometheus" || name == "alertmanager";
 }
 
-/// Returns true for another program that sends alerts, such as a Thanos ruler, vmalert, or the ruler of Loki or Mimir.
-bool isOtherAlertSender(const DeployedServer& server)
-{
-    return std::ranges::any_of(server.flags, [](const ServerFlag& flag) {
-        return flag.name.starts_with("alertmanagers.") || flag.name == "notifier.url" ||
-            flag.name == "notifier.config" || flag.name == "ruler.alertmanager-url";
-    });
-}
-
 /// Records the missing information that can occur with any deployment format: unrecognized containers, unknown releases
 /// and unknown environment variables.
 void addCommonGaps(Deployment& deployment)
 {
     for (DeployedServer& server : deployment.servers) {
         if (server.kind == ServerKind::Other) {
-            if (isOtherAlertSender(server))
+            if (std::ranges::any_of(server.flags, namesAlertmanagers))
                 deployment.gaps.push_back(otherSenderGap(server.name, server.location));
             else if (isNamedLikeServer(server))
                 deployment.gaps.push_back({.reason = Gap::Reason::Skipped,

@@ -6,6 +6,7 @@
 #include "deploy/sources/kubernetes/operator_keys.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/heartbeat_routes.h"
+#include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
@@ -95,19 +96,21 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan, 
     return {};
 }
 
-/// Raises each group_interval in `route` and its descendants that is not longer than `peerWaitMax`. `peerWaitMax` is
-/// how long the last Alertmanager waits for its peers before notifying. A user's heartbeat route is left unchanged,
+/// Raises each group_interval in `route` and its descendants that does not outlast the wait of the last
+/// Alertmanager. A user's heartbeat route is left unchanged,
 /// because an external service relies on its interval.
 Status raiseGroupIntervals(deploy::YamlEditor& file, const ExportPlan& plan, const HeartbeatRouting& heartbeats,
-    const deploy::YamlPath& route, Duration peerWaitMax)
+    const deploy::YamlPath& route, Duration peerTimeout)
 {
     const deploy::YamlPath interval = route / "group_interval", list = route / "routes";
     const bool isPreserved = !plan.isLab && heartbeats.routes.contains(route);
-    if (!isPreserved && file.at(interval) != nullptr && durationAt(file, interval, minutes{5}) <= peerWaitMax)
-        HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(2 * peerWaitMax), reasons::groupInterval));
+    const auto longer =
+        lengthenGroupInterval(durationAt(file, interval, minutes{5}), plan.alertmanager.size(), peerTimeout);
+    if (!isPreserved && file.at(interval) != nullptr && longer)
+        HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(*longer), reasons::groupInterval));
     const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
     for (std::size_t i = 0; i < count; ++i)
-        HALAB_TRY(raiseGroupIntervals(file, plan, heartbeats, list / i, peerWaitMax));
+        HALAB_TRY(raiseGroupIntervals(file, plan, heartbeats, list / i, peerTimeout));
     return {};
 }
 
@@ -169,9 +172,8 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     if (!plan.options->keepLabTimings) {
         HALAB_TRY(applyProductionTimings(*file, plan, heartbeats));
         const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));
-        HALAB_TRY(raiseGroupIntervals(*file, plan, heartbeats, {"route"},
-            static_cast<std::int64_t>(plan.alertmanager.size() - 1) *
-                timeout.value_or(alertmanager::defaultPeerTimeout)));
+        HALAB_TRY(raiseGroupIntervals(
+            *file, plan, heartbeats, {"route"}, timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
     HALAB_TRY(connectWebhooks(*file, plan, heartbeats, ownFolder));
     if (plan.platform.isForChart())
@@ -194,10 +196,11 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
 bool peerWaitFitsGroupIntervals(const deploy::DeployedServer& alertmanager, std::size_t clusterSize)
 {
     constexpr Duration defaultTimeout = alertmanager::defaultPeerTimeout;
-    const Duration peerWaitMax = static_cast<std::int64_t>(clusterSize - 1) *
+    const Duration timeout =
         lint::durationOfFlag(alertmanager, "cluster.peer-timeout", defaultTimeout).value_or(defaultTimeout);
     const std::function<bool(const deploy::DeployedRoute&)> fits = [&](const deploy::DeployedRoute& route) {
-        return route.groupInterval > peerWaitMax && std::ranges::all_of(route.routes, fits);
+        return !lengthenGroupInterval(route.groupInterval, clusterSize, timeout) &&
+            std::ranges::all_of(route.routes, fits);
     };
     return !alertmanager.alertmanager || fits(alertmanager.alertmanager->route);
 }

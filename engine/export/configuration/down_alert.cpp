@@ -71,7 +71,8 @@ private:
     tsdb::Head m_head;
 };
 
-/// Returns whether the alert is routed to a receiver with an integration. Returns true if the routing is unknown.
+} // namespace
+
 bool reachesIntegration(
     const deploy::AlertmanagerSetup* setup, const deploy::AlertRule& alert, const model::Labels& seriesLabels)
 {
@@ -88,8 +89,6 @@ bool reachesIntegration(
         return receiver == nullptr || !receiver->integrations.empty();
     });
 }
-
-} // namespace
 
 std::string findDownAlert(const std::vector<deploy::StaticTarget>& targets, const std::string& address,
     const std::vector<deploy::AlertRule>& alerts, const deploy::AlertmanagerSetup* routes)

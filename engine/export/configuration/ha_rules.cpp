@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "base/ranges.h"
+#include "base/text.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/rule_tests.h"
 #include "export/plan.h"
@@ -229,15 +230,25 @@ std::vector<RuleScenario::Series> seriesOfCause(
     return out;
 }
 
+std::set<std::string> collectOwnAlertNames(const ExportPlan& plan)
+{
+    std::set<std::string> out;
+    for (const PlannedServer& member : plan.prometheus.members)
+        if (member.server != nullptr && member.server->prometheus)
+            out.merge(listOwnAlertNames(*member.server->prometheus));
+    return out;
+}
+
 /// Returns a healthy scenario, one for each alert in the rule file `text`, and one for a dead machine.
-std::vector<RuleScenario> listRuleScenarios(
-    const ExportPlan& plan, const HaRuleOptions& options, const std::string& text)
+std::vector<RuleScenario> listRuleScenarios(const ExportPlan& plan, const HaRuleOptions& options,
+    const std::string& text, const std::set<std::string>& takenNames)
 {
     const auto hasAlert = [&](std::string_view name) {
-        return text.find("- alert: " + std::string(name) + "\n") != std::string::npos;
+        return text.find("- alert: " + chooseAlertName(std::string(name), takenNames) + "\n") != std::string::npos;
     };
     const auto alertNamed = [&](std::string_view name) {
-        return model::Labels{{"alertname", std::string(name)}, {"severity", plan.severity}};
+        return model::Labels{
+            {"alertname", chooseAlertName(std::string(name), takenNames)}, {"severity", plan.severity}};
     };
     std::vector<RuleScenario> out{{.name = "All servers are healthy"}};
     RuleScenario deadMachine{.name = "A dead machine gives no second alert"};
@@ -257,7 +268,7 @@ std::vector<RuleScenario> listRuleScenarios(
     if (hasAlert("AlertmanagerAlone") && plan.prometheus.size() > 1 && plan.prometheus.shardCount == 1)
         out.push_back(std::move(deadMachine));
     for (RuleScenario& scenario : out)
-        if (hasAlert(yaml::quoteScalar(plan.heartbeatAlert)))
+        if (text.find("- alert: " + yaml::quoteScalar(plan.heartbeatAlert) + "\n") != std::string::npos)
             scenario.alerts.push_back({{"alertname", plan.heartbeatAlert}, {"severity", "none"}});
     return out;
 }
@@ -266,6 +277,8 @@ std::vector<RuleScenario> listRuleScenarios(
 
 bool isAddedAlert(std::string_view name)
 {
+    while (name.starts_with("Pair")) // see chooseAlertName()
+        name.remove_prefix(std::string_view("Pair").size());
     return std::ranges::find(addedAlertCauses, name, &AddedAlertCause::alert) != addedAlertCauses.end();
 }
 
@@ -301,27 +314,37 @@ std::string formatSelfMonitoringRules(const WatchedServers& servers, const HaRul
         .append(options.alertmanagerCount > 0 && options.hasRemoteWrite ? remoteWriteRuleTemplate : "");
     while (out.ends_with("\n\n"))
         out.pop_back();
+    for (const AddedAlertCause& cause : addedAlertCauses) {
+        const std::string name(cause.alert);
+        replaceAll(out, "alert: " + name + "\n", "alert: " + chooseAlertName(name, servers.takenNames) + "\n");
+    }
+    std::string labels = yaml::quoteScalar(servers.severity);
+    for (const auto& [name, value] : servers.routingLabels)
+        labels += "\n      " + yaml::quoteScalar(name) + ": " + yaml::quoteScalar(value);
     // A shard scrapes only some of the servers, so it cannot count them.
     const bool countsServers = servers.prometheusCount > 1 && !servers.isSharded;
     return fillPlaceholders(out,
         {{"UNLESS-PROMETHEUS-DOWN", std::string(countsServers ? unlessPrometheusDown : "")},
             {"UNLESS-MEMBER-MISSING", std::string(members > 1 ? unlessMemberMissing : "")},
             {"N", std::to_string(options.alertmanagerCount)}, {"SERVERS", std::to_string(servers.prometheusCount)},
-            {"SEVERITY", yaml::quoteScalar(servers.severity)}, {"HOLDS", formatDuration(options.forDuration)},
+            {"SEVERITY", labels}, {"HOLDS", formatDuration(options.forDuration)},
             {"PROMETHEUS", options.prometheus.matchers}, {"ALERTMANAGER", options.alertmanager.matchers}});
 }
 
 AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
 {
+    const auto takenNames = collectOwnAlertNames(plan);
     const std::string out = std::string(haRulesHeader) +
         (plan.hasOwnHeartbeat || plan.alertmanager.empty() ? "" : formatHeartbeatRule(plan.heartbeatAlert)) +
         formatSelfMonitoringRules({.prometheusCount = plan.prometheus.size(),
                                       .alertmanagerCount = plan.alertmanager.size(),
                                       .isSharded = plan.prometheus.shardCount > 1,
-                                      .severity = plan.severity},
+                                      .severity = plan.severity,
+                                      .takenNames = takenNames},
             options);
     const Duration duration = std::max<Duration>(ruleTestDuration, options.forDuration + std::chrono::minutes{2});
-    return {.path = {}, .text = out, .tests = renderRuleTests(listRuleScenarios(plan, options, out), duration)};
+    return {
+        .path = {}, .text = out, .tests = renderRuleTests(listRuleScenarios(plan, options, out, takenNames), duration)};
 }
 
 AddedRules renderChartDownRule(const ExportPlan& plan)
@@ -333,8 +356,9 @@ AddedRules renderChartDownRule(const ExportPlan& plan)
             {"SUMMARY",
                 counts ? "Only {{ $value }} of @N@ Prometheus servers are up." : "{{ $labels.instance }} is down."},
             {"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", yaml::quoteScalar(plan.severity)}});
-    return {
-        .path = {}, .text = text, .tests = renderRuleTests(listRuleScenarios(plan, options, text), ruleTestDuration)};
+    return {.path = {},
+        .text = text,
+        .tests = renderRuleTests(listRuleScenarios(plan, options, text, {}), ruleTestDuration)};
 }
 
 } // namespace halab::exports

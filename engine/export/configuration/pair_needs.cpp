@@ -41,7 +41,46 @@ void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std
         out.insert(authorityOf(node.scalar));
 }
 
+/// Returns the `http_config` line for a receiver that must not inherit the user's credentials from `inherited`, or an
+/// empty string if that has none. The settings for the way out of the network stay.
+std::string formatAnonymousHttpConfig(const yaml::Node* inherited)
+{
+    static constexpr auto connectionKeys = std::to_array<std::string_view>({"enable_http2", "follow_redirects",
+        "no_proxy", "proxy_connect_header", "proxy_from_environment", "proxy_url", "tls_config"});
+    static constexpr auto trustKeys =
+        std::to_array<std::string_view>({"ca", "ca_file", "insecure_skip_verify", "max_version", "min_version"});
+    if (inherited == nullptr)
+        return {};
+    yaml::Node own = *inherited;
+    std::size_t removedCount = std::erase_if(
+        own.members, [](const yaml::Member& member) { return !containsValue(connectionKeys, member.key.scalar); });
+    for (auto& [key, value] : own.members)
+        if (key.scalar == "tls_config")
+            removedCount += std::erase_if(
+                value.members, [](const yaml::Member& member) { return !containsValue(trustKeys, member.key.scalar); });
+    if (removedCount == 0)
+        return {};
+    return "    # Keeps the credentials of global.http_config from this service.\n    http_config: " +
+        (own.members.empty() ? "{}" : yaml::formatFlowYaml(own)) + "\n";
+}
+
 } // namespace
+
+std::set<std::string> listOwnAlertNames(const deploy::PrometheusSetup& setup)
+{
+    std::set<std::string> out;
+    for (const deploy::AlertRule& alert : setup.alerts)
+        if (alert.group != selfMonitoringName)
+            out.insert(alert.name.value);
+    return out;
+}
+
+std::string chooseAlertName(std::string name, const std::set<std::string>& takenNames)
+{
+    while (takenNames.contains(name))
+        name.insert(0, "Pair");
+    return name;
+}
 
 std::string chooseHeartbeatName(const deploy::PrometheusSetup& sender)
 {
@@ -58,10 +97,7 @@ std::string chooseHeartbeatName(const deploy::PrometheusSetup& sender)
         return *named;
     if (!heartbeats.empty())
         return heartbeats.back();
-    std::string out = "Watchdog";
-    while (ordinary.contains(out))
-        out.insert(0, "Pair");
-    return out;
+    return chooseAlertName("Watchdog", ordinary);
 }
 
 Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, const HeartbeatRoute& route)
@@ -75,8 +111,10 @@ Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, con
     const std::string interval = route.alertmanagerCount > 4 ? "5m" : "1m"; // longer than the last member's peer wait
     std::string matcher = "alertname = " + goQuote(route.alert);
     replaceAll(matcher, "'", "''");
-    const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
-        "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
+    const std::string condition = route.knowsMatchers ? "matchers: ['" + matcher + "']"
+                                                      : "match: {alertname: " + yaml::quoteInFlow(route.alert) + "}";
+    const std::string item =
+        "- " + condition + "\n  receiver: " + name + "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
     if (file.at(routes) == nullptr) // the key may be there without a value
         HALAB_TRY(file.removeMember(routes));
     HALAB_TRY(file.at(routes) != nullptr
@@ -87,7 +125,8 @@ Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, con
         : "This service must alert you when no heartbeat has come for 15 minutes.";
     return file.addItem(receivers,
         "\n- name: " + name + "\n  webhook_configs:\n  # " + comment + "\n  - " + route.urlKey + ": '" + route.url +
-            "'\n    send_resolved: false\n",
+            "'\n    send_resolved: false\n" +
+            formatAnonymousHttpConfig(yaml::memberAt(file.at(root), "global.http_config")),
         reasons::heartbeat);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "deploy/yaml_editor.h"
+#include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
@@ -180,7 +181,8 @@ Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft& dra
     } else if (ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1) {
         plan.prometheusDownAlert = findPrometheusDownAlert(plan, editor.file.root(), out);
         ruleOptions.needsDownAlert = plan.prometheusDownAlert.empty();
-        plan.prometheusDownAlert = plan.prometheusDownAlert.empty() ? "PrometheusDown" : plan.prometheusDownAlert;
+        if (ruleOptions.needsDownAlert)
+            plan.prometheusDownAlert = chooseAlertName("PrometheusDown", listOwnAlertNames(firstPrometheusSetup(plan)));
     } else if (plan.prometheus.size() > 1 && findPrometheusDownAlert(plan, editor.file.root(), out).empty()) {
         // visible only on the servers' /alerts pages
         ruleOptions.needsDownAlert = true;

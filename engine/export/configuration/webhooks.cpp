@@ -107,7 +107,9 @@ Status connectWebhooks(
             .urlKey = key,
             .url = value,
             .alertmanagerCount = plan.alertmanager.size(),
-            .isPlaceholder = plan.options->heartbeatUrl.empty()});
+            .isPlaceholder = plan.options->heartbeatUrl.empty(),
+            .knowsMatchers = hasFeature(
+                deploy::ServerKind::Alertmanager, plan.alertmanager.release.version, PairFeature::RouteMatchers)});
 }
 
 std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan)

@@ -217,7 +217,14 @@ void checkPeerTimeoutTooShort(const DeploymentView& view, RuleReporter& report)
             CheckFinding& finding = report.add(*location,
                 formatText(I18n::tr("A receiver that takes longer than %1 to answer gets the notification twice."),
                     {formatDuration(*timeout)}));
-            if (timeoutFlag != nullptr && !isSlower)
+            const auto outlastsDefaultWait = [&](const deploy::DeployedRoute* route) {
+                return route->groupInterval > alertmanager::defaultPeerTimeout * (std::ssize(group.servers) - 1);
+            };
+            if (member->alertmanager &&
+                !std::ranges::all_of(member->alertmanager->route.flattened(), outlastsDefaultWait))
+                finding.fix =
+                    I18n::tr("For a longer --cluster.peer-timeout, first make group_interval longer than that.");
+            else if (timeoutFlag != nullptr && !isSlower)
                 finding.repair = view.files().replace(timeoutFlag->location,
                     "--cluster.peer-timeout=" + timeoutFlag->value, "--cluster.peer-timeout=15s");
         }

@@ -37,7 +37,11 @@ const yaml::Node* servicesOf(DeploymentInput& input, const std::string& name)
     if (file == input.files.end() || !(name.ends_with(".yml") || name.ends_with(".yaml") || name == standardInputName))
         return nullptr;
     // Check the text before parsing, because most files in a large folder are manifests.
-    if (!file->second.starts_with("services:") && file->second.find("\nservices:") == std::string::npos)
+    const std::string& text = file->second;
+    const auto contains = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+    const bool mayBeFlowStyle =
+        (text.starts_with('{') || contains("\n{")) && contains("services") && !contains("apiVersion");
+    if (!text.starts_with("services:") && !contains("\nservices:") && !mayBeFlowStyle)
         return nullptr;
     const auto* services = memberOf(rootOf(input, name), "services");
     const bool isMap = services != nullptr && services->kind == yaml::Node::Kind::Map;

@@ -1,0 +1,132 @@
+// Tests that a refusal names the real obstacle with its file and line, and a next step that fits the input.
+
+#include "base/edit/line_diff.h"
+#include "base/edit/yaml_nodes.h"
+#include "pairing/pair_inputs.h"
+#include "support/registry.h"
+
+#include <random>
+
+using namespace halab;
+using namespace halab::test;
+
+namespace {
+
+struct ObstacleCase {
+    const char* name;
+    std::string input;
+    Replacements replacements;
+    std::vector<std::string> expected; ///< Parts of printPair(). With a leading "!", it must lack the part.
+    pairing::PairOptions options = {};
+};
+
+const Replacements::value_type withoutComposeFile{"+compose.yaml", "# empty\n"};
+const std::string playbook = "- hosts: monitoring\n  roles: [prometheus, alertmanager]\n";
+
+Replacements::value_type withPrometheusLine(const std::string& line)
+{
+    return {"prometheus:v3.5.3\n", "prometheus:v3.5.3\n    " + line + "\n"};
+}
+
+const std::vector<ObstacleCase> obstacleCases{
+    {"Ansible with both files", "compose", {withoutComposeFile, {"+site.yml", playbook}},
+        {"site.yml", "Ansible", "/etc", "!start no", "!cluster.peer"}},
+    {"Ansible with one file", "compose", {withoutComposeFile, {"+site.yml", playbook}, {"+conf/prometheus.yml", "#\n"}},
+        {"site.yml", "Ansible", "!start no", "!cluster.peer"}},
+    {"nothing starts the files", "compose", {withoutComposeFile}, {"conf/alertmanager.yml", "No file here starts"}},
+    {"flag of Prometheus 1", "compose",
+        {withPrometheusLine("command: ['-alertmanager.url=http://alertmanager:9093']"),
+            {"+conf/prometheus.yml", "rule_files: [rules.yml]\n"}},
+        {"compose.yaml:9", "-alertmanager.url", "Upgrade", "!Connect them", "!cluster.peer"}},
+    {"Alertmanager without gossip", "compose", {{"v0.33.1", "v0.14.0"}},
+        {"compose.yaml:14", "Upgrade", "0.15", "!--cluster.peer="}},
+    {"no Alertmanager", "compose",
+        {{"prom/alertmanager", "nginx"}, {"  alertmanager:", "  web:"}, {"route:", "other:"}, {"receivers:", "more:"}},
+        {"no Alertmanager", "Add one", "!cluster.peer"}},
+    {"not connected", "compose", {{"+conf/prometheus.yml", "rule_files: [rules.yml]\n"}},
+        {"conf/prometheus.yml:1", "alerting", "!cluster.peer"}},
+    {"template", "compose", {{"rule_files:", "{% if rules %}\nrule_files:"}}, {"conf/prometheus.yml:5"}},
+    {"server would not start", "compose", {{"group_wait: 5s", "group_wait: soon"}},
+        {"conf/alertmanager.yml:4", "soon", "!cluster.peer"}},
+    {"Swarm", "compose",
+        {{"  cap_drop: [ALL]", "  deploy: {mode: global}"}, {"+up.sh", "docker stack deploy -c compose.yaml quay\n"}},
+        {"compose.yaml:7", "each node", "halab check http"}},
+    {"heartbeat for an unseen Secret", "operator", {{"name: alertmanager-main", "name: other"}},
+        {"monitoring.yaml", "Leave out --heartbeat", "!replicas: 2"}, {.heartbeatUrl = "https://beat.example.org/"}},
+    {"variable in an old Prometheus", "compose",
+        {{"v3.5.3", "v2.26.0"}, {"rule_files:", "remote_write: [{url: 'http://store.example.org/'}]\nrule_files:"}},
+        {"conf/prometheus.yml", "2.27"}},
+};
+
+} // namespace
+
+class PairRefusalsTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void namesObstacleAndNextStep_data()
+    {
+        QTest::addColumn<std::size_t>("index");
+        for (std::size_t i = 0; i < obstacleCases.size(); ++i)
+            QTest::newRow(obstacleCases[i].name) << i;
+    }
+    static void namesObstacleAndNextStep()
+    {
+        QFETCH(std::size_t, index);
+        const ObstacleCase& row = obstacleCases.at(index);
+        const auto result =
+            pairing::planPair(deploy::readDeployment(readPairInput(row.input, row.replacements)), row.options);
+        const std::string text = printPair(result);
+        QVERIFY2(!result.problem.empty(), text.c_str());
+        const std::string unmet = findUnmetExpectation(text, row.expected);
+        QVERIFY2(unmet.empty(), unmet.c_str());
+    }
+
+    static void givesSyntaxErrorOfReader()
+    {
+        const std::vector<std::string> names{"compose", "debian", "units", "deployments", "statefulsets", "operator"},
+            damages{"\t", "\"", "[", "a: b: "};
+        std::vector<std::string> misleading;
+        int brokenCount = 0;
+        for (unsigned seed = 0; seed < 120; ++seed) {
+            std::mt19937 random(seed);
+            auto files = readPairInput(names[seed % names.size()]);
+            auto& [file, text] = *std::next(files.begin(), std::ptrdiff_t(random() % files.size()));
+            auto lines = edit::splitLines(text);
+            std::string& line = lines[random() % lines.size()];
+            line.insert(0, damages[random() % damages.size()]);
+            text = joined(lines, "\n") + "\n";
+            const auto input = deploy::readDeployment(files);
+            if (input.errors.empty())
+                continue;
+            ++brokenCount;
+            const auto result = pairing::planPair(input, {});
+            if (!result.problem.starts_with(input.errors.front().toString()) ||
+                result.problem.find("again") == std::string::npos || !result.manualLines.empty())
+                misleading.push_back("seed " + std::to_string(seed) + ": " + result.problem.substr(0, 90));
+        }
+        QVERIFY(brokenCount > 60);
+        QVERIFY2(misleading.empty(),
+            (std::to_string(misleading.size()) + " of " + std::to_string(brokenCount) + "\n" + joined(misleading, "\n"))
+                .c_str());
+    }
+
+    static void readsComposeInFlowStyle()
+    {
+        auto files = readPairInput("compose");
+        const std::string flow = yaml::formatFlowYaml(yaml::parseResolvedYaml(files["compose.yaml"])) + "\n";
+        const std::string json = R"({"services": {
+  "prometheus": {"image": "prom/prometheus:v3.5.3", "volumes": ["./conf:/etc/prometheus"]},
+  "alertmanager": {"image": "prom/alertmanager:v0.33.1", "volumes": ["./conf:/etc/alertmanager"]}
+}}
+)";
+        for (const std::string& text : {flow, json}) {
+            files["compose.yaml"] = text;
+            const auto result = pairing::planPair(deploy::readDeployment(files), {});
+            QVERIFY2(result.newServers.size() == 2, printPair(result).c_str());
+        }
+    }
+};
+
+HALAB_TEST(PairRefusalsTest, "refusals")
+#include "refusals_test.moc"
