@@ -153,6 +153,52 @@ bool reachesNobody(const drill::DeliveryRow& row)
     return !has(Arrives) && !has(NotJudged) && (has(SendFails) || has(NotReceived));
 }
 
+/// Returns a finding by which no integration of the receiver can be reached, or nullptr. In a simulation, a stand-in
+/// answers at every address.
+const lint::CheckFinding* findWhyUnreachable(
+    const deploy::Deployment& deployment, const std::string& name, const std::vector<lint::CheckFinding>& findings)
+{
+    static constexpr std::array rules{
+        &lint::receiverOnLocalhost, &lint::receiverAddressWrong, &lint::leftoverLabReceiver};
+    const lint::CheckFinding* out = nullptr;
+    for (const deploy::DeployedServer& server : deployment.servers) {
+        const deploy::DeployedReceiver* receiver = server.alertmanager ? server.alertmanager->receiver(name) : nullptr;
+        if (receiver == nullptr)
+            continue;
+        for (const deploy::DeployedIntegration& integration : receiver->integrations) {
+            const auto found = std::ranges::find_if(findings, [&](const lint::CheckFinding& finding) {
+                return finding.location == integration.url.location && !finding.restsOnGuess &&
+                    std::ranges::count(rules, finding.rule, &lint::LintRule::id) > 0;
+            });
+            if (found == findings.end())
+                return nullptr;
+            out = &*found;
+        }
+    }
+    return out;
+}
+
+/// Returns a finding by which the row's alerts get to none of their receivers, or nullptr.
+const lint::CheckFinding* findWhyUnreachable(const deploy::Deployment& deployment, const drill::DeliveryRow& row,
+    const std::vector<lint::CheckFinding>& findings)
+{
+    const lint::CheckFinding* out = nullptr;
+    for (const drill::DeliveryOutcome& outcome : row.outcomes) {
+        if (outcome.state != drill::DeliveryOutcome::State::Arrives)
+            continue;
+        out = findWhyUnreachable(deployment, outcome.receiver, findings);
+        if (out == nullptr)
+            break;
+    }
+    return out;
+}
+
+std::string describeLostAlert(const drill::DeliveryRow& row, const std::string& cause)
+{
+    return formatText(
+        I18n::tr("%1 reaches nobody even today, and a pair would not change that. %2"), {row.rules.front(), cause});
+}
+
 /// Returns why an alert reaches nobody although nothing fails, or an empty string. Warns of lesser losses.
 std::string reviewDeliveries(
     const rootcause::DrillInput& input, const std::vector<lint::CheckFinding>& findings, PairResult& pair)
@@ -160,16 +206,21 @@ std::string reviewDeliveries(
     auto deliveries = drill::surveyDeliveries(input.cluster, drill::DrillOptions().seed);
     if (!deliveries)
         return {};
+    for (const drill::DeliveryRow& row : *deliveries)
+        if (const auto* unreachable = findWhyUnreachable(pair.deployment, row, findings);
+            unreachable != nullptr && !row.rules.empty()) {
+            lint::CheckFinding finding = *unreachable;
+            if (pair.files.contains(finding.location.file))
+                finding.location.line = 0;
+            return describeLostAlert(row, formatFinding(finding));
+        }
     const auto review = rootcause::reviewBaseline(input, findings, std::move(*deliveries));
     const auto lost = std::ranges::find_if(review.deliveries, reachesNobody);
     for (const auto& [finding, cause] : review.losses) {
         if (finding.promise != DrillPromise::Notified || cause.keyword == lint::nobodyIsNotified.id)
             continue;
-        const bool isCause = lost != review.deliveries.end() &&
-            (containsValue(finding.alerts, lost->rules.front()) || cause.keyword == lint::receiverOnLocalhost.id);
-        if (isCause)
-            return formatText(I18n::tr("%1 reaches nobody even today, and a pair would not change that. %2"),
-                {lost->rules.front(), describeCause(cause, pair.files)});
+        if (lost != review.deliveries.end() && containsValue(finding.alerts, lost->rules.front()))
+            return describeLostAlert(*lost, describeCause(cause, pair.files));
         const auto isReported = [text = cause.explanation.text](
                                     const std::string& warning) { return warning.find(text) != std::string::npos; };
         if (std::ranges::none_of(pair.warnings, isReported))
