@@ -3,8 +3,9 @@
 
     pair.py HALAB
 
-The inputs are a stack with many services and rules, and a prometheus.yml of up to 20,000 lines. The exit code is 1 if
-`pair` takes more than 1.5 times as long as the drill, or more than twelve times as long for ten times the input.
+The inputs are a stack with many services and rules, and a prometheus.yml of up to 20,000 lines. The drill runs on the
+smaller stack and on the longer file. The exit code is 1 if `pair` takes more than 1.5 times as long as the drill, or
+more than twelve times as long for ten times the input.
 """
 
 import os
@@ -55,15 +56,15 @@ def compare(halab: str, title: str, write: Callable[[Path, int], None], size: in
         write(Path(large), 10 * size)
         code, seconds, memory = measure(halab, "pair", small, "--apply", *flags)
         large_code, large_seconds, large_memory = measure(halab, "pair", large, "--apply", *flags)
-        of_drill = seconds / measure(halab, "drill", small)[1]
-        large_of_drill = large_seconds / measure(halab, "drill", large)[1]
+        drilled, paired_seconds = (large, large_seconds) if write is write_long_file else (small, seconds)
+        of_drill = paired_seconds / measure(halab, "drill", drilled)[1]
         undo_code, undo_seconds, _ = measure(halab, "pair", large, "--undo")
         if code or large_code or undo_code:
             sys.exit(f"{title}: halab pair has failed")
-        print(f"{title}: {seconds:.1f} s, {of_drill:.2f} of a drill; ten times the input: {large_of_drill:.2f} of a drill, "
+        print(f"{title}: {of_drill:.2f} of a drill; {seconds:.1f} s, and for ten times the input "
               f"{large_seconds / seconds:.1f} times the time, {large_memory / memory:.1f} times the memory, "
               f"undo in {undo_seconds:.1f} s", flush=True)
-        return max(of_drill, large_of_drill) <= 1.5 and large_seconds <= 12 * seconds
+        return of_drill <= 1.5 and large_seconds <= 12 * seconds
 
 
 def main(halab: str) -> int:

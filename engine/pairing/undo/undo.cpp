@@ -136,8 +136,8 @@ Result<PairResult> buildUndo(const deploy::DeploymentInput& input, const PairOpt
     edit::FileTexts texts = input.files;
     texts.erase(recordPath);
     UndoRemarks remarks;
-    for (auto patch = record->rbegin(); patch != record->rend(); ++patch)
-        HALAB_TRY(revertPatch(input, options.folder, *patch, texts, remarks));
+    for (std::size_t count = record->size(); count > 0; --count)
+        HALAB_TRY(revertPatch(input, options.folder, record->at(count - 1), texts, remarks));
 
     PairResult result;
     for (const auto& [file, text] : input.files) {
