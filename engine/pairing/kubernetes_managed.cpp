@@ -109,10 +109,13 @@ Result<YamlPlace> raiseChartReplicas(PairDraft& draft, ServerKind kind)
         return refuseToChange(draft.first(kind)->location.file);
     const auto members = draft.members(kind);
     if (const std::string& data = members.front()->storage.identity;
-        !data.empty() && data == members.back()->storage.identity)
-        return refuse(I18n::tr("Two pods of %1 would share one claim. A StatefulSet has one for each, but you must "
-                               "move the data there yourself."),
+        !data.empty() && data == members.back()->storage.identity) {
+        draft.result().manualLines = {I18n::tr("Give each pod its own claim, and make the pair again.")};
+        return refuseInManifest(originalServerOf(draft, members.front()).location,
+            I18n::tr("Two pods of %1 would share one claim. A StatefulSet has one for each, but you must "
+                     "move the data there yourself."),
             {lint::kindName(kind, 1)});
+    }
     return *values;
 }
 

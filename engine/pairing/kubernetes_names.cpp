@@ -84,7 +84,7 @@ Status addServiceFor(PairDraft& draft, const PairMember& member)
         name = governing;
     } else if (isStatefulSet) {
         name += member->baseName().substr(member->baseName().rfind('-'));
-        selector = std::string(k8s::podNameLabel) + ": " + yaml::quoteScalar(name) + "\n";
+        selector = std::string(k8s::podNameLabel) + ": " + yaml::quoteScalar(member->baseName()) + "\n";
     } else if (!member.isNew) {
         name += "-1";
     }
@@ -144,7 +144,12 @@ Status labelGossipCluster(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
     const auto members = draft.members(ServerKind::Alertmanager);
-    if (!members.back().isNew || isManaged(members.back())) // a label would split a cluster that is running
+    const auto getsFirstPeer = [&](const PairMember& member) {
+        return member->flag("cluster.peer") != nullptr &&
+            originalServerOf(draft, member).flag("cluster.peer") == nullptr;
+    };
+    const bool isNewCluster = members.back().isNew || std::ranges::all_of(members, getsFirstPeer);
+    if (!isNewCluster || isManaged(members.back())) // a label would split a cluster that is running
         return {};
     const std::string reason = I18n::tr("Another Alertmanager may get the address of a lost pod, and must not join.");
     const KubernetesWorkload& workload = workloadOf(draft, members.front());

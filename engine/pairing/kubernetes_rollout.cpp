@@ -204,15 +204,11 @@ private:
     /// Returns the folder of the deployment's kustomization, and that of a sibling which has the other program.
     std::set<std::string> listKustomizations() const
     {
-        const std::string main = folderOf(entryFile());
-        std::set<std::string> out{main};
-        for (const PairMember& member : m_draft.members()) {
-            const std::string folder = folderOf(member->location.file);
-            const auto& resources = m_draft.text(entryFile());
-            if (!main.empty() && folder != main && folderOf(folder) == folderOf(main) &&
-                resources.find("../" + std::string(fileNameOf(folder))) == std::string::npos)
-                out.insert(folder);
-        }
+        std::set<std::string> out{folderOf(entryFile())};
+        for (const deploy::kubernetes::ManifestCluster& cluster : m_manifests.clusters())
+            if (cluster.file == entryFile())
+                for (const std::string& file : cluster.joinedFiles)
+                    out.insert(folderOf(file));
         return out;
     }
 
@@ -251,6 +247,31 @@ private:
     action::Words m_files;
 };
 
+/// Fails if another plain manifest defines the workload of `member`, and is more likely or as likely to be in use. The
+/// reader takes the two files for two deployments.
+Status checkOtherDeployments(const PairDraft& draft, const ManifestIndex& manifests, const PairMember& member)
+{
+    const std::string& file = member->location.file;
+    const auto applied = deploy::kubernetes::findAppliedPaths(draft.input());
+    const auto isApplied = [&](const std::string& name) {
+        return std::ranges::any_of(applied, [&](const auto& path) { return path.covers(name); });
+    };
+    if (!draft.input().options.deploymentName.empty() || isApplied(file) ||
+        deploy::entryFileOf(draft.input(), *member.server) != file)
+        return {};
+    const KubernetesWorkload& own = workloadOf(draft, member);
+    for (const deploy::kubernetes::ManifestCluster& cluster : manifests.clusters())
+        for (const Manifest& object : cluster.objects)
+            if (const std::string& other = object.location.file; cluster.file.empty() && other != file &&
+                identityOf(object) == std::tuple(own.kind, own.nameSpace, own.name) &&
+                (isApplied(other) || folderOf(other) == folderOf(file)))
+                return refuseInManifest(originalServerOf(draft, member).location,
+                    I18n::tr("%1 defines the %2 %3 too, and no script applies this file. Choose the one in use with "
+                             "--deployment."),
+                    {other, own.kind, own.name});
+    return {};
+}
+
 void warnOfLostData(PairDraft& draft)
 {
     for (const PairMember& member : draft.members())
@@ -270,6 +291,8 @@ bool isPodReplaced(const PairDraft& draft, const PairMember& member)
 Status checkSingleDefinitions(const PairDraft& draft)
 {
     const ManifestIndex manifests(draft.input());
+    for (const PairMember& member : draft.members())
+        HALAB_TRY(checkOtherDeployments(draft, manifests, member));
     const auto isChanged = [&](const Manifest& object) {
         const auto old = draft.original().files.find(object.location.file);
         return old != draft.original().files.end() && old->second != draft.text(object.location.file);

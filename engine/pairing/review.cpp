@@ -174,7 +174,7 @@ Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFindin
             return refuseInput({}, "%1", {formatFinding(placed)});
         if (isError && !isOld)
             return refuse(I18n::tr("The pair would not work: %1"), {formatFinding(placed)});
-        if (finding.rule == lint::replicasOnSameNode.id) // reportSharedNodes() knows why the patch has left it
+        if (isMissingSafeguard(finding) && mayShareNode(draft)) // reportSharedNodes() gives the reason
             continue;
         const bool isNewWarning = !isOld && finding.severity == lint::Severity::Warning;
         if (!(isError || isDisconnection(finding) || isNewWarning) || !reported.insert(finding.rule).second)

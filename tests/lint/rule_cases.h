@@ -497,6 +497,7 @@ inline const std::vector<RuleCase>& ruleCases()
                 withFrontend("am", {"am-1", "am-2"}, Routing::LoadBalanced, Tristate::No)(d);
                 serverNamed(d, "am-2").names.emplace_back("am-2.am");
                 setFlag(serverNamed(d, "am-1"), "cluster.peer", "am-2.am:9094");
+                withFlagOnBoth("am-1", "am-2", "cluster.label", "quay")(d);
             },
             "service-not-headless"},
         {"an impatient probe", {},

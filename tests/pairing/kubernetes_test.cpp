@@ -96,6 +96,10 @@ const std::vector<PodCase> patchedPods{
         {"needs a hand-made"}},
     {"ordinary Service", "statefulsets", {governedByOrdinaryService},
         {"pod-name: alertmanager-1", "peer=alertmanager-1.harbour.svc:9094", "!alertmanager-0.alertmanager"}},
+    {"ordinary Service with a prefix", "statefulsets",
+        {governedByOrdinaryService, {"'alertmanager:", "'a-alertmanager:"},
+            {"+kustomization.yaml", "resources: [monitoring.yaml]\nnamePrefix: a-\n"}},
+        {"pod-name: a-alertmanager-1", "peer=a-alertmanager-1:9094"}},
     {"missing headless Service", "statefulsets", {},
         {"alertmanager-1.alertmanager-pods.harbour.svc:9093", "!halab check"}},
     {"rolling update with a claim", "deployments", {}, {"maxSurge: 0", "-c server -- kill -HUP 1", "!halab check"}},
@@ -115,7 +119,7 @@ const std::vector<PodCase> patchedPods{
             {"selector: {app: prometheus}", "selector: {role: graphs}"}},
         {"graphs-2", "only the first Prometheus"}},
     {"one node", "statefulsets", {addToPods("nodeSelector: {kubernetes.io/hostname: quay}")},
-        {"tied to the node quay", "kubectl apply", "!podAntiAffinity", "!kind: PodDisruptionBudget"}},
+        {"tied to the node quay", "kubectl apply", "!podAntiAffinity", "!PodDisruptionBudget"}},
     {"own affinity in values", "chart",
         {prometheusVolume,
             addPrometheusValue("affinity:\n              podAntiAffinity:\n                "
@@ -153,7 +157,8 @@ const std::vector<PodCase> patchedPods{
                 "resources: [monitoring.yaml]\nconfigMapGenerator: [{name: files, files: [prometheus.yml]}]\n"}},
         {"loses its samples", "!kill"}},
     {"two overlays", "deployments", withOverlays("namespace: live", "namespace: trial"),
-        {"peer=alertmanager-2:9094", "$(PAIR_NAMESPACE)", "also changes staging/kustomization.yaml", "!.live"}},
+        {"peer=alertmanager-2:9094", "$(PAIR_NAMESPACE)", "also changes staging/kustomization.yaml", "!.live",
+            "apply -k prod", "!apply -k ."}},
     {"half-built", "operator",
         {{"replicas: 1", "replicas: 2"},
             {"  ruleSelector:", "  replicas: 2\n  storage: {volumeClaimTemplate: {spec: {}}}\n  ruleSelector:"}},
@@ -325,6 +330,33 @@ private Q_SLOTS:
         verifyParts(printPair(draft.result()), expected);
         verifyParts(joined(platform->enterServer(draft.first(deploy::ServerKind::Alertmanager)), " "),
             {"kubectl -n harbour exec ", " -c server --"});
+    }
+
+    void patchesOnlyTheWorkloadInUse_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("deployment");
+        QTest::addColumn<bool>("isRefused");
+        QTest::newRow("nothing tells") << ""
+                                       << "" << true;
+        QTest::newRow("script applies the other") << "kubectl apply -f monitoring-old.yaml"
+                                                  << "" << true;
+        QTest::newRow("script applies this") << "kubectl apply -f monitoring.yaml"
+                                             << "" << false;
+        QTest::newRow("user chooses") << ""
+                                      << "monitoring.yaml" << false;
+    }
+    void patchesOnlyTheWorkloadInUse()
+    {
+        QFETCH(QString, script);
+        QFETCH(QString, deployment);
+        QFETCH(bool, isRefused);
+        auto files = readPairInput("deployments", {{"+up.sh", "#!/bin/sh\n" + script.toStdString() + "\n"}});
+        files["monitoring-old.yaml"] = files.at("monitoring.yaml");
+        auto input = deploy::readDeployment(files);
+        input.options.deploymentName = deployment.toStdString();
+        verifyParts(printPair(pairing::planPair(input, {})),
+            {isRefused ? "monitoring-old.yaml defines" : "== monitoring.yaml"});
     }
 
     void copyRulesCoverAllKnownFields()

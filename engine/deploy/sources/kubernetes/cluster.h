@@ -21,6 +21,7 @@ struct ManifestCluster {
     /// The file by which messages refer to this cluster. If empty, the file of the cluster's first server is used.
     std::string file = {};
     std::vector<Gap> gaps = {}; ///< Unknown or assumed facts that apply to all servers of the cluster.
+    std::vector<std::string> joinedFiles = {}; ///< The kustomizations beside `file` that are applied separately.
 
     /// Records in `gaps` that part of the cluster's manifests was not read, and sets `isComplete` to false.
     void markIncomplete(

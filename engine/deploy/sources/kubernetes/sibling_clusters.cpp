@@ -38,6 +38,7 @@ void moveInto(ManifestCluster& target, ManifestCluster& source)
             target.objects.push_back(std::move(manifest));
     }
     std::ranges::move(source.gaps, std::back_inserter(target.gaps));
+    target.joinedFiles.push_back(source.file);
     target.isComplete = target.isComplete && source.isComplete;
 }
 
