@@ -123,8 +123,12 @@ public:
         }
         action::Words manifests;
         action::Words values;
-        for (const std::string& file : m_files)
-            (deploy::kubernetes::looksLikeManifest(m_draft.text(file)) ? manifests : values).push_back(file);
+        for (const std::string& file : m_files) {
+            if (deploy::kubernetes::looksLikeManifest(m_draft.text(file)))
+                manifests.push_back(file);
+            else if (deploy::mayHoldYaml(m_draft.input(), file) && std::ranges::any_of(m_draft.members(), isManaged))
+                values.push_back(file);
+        }
         if (!manifests.empty())
             addApplyAction(apply, manifests.front(), {.files = manifests});
         if (!values.empty() && !isUndo)
@@ -348,10 +352,10 @@ std::vector<RolloutStep> describeKubernetesUndo(PairDraft& draft)
         words.insert(words.begin(), {"delete", "--ignore-not-found"});
         removal.actions.emplace_back(rollout.makeKubectl(nameSpace, words));
     }
+    rollout.addUnblockingSteps(out);
+    rollout.addReloadSteps(out); // before the removal, which the rules of the pair would report as an outage
     if (!removal.actions.empty())
         out.push_back(removal);
-    rollout.addUnblockingSteps(out);
-    rollout.addReloadSteps(out);
     for (const PairMember& member : draft.members()) {
         const yaml::Node* spec = workloadOf(draft, member).spec.get();
         if (!member.isNew || member->storage.outlivesServer != deploy::Tristate::Yes)

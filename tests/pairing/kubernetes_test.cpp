@@ -323,11 +323,14 @@ private Q_SLOTS:
         pairing::PairDraft draft(single, convert::selectDeployment(single).value().deployment, {});
         for (const auto& [file, text] : pairing::planPair(single, {}).files)
             draft.write(file, text, {});
+        draft.write(".halab-pair", "a record", {});
         draft.reread();
         const auto platform = pairing::choosePlatform(draft).value();
         draft.result().rollout = platform->describeUndo();
         draft.result().files.clear();
         verifyParts(printPair(draft.result()), expected);
+        verifyParts(joined(draft.result().rollout, " ", &pairing::RolloutStep::text), {"!helm"});
+        verifyParts(formatCommands(draft.result().rollout.back()).back(), {"poddisruptionbudget/"});
         verifyParts(joined(platform->enterServer(draft.first(deploy::ServerKind::Alertmanager)), " "),
             {"kubectl -n harbour exec ", " -c server --"});
     }
