@@ -39,7 +39,7 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"session", "prepared_run"}, {"loading"}, {"predicates"}, {"checks"}, {"words"}, {"runner"},
                 {"journal", "demo"}, {"recording", "pilot"}, {"live"}}},
         {"engine/deploy/", "deploy/",
-            {{"annotated_line", "image_user", "paths", "yaml_block"}, {"yaml_editor", "gaps"},
+            {{"annotated_line", "image_user", "kubernetes_workload", "paths", "yaml_block"}, {"yaml_editor", "gaps"},
                 {"placeholders", "platform_settings", "fields"}, {"deployment"}, {"upstream_releases"}, {"sources"},
                 {"setups", "referenced_files", "pair_discovery", "collect", "document", "list_gaps", "secrets",
                     "unread_files"},
