@@ -64,7 +64,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_runningClusters = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
     connect(homePage(), &HomePage::watchClusterRequested, m_runningClusters, &RunningClusters::choose);
     m_export = new LabExport(*m_controller, *m_pages);
-    connectPairPage(*m_pages);
+    connectPairPage(*m_pages, *m_labs);
     new ExportChooser(*m_controller, *m_pages, *m_labs, *m_export);
     m_files = new FileOpener(*m_pages, *m_labs, *m_runs, *m_explainer);
     m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);

@@ -204,7 +204,8 @@ void ClusterPanel::setCluster(const ClusterStart& start)
     m_lintTimer.stop();
     m_heading->setText(start.files ? tr("Your files") : tr("Your cluster"));
     m_pairButton->setVisible(m_isFromFiles && !start.files->isLab() &&
-        std::ranges::any_of(start.files->findings(), pairing::isRepairedByPair));
+        (std::ranges::any_of(start.files->findings(), pairing::isRepairedByPair) ||
+            start.files->deployment().serversOfKind(deploy::ServerKind::Alertmanager).size() > 1));
     m_patchButton->setVisible(m_isFromFiles);
     m_openButton->setText(start.files ? tr("Open other files…") : tr("Open files…"));
     showMissingFiles();

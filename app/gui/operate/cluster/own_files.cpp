@@ -6,6 +6,7 @@
 #include "convert/imported_cluster.h"
 #include "convert/lab_folder.h"
 #include "convert/selection.h"
+#include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "gui/kit/platform/capabilities.h"
@@ -64,11 +65,14 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
-    const auto common = commonAncestorFolder(paths);
-    const auto folder = common.toStdString();
     std::vector<std::string> absolutePaths;
     for (const auto& path : paths)
         absolutePaths.push_back(QFileInfo(path).absoluteFilePath().toStdString());
+    QStringList scope = paths;
+    if (!paths.isEmpty() && QFileInfo(paths.front()).isFile())
+        scope << QString::fromStdString(deploy::findPairFolder(disk, absolutePaths.front()));
+    const auto common = commonAncestorFolder(scope);
+    const auto folder = common.toStdString();
     auto files = deploy::collectFiles(disk, absolutePaths);
     HALAB_TRY(files);
 

@@ -3,6 +3,8 @@
 #include "base/edit/line_diff.h"
 #include "base/text.h"
 #include "base/text_file.h"
+#include "convert/selection.h"
+#include "deploy/pair_discovery.h"
 #include "gui/kit/platform/async.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -16,12 +18,14 @@
 #include "gui/operate/pair/patch_buttons.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QLineEdit>
 #include <QRadioButton>
 #include <QScrollArea>
 #include <QShortcut>
 
 #include <algorithm>
+#include <set>
 
 namespace halab::app {
 
@@ -46,27 +50,57 @@ void annotateFile(const FilePatch::File& file, const std::vector<std::string>& r
             out.push_back({.text = "…"});
         for (shown = std::max(shown, hunk.from - context); shown < hunk.to; ++shown) {
             const auto index = std::size_t(shown);
-            out.push_back({.text = lines[index],
-                .origin = shown < hunk.from                                   ? Unchanged
-                    : shown - hunk.from < hunk.originalTo - hunk.originalFrom ? Changed
-                                                                              : Added});
+            out.push_back({.text = lines[index], .origin = Unchanged});
+            if (shown >= hunk.from)
+                out.back().origin = shown - hunk.from < hunk.originalTo - hunk.originalFrom ? Changed : Added;
             if (index < reasons.size())
                 out.back().reason.text = reasons[index];
         }
     }
 }
 
+/// Returns what one of HA Lab's own files is for, or an empty string for a file of the deployment.
+QString describeSavedFile(const std::string& path)
+{
+    if (path == deploy::pairStepsFileName)
+        return PairPage::tr("the steps of the rollout");
+    if (path == deploy::pairScriptFileName)
+        return PairPage::tr("copies your later changes to the second machine");
+    return path == deploy::pairRecordFileName ? PairPage::tr("lets halab pair --undo take the pair back") : QString();
+}
+
+FilePatch withoutSavedFiles(FilePatch patch)
+{
+    std::erase_if(patch.files, [](const auto& file) { return !describeSavedFile(file.first).isEmpty(); });
+    return patch;
+}
+
+/// Lists the changed files, then the new ones, and then one line for each of HA Lab's own.
 edit::AnnotatedLines annotatePatch(const FilePatch& patch, pairing::LineReasons& reasons)
 {
     edit::AnnotatedLines out;
+    const FilePatch deployed = withoutSavedFiles(patch);
     for (const bool exists : {true, false})
-        for (const auto& [path, file] : patch.files)
+        for (const auto& [path, file] : deployed.files)
             if (file.before.has_value() == exists) {
                 out.push_back({.text = "# " + path});
                 annotateFile(file, reasons[path], out);
                 out.emplace_back();
             }
+    for (const auto& [path, file] : patch.files)
+        if (!deployed.files.contains(path))
+            out.push_back({.text = "# " + path + ": " + describeSavedFile(path).toStdString()});
     return out;
+}
+
+/// Returns true if the files put the servers on one machine, so that the user can choose to add another.
+bool isOnOneMachine(const deploy::Deployment& deployment)
+{
+    std::set<std::string> machines;
+    for (const deploy::DeployedServer& server : deployment.servers)
+        if (server.kind != deploy::ServerKind::Other && !server.machine.empty())
+            machines.insert(server.machine);
+    return machines.size() == 1;
 }
 
 } // namespace
@@ -116,8 +150,11 @@ PairPage::PairPage(QWidget* parent)
     });
     connect(m_buttons, &PatchButtons::applied, this, [this, scroll](const QString& message) {
         m_form->setEnabled(false);
-        showStatus(addBreakHints(message), "ok");
+        const QString next = tr("Your servers still run as before. Follow the steps in %1.")
+                                 .arg(QLatin1String(deploy::pairStepsFileName));
+        showStatus(addBreakHints(message) + (m_savesSteps ? u' ' + next : QString()), "ok");
         scroll->ensureWidgetVisible(m_status);
+        Q_EMIT filesChanged();
     });
 }
 
@@ -175,6 +212,9 @@ QWidget* PairPage::makeForm(QWidget* parent)
     auto* column = new QVBoxLayout(form);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_machines);
+    column->addWidget(m_onlyAlertmanager = new QCheckBox(tr("Add only a second Alertmanager"), form));
+    m_onlyAlertmanager->setObjectName(QStringLiteral("pairOnlyAlertmanager"));
+    connect(m_onlyAlertmanager, &QCheckBox::toggled, this, &PairPage::scheduleUpdate);
     column->addWidget(m_heartbeat = makeField("pairHeartbeat", tr("URL for a heartbeat (optional)")));
     return form;
 }
@@ -193,13 +233,17 @@ void PairPage::showFiles(std::shared_ptr<OwnFiles> opened, std::shared_ptr<OwnFi
 {
     if (opened != m_opened) {
         m_sameMachine->setChecked(true);
+        m_onlyAlertmanager->setChecked(false);
         m_heartbeat->clear();
     }
     m_opened = std::move(opened);
     m_current = std::move(current);
     m_subtitle->setText(sanitizeLine(m_opened->title()));
-    m_machines->setVisible(std::ranges::any_of(
-        m_current->deployment().servers, [](const auto& server) { return !server.machine.empty(); }));
+    const auto selected = convert::selectDeployment(m_current->input());
+    const deploy::Deployment& deployment = selected ? selected->deployment : m_current->deployment();
+    m_machines->setVisible(isOnOneMachine(deployment));
+    m_onlyAlertmanager->setVisible(deployment.serversOfKind(deploy::ServerKind::Prometheus).size() == 1 &&
+        deployment.serversOfKind(deploy::ServerKind::Alertmanager).size() == 1);
     m_form->setEnabled(true);
     showOutcome({});
     scheduleUpdate();
@@ -223,6 +267,8 @@ void PairPage::startUpdate()
     if (m_secondMachine->isChecked())
         options.machines = {
             m_firstAddress->text().trimmed().toStdString(), m_secondAddress->text().trimmed().toStdString()};
+    if (m_onlyAlertmanager->isChecked())
+        options.kinds = {deploy::ServerKind::Alertmanager};
     if (const auto valid = pairing::validateOptions(options); !valid)
         return showStatus(sanitizeLine(valid.error().message), "error");
     m_isWanted = std::make_shared<std::atomic<bool>>(true);
@@ -253,7 +299,12 @@ void PairPage::showOutcome(const Outcome& outcome)
     auto reasons = result.reasons;
     showStatus(sanitizeText(works ? result.headline : result.problem), works ? "" : "error");
     m_picture->setSheet(outcome.sheet);
-    m_fileList->setText(result.manualLines.empty() ? sanitizeLine(outcome.patch.summarize()) : tr("By hand"));
+    const bool isFinishedPair = works && !result.headline.empty() && outcome.patch.files.empty();
+    m_fileList->setVisible(!isFinishedPair);
+    m_diff->setVisible(!isFinishedPair);
+    m_fileList->setText(
+        result.manualLines.empty() ? sanitizeLine(withoutSavedFiles(outcome.patch).summarize()) : tr("By hand"));
+    m_savesSteps = outcome.patch.files.contains(deploy::pairStepsFileName);
     m_diff->show(tr("Changed lines"),
         works ? annotatePatch(outcome.patch, reasons) : edit::linesOf(joined(result.manualLines, "\n")), false);
     delete std::exchange(m_summary, makePairSummaryView(result, m_side->parentWidget()));

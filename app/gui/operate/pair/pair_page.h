@@ -11,6 +11,7 @@
 #include <memory>
 
 class QBoxLayout;
+class QCheckBox;
 class QLineEdit;
 class QRadioButton;
 
@@ -34,6 +35,7 @@ public:
 Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
+    void filesChanged(); ///< The patch was applied to the files on disk.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -50,12 +52,14 @@ private:
 
     std::shared_ptr<OwnFiles> m_opened, m_current;
     std::shared_ptr<std::atomic<bool>> m_isWanted = std::make_shared<std::atomic<bool>>(); ///< false cancels the work.
+    bool m_savesSteps = false; ///< True if the shown patch has the file with the steps of the rollout.
     QTimer m_updateTimer;
     QBoxLayout *m_body = nullptr, *m_side = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     PatchButtons* m_buttons = nullptr;
     QWidget *m_form = nullptr, *m_machines = nullptr, *m_summary = nullptr;
     QRadioButton *m_sameMachine = nullptr, *m_secondMachine = nullptr;
+    QCheckBox* m_onlyAlertmanager = nullptr;
     QLineEdit *m_firstAddress = nullptr, *m_secondAddress = nullptr, *m_heartbeat = nullptr;
     WrapLabel *m_status = nullptr, *m_fileList = nullptr;
     PairPicture* m_picture;

@@ -1,6 +1,7 @@
 #include "gui/operate/pair/pair_summary_view.h"
 
 #include "base/text.h"
+#include "deploy/pair_discovery.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
@@ -14,6 +15,20 @@
 namespace halab::app {
 
 namespace {
+
+const char* roleOfOutcome(pairing::PageOutcome outcome)
+{
+    switch (outcome) {
+    case pairing::PageOutcome::OnePage:
+        return "ok";
+    case pairing::PageOutcome::NoPage:
+        return "error";
+    case pairing::PageOutcome::NotTried:
+        return "muted";
+    default:
+        return "pending";
+    }
+}
 
 class PairSummaryView : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(PairSummaryView)
@@ -33,6 +48,9 @@ public:
         addSection(tr("Notes"), result.notes, "");
         if (!result.rollout.empty())
             addHeading(tr("Then"));
+        if (result.files.contains(deploy::pairStepsFileName))
+            m_column->addWidget(makeLabel(
+                tr("The patch saves these steps in %1.").arg(QLatin1String(deploy::pairStepsFileName)), "muted"));
         for (int number = 0; const pairing::RolloutStep& step : result.rollout) {
             m_column->addWidget(makeLabel(sanitizeLine(std::to_string(++number) + ". " +
                                               (step.machine.empty() ? "" : step.machine + ": ") + step.text),
@@ -67,7 +85,6 @@ private:
 
     void addFailures(const std::vector<pairing::FailureComparison>& failures)
     {
-        using enum pairing::PageOutcome;
         addHeading(tr("Tried in a simulation"));
         auto* table = new QGridLayout;
         for (int column = 0; const QString& title : {tr("If this fails"), tr("Today"), tr("As a pair")}) {
@@ -77,12 +94,8 @@ private:
         for (int row = 0; const pairing::FailureComparison& failure : failures) {
             table->addWidget(makeLabel(sanitizeLine(failure.failure), ""), ++row, 0);
             for (int column = 0; const pairing::PageOutcome outcome : {failure.before, failure.after})
-                table->addWidget(makeLabel(sanitizeLine(describeOutcome(outcome)),
-                                     outcome == OnePage        ? "ok"
-                                         : outcome == NoPage   ? "error"
-                                         : outcome != NotTried ? "pending"
-                                                               : "muted"),
-                    row, ++column);
+                table->addWidget(
+                    makeLabel(sanitizeLine(describeOutcome(outcome)), roleOfOutcome(outcome)), row, ++column);
         }
         m_column->addLayout(table);
     }

@@ -2,9 +2,11 @@
 
 namespace halab::app {
 
+class LabOpener;
 class WindowPages;
 
-/// Lets "Make it a pair" in the panel of an opened deployment show the pair page.
-void connectPairPage(WindowPages& pages);
+/// Lets "Make it a pair" in the panel of an opened deployment show the pair page. If that changes the files,
+/// going back opens them again.
+void connectPairPage(WindowPages& pages, LabOpener& labs);
 
 } // namespace halab::app
