@@ -2,6 +2,7 @@
 
 // Finds the other files of a pair, so that its main file means the same deployment as its folder.
 
+#include "deploy/pair_files.h"
 #include "deploy/sources/source.h"
 
 #include <string>
@@ -10,11 +11,6 @@ namespace halab::deploy {
 
 /// The name of the job and of the rule group with which the servers of a pair or of an export watch each other.
 inline constexpr char selfMonitoringName[] = "high-availability";
-
-/// The files that `halab pair` saves in the folder of a pair.
-inline constexpr char pairRecordFileName[] = ".halab-pair";
-inline constexpr char pairStepsFileName[] = "PAIR.md";
-inline constexpr char pairScriptFileName[] = "pair.sh";
 
 /// If `file` is a Compose file, a unit or an /etc/default file of a pair, returns the files that start its servers. The
 /// result for units includes their configurations, and may have `file` under another name. Otherwise returns no files.

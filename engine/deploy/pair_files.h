@@ -4,7 +4,6 @@
 // but they deploy nothing.
 
 #include "base/text.h"
-#include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 
 #include <algorithm>
@@ -15,6 +14,9 @@
 
 namespace halab::deploy {
 
+inline constexpr char pairRecordFileName[] = ".halab-pair";
+inline constexpr char pairStepsFileName[] = "PAIR.md";
+inline constexpr char pairScriptFileName[] = "pair.sh";
 inline constexpr std::array<std::string_view, 3> pairFileNames{
     pairRecordFileName, pairStepsFileName, pairScriptFileName};
 

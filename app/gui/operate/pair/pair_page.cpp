@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "base/text_file.h"
 #include "convert/selection.h"
-#include "deploy/pair_discovery.h"
+#include "deploy/pair_files.h"
 #include "gui/kit/platform/async.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"

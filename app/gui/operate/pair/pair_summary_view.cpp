@@ -1,7 +1,7 @@
 #include "gui/operate/pair/pair_summary_view.h"
 
 #include "base/text.h"
-#include "deploy/pair_discovery.h"
+#include "deploy/pair_files.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
