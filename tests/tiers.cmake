@@ -52,7 +52,8 @@ halab_exclude_from_quick_tier(extended
     export.export_practice export.export_releases export.export_runbook export.exports files.many_keys host.https
     host.tls host.web_config lab.advice lab.again lab.clusters lab.held_alerts lab.journal lab.lab_bundle lab.lab_files
     lab.labs lab.like_originals lab.notification_kinds lab.readable lab.still_true lab.think_first lint.apart
-    lint.scraps observe.twin pairing.properties pairing.verdict prometheus.storage_life rootcause.causes scripts.compare_builds scripts.systems share.links
+    lint.scraps observe.twin pairing.properties pairing.rollout_run pairing.verdict
+    prometheus.storage_life rootcause.causes scripts.compare_builds scripts.systems share.links
     terminal.lesson tsdb.wal_faults tsdb.wal_log
     app.demo.quick export.export_meaning.quick installed.foreign_files.quick installed.programs.quick)
 

@@ -147,8 +147,8 @@ private:
         const auto real = m_disk.follow(pathOrDot(folder));
         m_resolvedRoot = real ? real->path : folder;
         for (const std::string_view name : pairFileNames)
-            if (const auto path = resolvePath(folder, name);
-                isPairFile(m_files.texts, path) && !m_files.texts.contains(path) && m_disk.exists(path))
+            if (const auto path = resolvePath(folder, name); !m_files.texts.contains(path) && m_disk.exists(path) &&
+                (!name.ends_with(".sh") || m_disk.read(path).value_or("").starts_with(pairScriptHeader)))
                 HALAB_TRY(addFile(path));
         return {};
     }

@@ -17,6 +17,8 @@ namespace halab::deploy {
 inline constexpr char pairRecordFileName[] = ".halab-pair";
 inline constexpr char pairStepsFileName[] = "PAIR.md";
 inline constexpr char pairScriptFileName[] = "pair.sh";
+/// The first lines of the script. A file without them is the user's own.
+inline constexpr std::string_view pairScriptHeader = "#!/bin/sh\n# Written by halab pair";
 inline constexpr std::array<std::string_view, 3> pairFileNames{
     pairRecordFileName, pairStepsFileName, pairScriptFileName};
 
@@ -25,11 +27,11 @@ inline bool hasPairFileName(std::string_view path)
     return std::ranges::find(pairFileNames, fileNameOf(path)) != pairFileNames.end();
 }
 
-/// Returns true if `path` is such a file. A script without a record beside it is the user's own.
+/// Returns true if `path` is such a file.
 inline bool isPairFile(const std::map<std::string, std::string>& files, const std::string& path)
 {
     return hasPairFileName(path) &&
-        (!path.ends_with(".sh") || files.contains(resolvePath(folderOf(path), pairRecordFileName)));
+        (!path.ends_with(".sh") || (files.contains(path) && files.at(path).starts_with(pairScriptHeader)));
 }
 
 } // namespace halab::deploy

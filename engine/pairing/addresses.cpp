@@ -19,6 +19,8 @@ namespace {
 using yaml::itemsOf;
 using yaml::memberText;
 
+bool isOnBothMachines(const PairDraft& draft, ServerKind kind) { return draft.members(kind).back().isOnSecondMachine; }
+
 /// Returns the address of the first server if the Service at `address` now balances between several, or else `address`.
 Result<std::string> bypassBalancer(const PairPlatform& platform, const PairMember& from, const std::string& address)
 {
@@ -32,8 +34,8 @@ Result<std::string> bypassBalancer(const PairPlatform& platform, const PairMembe
 
 Result<std::string> findCommonAddress(PairPlatform& platform, const PairMember& from, const std::string& address)
 {
-    return platform.draft().addsMachine() ? platform.shareAddress(from, address)
-                                          : bypassBalancer(platform, from, address);
+    return isOnBothMachines(platform.draft(), from->kind) ? platform.shareAddress(from, address)
+                                                          : bypassBalancer(platform, from, address);
 }
 
 /// Returns a list item for `address`, with the quotes of the item at `neighbour`.
@@ -84,39 +86,34 @@ Status connectAlertsOf(PairPlatform& platform, const YamlPlace& configuration, c
     return {};
 }
 
-std::string quoteAsRegex(std::string text)
+std::string escapeAddress(std::string text)
 {
     for (const std::string special : {".", "[", "]"})
         replaceAll(text, special, "\\" + special);
-    return yaml::quoteScalar(text);
+    return text;
 }
 
-/// Makes the job at `job` scrape `to` in place of `from`. The target's labels stay.
+/// Makes the job at `job` scrape `to` in place of `from`. The target's labels stay. A label on the target's
+/// group would be shorter than a rule, but would also name each target that the owner adds later.
 Status redirectTarget(
     edit::YamlEditor& editor, const edit::YamlPath& job, const std::string& from, const std::string& to)
 {
-    const edit::YamlPath rules = job / "relabel_configs", groups = job / "static_configs";
-    const bool hasRules = yaml::memberOf(editor.at(job), "relabel_configs") != nullptr;
+    const edit::YamlPath rules = job / "relabel_configs";
     for (std::size_t i = 0; i < itemsOf(editor.at(rules)).size(); ++i) // an exporter that probes the targets
         if (memberText(editor.at(rules / i), "target_label") == "__address__" &&
             memberText(editor.at(rules / i), "replacement") == from &&
             std::ranges::count(editor.at(rules)->items, "instance",
                 [](const yaml::Node& rule) { return memberText(&rule, "target_label"); }) > 0)
             return editor.replace(rules / i / "replacement", to, {});
-    if (const auto& targets = itemsOf(editor.at(groups / "0" / "targets"));
-        !hasRules && targets.size() == 1 && targets.front().scalar == from && editor.at(groups)->items.size() == 1) {
-        HALAB_TRY(editor.replace(groups / "0" / "targets" / "0", to, {}));
-        const edit::YamlPath instance = groups / "0" / "labels" / "instance";
-        return editor.has(instance) ? Status() : setValue(editor, instance, yaml::quoteScalar(from));
-    }
     return appendItems(editor, rules,
         "# Both servers scrape " + from + " at " + to +
             ". Its labels stay.\n"
             "- source_labels: [instance, __address__]\n  regex: " +
-            quoteAsRegex(";(" + from + ")") +
+            yaml::quoteScalar(";(" + escapeAddress(from) + ")") +
             "\n  target_label: instance\n"
             "- source_labels: [__address__]\n  regex: " +
-            quoteAsRegex(from) + "\n  target_label: __address__\n  replacement: " + yaml::quoteScalar(to) + "\n");
+            yaml::quoteScalar(escapeAddress(from)) +
+            "\n  target_label: __address__\n  replacement: " + yaml::quoteScalar(to) + "\n");
 }
 
 /// Returns the addresses that a job scrapes.
@@ -194,11 +191,17 @@ Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy:
     TargetRedirects& redirects)
 {
     PairDraft& draft = platform.draft();
-    if (draft.addsMachine() && discoversOnOwnMachine(draft, scraper, node))
+    if (isOnBothMachines(draft, ServerKind::Prometheus) && discoversOnOwnMachine(draft, scraper, node))
         return refuse(
             I18n::tr("The job %1 finds its targets on its own machine. A second machine would scrape other things."),
             {job.name.value});
     for (const std::string& address : listScrapedAddresses(job)) {
+        const auto redirectsIt = [&](const yaml::Node& rule) {
+            return memberText(&rule, "target_label") == "__address__" &&
+                memberText(&rule, "regex") == escapeAddress(address);
+        };
+        if (std::ranges::any_of(itemsOf(&node, "relabel_configs"), redirectsIt))
+            continue;
         const auto common = findCommonAddress(platform, scraper, address);
         HALAB_TRY(common);
         if (*common == address)
@@ -306,10 +309,10 @@ Status shareAddresses(PairPlatform& platform)
     PairDraft& draft = platform.draft();
     if (!isManaged(draft.first(ServerKind::Prometheus)))
         HALAB_TRY(shareJobs(platform, draft.first(ServerKind::Prometheus)));
-    if (draft.addsMachine())
-        for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+        if (isOnBothMachines(draft, kind))
             HALAB_TRY(shareServices(platform, draft.first(kind)));
-    else
+    if (!draft.hasSecondMachine())
         reportBridges(draft);
     return {};
 }

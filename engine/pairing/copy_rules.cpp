@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "pairing/draft.h"
 #include "settings/yaml_values.h"
 
 namespace halab::pairing {
@@ -11,12 +12,6 @@ namespace {
 std::string joinKeyPath(std::string_view parent, const std::string& name)
 {
     return parent.empty() ? name : std::string(parent) + "." + name;
-}
-
-tl::unexpected<Error> failAt(const SourceLocation& where, std::string message)
-{
-    return tl::unexpected(
-        Error{.kind = ErrorKind::Unsupported, .message = std::move(message), .file = where.file, .line = where.line});
 }
 
 } // namespace
@@ -46,10 +41,10 @@ Status CopyTable::checkKey(
 {
     const auto rule = find(parent, name);
     if (!rule)
-        return failAt(where,
-            formatText(I18n::tr("HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it "
-                                "out, make the pair, and then add it to each server that needs it."),
-                {server, name}));
+        return refuseAt(where,
+            I18n::tr("HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it "
+                     "out, make the pair, and then add it to each server that needs it."),
+            {server, name});
     return rule == CopyRule::Refuse ? refuseToCopy(server, name, where) : Status();
 }
 
@@ -81,8 +76,8 @@ void CopyTable::removeLeftOutKeys(yaml::Node& node, const std::string& parent) c
 
 tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting, const SourceLocation& where)
 {
-    return failAt(where,
-        formatText(I18n::tr("HA Lab cannot tell that a copy of %1 is safe, because of “%2”."), {server, setting}));
+    return refuseAt(
+        where, I18n::tr("HA Lab cannot tell that a copy of %1 is safe, because of “%2”."), {server, setting});
 }
 
 } // namespace halab::pairing

@@ -7,6 +7,7 @@
 #include "host/address.h"
 #include "lint/sockets.h"
 #include "pairing/input_checks.h"
+#include "pairing/second_machine.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -21,7 +22,15 @@ tl::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<s
 tl::unexpected<Error> refuseInput(
     const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values)
 {
-    return tl::unexpected(Error{.kind = ErrorKind::InvalidInput,
+    auto out = refuseAt(where, pattern, values);
+    out.value().kind = ErrorKind::InvalidInput;
+    return out;
+}
+
+tl::unexpected<Error> refuseAt(
+    const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values)
+{
+    return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
         .message = formatText(pattern, values),
         .file = where.file,
         .line = where.line});
@@ -43,8 +52,13 @@ std::string nameSibling(const std::string& name, const std::function<bool(const 
 PairDraft::PairDraft(const deploy::DeploymentInput& input, const deploy::Deployment& selected, PairOptions options)
     : m_original(input)
     , m_options(std::move(options))
-    , m_addsMachine(!m_options.machines.empty() && hasSingleServer(selected))
 {
+    if (auto machines = findPairedMachines(input, selected); !machines.empty()) {
+        m_options.machines = std::move(machines);
+        m_hadSecondMachine = true;
+    }
+    const auto isSingle = [&](ServerKind kind) { return selected.serversOfKind(kind).size() == 1; };
+    m_addsMachine = !m_options.machines.empty() && std::ranges::any_of(m_options.kinds, isSingle);
     for (const deploy::DeployedServer& server : selected.servers) {
         for (const deploy::PublishedPort& port : server.publishedPorts)
             m_takenPorts.insert(port.hostPort);
@@ -80,16 +94,20 @@ void PairDraft::findMembers()
         if (server.kind != ServerKind::Other && !m_unselected.contains(keyOf(server)) &&
             (m_sites.contains(server.site) || !m_original.files.contains(server.location.file)))
             m_members.push_back({.server = &server, .isNew = !m_selected.contains(keyOf(server))});
-    std::ranges::stable_sort(m_members, {}, &PairMember::isNew);
-    if (!m_addsMachine && isOnOneMachine())
+    for (PairMember& member : m_members)
+        member.isOnSecondMachine =
+            member.isNew ? m_addsMachine : m_hadSecondMachine && isMarkedAsSecond(input(), *member.server);
+    std::ranges::stable_sort(
+        m_members, {}, [](const PairMember& member) { return member.isNew || member.isOnSecondMachine; });
+    if (!hasSecondMachine() && isOnOneMachine())
         return;
     std::map<std::string, std::set<std::string>> addresses;
     for (const PairMember& member : m_members)
         addresses[lint::globalMachineKey(*member.server)].merge(lint::machineAddressesOf(*member.server));
     for (PairMember& member : m_members) {
         const auto machine = addresses.find(lint::globalMachineKey(*member.server));
-        if (m_addsMachine)
-            member.machineAddress = m_options.machines.at(member.isNew ? 1 : 0);
+        if (hasSecondMachine())
+            member.machineAddress = m_options.machines.at(member.isOnSecondMachine ? 1 : 0);
         else if (machine->second.size() == 1 && !member->machine.empty())
             member.machineAddress = *machine->second.begin();
         else if (addresses.size() == m_options.machines.size())

@@ -23,6 +23,7 @@ using edit::operator/;
 struct PairMember {
     const deploy::DeployedServer* server = nullptr;
     bool isNew = false;
+    bool isOnSecondMachine = false; ///< True if this patch, or an earlier one, has put it there.
     std::string machineAddress = {}; ///< Empty on a single machine, in Kubernetes, and if it is unknown.
 
     const deploy::DeployedServer* operator->() const { return server; }
@@ -30,6 +31,9 @@ struct PairMember {
 
 /// Returns the error that says why there is no patch.
 tl::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values = {});
+/// Like refuse(), for the setting at `where`.
+tl::unexpected<Error> refuseAt(
+    const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values = {});
 
 /// Like refuse(), for a fault that the user must repair first. Lines to add by hand would not help then.
 tl::unexpected<Error> refuseInput(
@@ -47,6 +51,8 @@ public:
     const PairOptions& options() const { return m_options; }
     /// Returns true if the new servers go to a second machine.
     bool addsMachine() const { return m_addsMachine; }
+    /// Returns true if this patch, or an earlier one, has added a second machine. options() then has both addresses.
+    bool hasSecondMachine() const { return m_addsMachine || m_hadSecondMachine; }
     bool isOnOneMachine() const;
 
     const deploy::DeploymentInput& original() const { return m_original; }
@@ -102,7 +108,9 @@ private:
     std::set<ServerKey> m_selected, m_unselected;
     std::vector<PairMember> m_members;
     std::set<std::uint16_t> m_takenPorts;
-    bool m_addsMachine = false, m_isEdited = false;
+    bool m_addsMachine = false;
+    bool m_hadSecondMachine = false;
+    bool m_isEdited = false;
     PairResult m_result;
 };
 

@@ -1,5 +1,6 @@
 #include "pairing/pair.h"
 
+#include "base/ranges.h"
 #include "base/text.h"
 #include "convert/selection.h"
 #include "deploy/secrets.h"
@@ -9,8 +10,10 @@
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "pairing/input_checks.h"
-#include "pairing/kubernetes_review.h"
+#include "pairing/kubernetes/kubernetes_review.h"
 #include "pairing/review.h"
+#include "pairing/rollout/rollout.h"
+#include "pairing/rollout/saved_steps.h"
 #include "pairing/steps.h"
 #include "pairing/undo/undo.h"
 #include "redact/messages.h"
@@ -21,11 +24,21 @@ namespace halab::pairing {
 
 namespace {
 
-Status checkMachines(const PairDraft& draft)
+Status checkMachines(const PairDraft& draft, const PairOptions& asked)
 {
-    const auto prometheus = draft.members(ServerKind::Prometheus);
-    if (draft.addsMachine() &&
-        (draft.members().size() > 2 || (!draft.isOnOneMachine() && !prometheus.front()->machine.empty())))
+    const auto& known = draft.options().machines;
+    if (!asked.machines.empty() && asked.machines != known)
+        return refuseInput({},
+            I18n::tr("This pair runs on %1 and %2. To move it, take it back with --undo, and make it again."),
+            {known.front(), known.back()});
+    const bool hasReplicas = draft.members().size() > 2;
+    if (!asked.machines.empty() && hasReplicas && draft.isOnOneMachine())
+        return refuseInput({},
+            I18n::tr("This pair runs on one machine. To move its second servers, take it back with --undo "
+                     "--apply and run the printed commands. Then make it again with --machine."));
+    const auto isSecond = [](const PairMember& member) { return member.isOnSecondMachine; };
+    if (draft.addsMachine() && std::ranges::none_of(draft.members(), isSecond) &&
+        (hasReplicas || (!draft.isOnOneMachine() && !draft.members().front()->machine.empty())))
         return refuse(
             I18n::tr("HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine."));
     return {};
@@ -49,8 +62,9 @@ Status runSteps(
     PairPlatform& platform, const std::vector<ServerKind>& singleKinds, const std::vector<lint::CheckFinding>& findings)
 {
     PairDraft& draft = platform.draft();
-    const bool addsServers = !singleKinds.empty(),
-               connects = addsServers || std::ranges::any_of(findings, isDisconnection);
+    const bool addsServers = !singleKinds.empty();
+    const bool sharesAddresses = addsServers || draft.hasSecondMachine(); // the owner may have added a target since
+    const bool connects = addsServers || std::ranges::any_of(findings, isDisconnection);
     const auto dropLabels = [&] {
         const auto current = addsServers ? lint::checkDeployment(draft.input()) : findings;
         return std::ranges::count(current, lint::replicaLabelInAlerts.id, &lint::CheckFinding::rule) > 0
@@ -65,7 +79,7 @@ Status runSteps(
         {connects, [&] { return fitPeerTimeout(platform); }},
         {connects, [&] { return platform.connectMachines(); }},
         {connects, [&] { return connectAlerts(platform); }},
-        {addsServers, [&] { return shareAddresses(platform); }},
+        {sharesAddresses, [&] { return shareAddresses(platform); }},
         {connects, dropLabels},
         {addsServers, [&] { return limitRemoteWrite(platform); }},
         {addsServers, [&] { return addSelfMonitoring(platform); }},
@@ -95,22 +109,24 @@ std::string describeChanges(PairDraft& draft, const std::vector<ServerKind>& add
     const std::string out = added.size() == 1
         ? formatText(I18n::tr("The patch adds a second %1."), {lint::kindName(added.front(), 1)})
         : I18n::tr("The patch adds a second Prometheus and a second Alertmanager.");
-    return out + " " +
-        (draft.addsMachine() ? formatText(I18n::tr("They run on %1."), {draft.options().machines.back()})
-                             : I18n::tr("That doubles the need for disk and memory."));
+    if (draft.addsMachine())
+        return out + " " + formatText(I18n::tr("The second machine is %1."), {draft.options().machines.back()});
+    return containsValue(added, ServerKind::Prometheus)
+        ? out + " " + I18n::tr("That doubles the need for disk and memory.")
+        : out;
 }
 
-Status buildPair(PairDraft& draft)
+Status buildPair(PairDraft& draft, const PairOptions& asked)
 {
     PairResult& result = draft.result();
     HALAB_TRY(checkServers(draft));
-    HALAB_TRY(checkMachines(draft));
+    HALAB_TRY(checkMachines(draft, asked));
     const auto findings = checkSelection(draft.input(), result.deployment);
     std::vector<ServerKind> singleKinds;
     for (const ServerKind kind : draft.options().kinds)
         if (draft.members(kind).size() == 1)
             singleKinds.push_back(kind);
-    if (singleKinds.empty() && draft.options().heartbeatUrl.empty() &&
+    if (singleKinds.empty() && !draft.hasSecondMachine() && draft.options().heartbeatUrl.empty() &&
         std::ranges::none_of(findings, isDisconnection) && std::ranges::none_of(findings, isMissingSafeguard)) {
         reportWhatIsSingle(draft, findings);
         for (const lint::CheckFinding& finding : findings)
@@ -121,20 +137,7 @@ Status buildPair(PairDraft& draft)
         HALAB_TRY(platform);
         HALAB_TRY(runSteps(**platform, singleKinds, findings));
         HALAB_TRY(reviewChanges(**platform, findings));
-        if (!result.files.empty()) {
-            const bool spansOwnMachines = !draft.addsMachine() && !draft.isOnOneMachine() &&
-                !draft.members().front()->machine.empty() &&
-                draft.members().front()->syntax != deploy::ServerSyntax::Workload;
-            if (spansOwnMachines) // the files do not say how they get there
-                result.rollout = {{.text = I18n::tr("On one machine at a time, install its changed files. Restart its "
-                                                    "Alertmanager, and then its Prometheus.")}};
-            else
-                result.rollout = (*platform)->describeRollout();
-            result.rollout.push_back(
-                {.text = I18n::tr("Check that each Alertmanager lists its peer (amtool cluster show), and send a test "
-                                  "alert (amtool alert add Test). Give amtool the address with --alertmanager.url. "
-                                  "From now on, reload both replicas after a change.")});
-        }
+        HALAB_TRY(addRollout(**platform));
     }
     for (const Error& error : draft.original().errors)
         draft.warn("%1", {error.toString()});
@@ -175,7 +178,8 @@ bool isRepairedByPair(const lint::CheckFinding& finding)
     return finding.rule == lint::singleReplica.id || isDisconnection(finding) || isMissingSafeguard(finding);
 }
 
-PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options)
+PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options,
+    const std::function<PairResult(PairResult)>& trial)
 {
     if (const auto valid = validateOptions(options); !valid)
         return {.problem = valid.error().message};
@@ -188,12 +192,18 @@ PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& opt
     if (!selected->otherNames.empty())
         draft.warn(I18n::tr("This is about %1. --deployment chooses another one."), {selected->name});
     const auto inputWarnings = result.warnings;
-    if (const auto built = buildPair(draft); !built)
+    if (const auto built = buildPair(draft, options); !built)
         return {.problem = redact::redactMessage(built.error().toString(), deploy::findSecrets(selected->deployment)),
             .manualLines = result.manualLines.empty()
                 ? listManualLines(input, selected->deployment, options, built.error())
                 : result.manualLines,
             .warnings = result.manualLines.empty() ? inputWarnings : result.warnings};
+    if (trial)
+        result = trial(std::move(result));
+    if (!result.problem.empty())
+        return std::move(result);
+    if (const auto saved = saveSteps(draft); !saved)
+        return {.problem = saved.error().message};
     addUndoRecord(draft, selected->name);
     return std::move(result);
 }

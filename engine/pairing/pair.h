@@ -64,8 +64,10 @@ bool hasSingleServer(const deploy::Deployment& deployment);
 /// Returns true if the finding is about a single server, or about replicas that do not work together.
 bool isRepairedByPair(const lint::CheckFinding& finding);
 
-/// Returns the changes, after `halab check` has read them again. They are not simulated yet.
-PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options);
+/// Returns the changes, after `halab check` has read them again. They are not simulated, unless `trial` does that.
+/// It gets the planned changes, and returns them with its remarks, or a problem. PAIR.md then has those remarks, too.
+PairResult planPair(const deploy::DeploymentInput& input, const PairOptions& options,
+    const std::function<PairResult(PairResult)>& trial = {});
 
 /// Called with the numbers of finished and planned runs. Return false to cancel.
 using PairProgress = std::function<bool(std::size_t done, std::size_t total)>;

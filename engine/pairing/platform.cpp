@@ -1,9 +1,6 @@
 #include "pairing/platform.h"
 
-#include "base/durations.h"
-#include "base/shell_quote.h"
 #include "base/text.h"
-#include "export/configuration/pair_needs.h"
 #include "export/plan.h"
 #include "lint/sockets.h"
 
@@ -24,33 +21,6 @@ Result<std::string> PairPlatform::shareAddress(const PairMember& first, const st
         return address;
     const std::string shared = sharePort(port == 0 ? 80 : port);
     return isLocal ? shared : address;
-}
-
-RolloutStep PairPlatform::makeReachabilityStep() const
-{
-    const auto portOf = [](const std::string& address) { return std::to_string(lint::parseHostAndPort(address).port); };
-    const auto& machines = m_draft.options().machines;
-    return {
-        .text = I18n::tr(
-            "Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it."),
-        .commands = {"for p in " + joined(m_sharedAddresses, " ", portOf) + "; do timeout 9 bash -c \": </dev/tcp/" +
-            machines.front() + "/$p\" || echo $p; done"},
-        .machine = machines.back()};
-}
-
-RolloutStep PairPlatform::makeWaitingStep() const
-{
-    using std::chrono::minutes;
-    constexpr minutes restoredFrom{10}; // --rules.alert.for-grace-period
-    Duration wait = minutes{1};
-    if (const auto& setup = m_draft.first(ServerKind::Prometheus)->prometheus)
-        for (const deploy::AlertRule& alert : setup->alerts)
-            if (const Duration pending = alert.forDuration.value_or(Duration());
-                pending < restoredFrom && alert.group != exports::selfMonitoringName)
-                wait = std::max(wait, pending + setup->scrapeInterval + setup->evaluationInterval);
-    return {.text = formatText(
-                I18n::tr("Wait %1, so that the new Prometheus fires the current alerts. Restart the first one."),
-                {formatDuration(std::chrono::ceil<minutes>(wait))})};
 }
 
 Result<std::unique_ptr<PairPlatform>> choosePlatform(PairDraft& draft)
@@ -104,15 +74,10 @@ tl::unexpected<Error> refuseSecondWriter()
                            "configuration without remote write."));
 }
 
-std::string formatRemotePath(const std::string& host, const std::string& path)
+std::string findOwnWebAddress(const PairMember& member)
 {
-    return quotedForShell((host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + path);
-}
-
-std::string formatFolderCommand(const std::string& folder, const std::string& model)
-{
-    return "sudo install -d $(sudo stat -c '-o %u -g %g -m %a' " + quotedForShell(model) + ") " +
-        quotedForShell(folder);
+    const lint::ServerSocket web = lint::listSockets(*member.server).front();
+    return formatAddress(web.host.empty() ? "127.0.0.1" : web.host, web.port) + lint::webPathOf(*member.server);
 }
 
 std::string describeSibling() { return I18n::tr("A second server like the first, with data of its own."); }

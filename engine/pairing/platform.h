@@ -4,6 +4,8 @@
 
 #include "pairing/copy_rules.h"
 #include "pairing/draft.h"
+#include "pairing/machine_paths.h"
+#include "pairing/rollout/machine_sync.h"
 
 #include <memory>
 #include <string>
@@ -54,6 +56,10 @@ public:
     virtual Status connectMachines() { return {}; }
     /// Returns the words that run a program in the container of `member`, or none if it has no container.
     virtual action::Words enterServer(const PairMember& /*member*/) const { return {}; }
+    /// Returns who uses which paths of the first machine, as the patched files say.
+    virtual std::vector<PathUse> listPathUses() const { return {}; }
+    /// Returns what the second machine needs. Called only if PairDraft::hasSecondMachine().
+    virtual Result<MachineSync> describeSync() { return refuseToChange(m_draft.members().front()->location.file); }
     virtual std::vector<RolloutStep> describeRollout() = 0;
     /// Returns the steps that lead from the pair in PairDraft::input() back to PairDraft::original(). They run after
     /// the files have been changed back.
@@ -66,10 +72,6 @@ protected:
     /// Returns the address of this port of the first machine, and records it.
     std::string sharePort(std::uint16_t port);
     void forgetSharedPort(std::uint16_t port) { m_sharedAddresses.erase(sharePort(port)); }
-    /// Returns a step for the second machine that tries sharedAddresses().
-    RolloutStep makeReachabilityStep() const;
-    /// Returns the step that lets the new Prometheus fire what the first one fires, before that one restarts.
-    RolloutStep makeWaitingStep() const;
 
 private:
     PairDraft& m_draft;
@@ -89,10 +91,8 @@ bool isManaged(const PairMember& member);
 bool losesDataInRestart(const PairMember& member);
 /// Returns the flags of the image's default command as list items, followed by `arguments`.
 std::string formatArgumentItems(const PairMember& member, const std::vector<std::string>& arguments);
-/// Returns "HOST:PATH" for rsync and scp.
-std::string formatRemotePath(const std::string& host, const std::string& path);
-/// Returns the command that creates `folder` with the owner and the mode of `model`.
-std::string formatFolderCommand(const std::string& folder, const std::string& model);
+/// Returns the host, port and path prefix at which a program beside the server reaches it.
+std::string findOwnWebAddress(const PairMember& member);
 std::string describeSibling();
 std::string describeSingleWriter();
 tl::unexpected<Error> refuseSecondWriter();

@@ -2,6 +2,7 @@
 
 #include "base/append_unique.h"
 #include "base/edit/line_diff.h"
+#include "base/edit/yaml_nodes.h"
 #include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
@@ -15,7 +16,7 @@
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"
-#include "pairing/kubernetes_review.h"
+#include "pairing/kubernetes/kubernetes_review.h"
 #include "pairing/other_senders.h"
 #include "pairing/shared_files.h"
 #include "redact/messages.h"
@@ -48,10 +49,25 @@ std::string formatDiffOf(const PairDraft& draft, const std::string& file)
         file, old == draft.original().files.end() ? std::nullopt : std::optional(old->second), draft.text(file));
 }
 
+/// Returns the secrets in `files`. The `secrets` of a Compose file are only names, unlike those of `http_headers`.
+redact::SecretSet findSecretValues(edit::FileTexts files)
+{
+    for (auto& [name, text] : files) {
+        yaml::Node root = text.find("secrets:") == std::string::npos ? yaml::Node() : yaml::parseResolvedYaml(text);
+        if (yaml::memberOf(&root, "services") == nullptr)
+            continue;
+        yaml::takeMember(root, "secrets");
+        for (yaml::Member& service : yaml::ensureMember(root, "services").members)
+            yaml::takeMember(service.value, "secrets");
+        text = yaml::formatYaml(root);
+    }
+    return redact::findSecretsInFiles(files);
+}
+
 Status reviewFiles(PairDraft& draft)
 {
     PairResult& result = draft.result();
-    const auto secrets = redact::findSecretsInFiles(result.files), ownSecrets = deploy::findSecrets(result.deployment);
+    const auto secrets = findSecretValues(result.files), ownSecrets = deploy::findSecrets(result.deployment);
     const auto hide = [&](const std::string& text) { return ownSecrets.replaceIn(secrets.replaceIn(text)); };
     for (const auto& entry : result.files) {
         const std::string& file = entry.first;
@@ -66,7 +82,7 @@ Status reviewFiles(PairDraft& draft)
                 {file});
         }
         const std::string diff = formatDiffOf(draft, file);
-        if (!draft.original().files.contains(file) && !redact::findSecretsInFiles({entry}).empty())
+        if (!draft.original().files.contains(file) && !findSecretValues({entry}).empty())
             return refuse(
                 I18n::tr("%1 would get a copy of a secret. Move it into a variable or a file first."), {file});
         if (const auto& url = draft.options().heartbeatUrl;
@@ -100,16 +116,18 @@ lint::CheckFinding placeInOriginal(
 void reportOpenPorts(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
+    if (draft.result().files.empty())
+        return;
     std::set<std::uint16_t> ports;
     for (const std::string& address : platform.sharedAddresses())
         ports.insert(lint::parseHostAndPort(address).port);
     for (const PairMember& member : draft.members())
         for (const lint::ServerSocket& socket : lint::listSockets(*member.server))
-            if (draft.addsMachine() ? !lint::isLoopback(socket.host)
-                                    : member.isNew && !lint::hasOwnNetwork(*member.server))
+            if (draft.hasSecondMachine() ? !lint::isLoopback(socket.host)
+                                         : member.isNew && !lint::hasOwnNetwork(*member.server))
                 ports.insert(socket.port);
     const std::string list = joined(ports, ", ", [](std::uint16_t port) { return std::to_string(port); });
-    if (draft.addsMachine())
+    if (draft.hasSecondMachine())
         draft.warn(I18n::tr("Allow TCP %1 and UDP %2 only between the machines. They have no password."),
             {list, std::to_string(lint::gossipPortOf(*draft.first(ServerKind::Alertmanager).server))});
     else if (!ports.empty())

@@ -3,6 +3,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/editing/source_edits.h"
+#include "export/configuration/pair_needs.h"
 #include "export/review/missing_values.h"
 #include "lint/sockets.h"
 #include "pairing/steps.h"
@@ -46,6 +47,20 @@ std::vector<FlagChange> planListeners(PairDraft& draft, const PairMember& member
     return out;
 }
 
+Status checkSecondListener(PairDraft& draft, const PairMember& member)
+{
+    const deploy::Tristate isKnown = exports::hasFeature(*member.server, exports::PairFeature::SeveralListenAddresses);
+    if (isKnown == deploy::Tristate::No)
+        return refuse(
+            I18n::tr("%1 listens only on localhost, and its release cannot have a second address. Give it the "
+                     "address of its machine, or upgrade it."),
+            {member->baseName()});
+    if (isKnown == deploy::Tristate::Unknown)
+        draft.warn(
+            I18n::tr("Alertmanager gets a second --web.listen-address. Releases before 0.25 do not start with it."));
+    return {};
+}
+
 /// Returns the external URL of a new server, if that of the first names its own machine or port, and no proxy.
 std::optional<std::string> findOwnExternalUrl(const PairDraft& draft, const PairMember& sibling)
 {
@@ -72,7 +87,7 @@ Result<std::string> findHost(const PairPlatform& platform, const PairMember& mem
     const PairDraft& draft = platform.draft();
     std::string out = member.machineAddress;
     if (lint::hasOwnNetwork(*member.server) || member->syntax == deploy::ServerSyntax::Workload) {
-        if (out.empty() || draft.addsMachine())
+        if (out.empty() || draft.hasSecondMachine())
             out = platform.hostNameOf(member);
     } else if (draft.isOnOneMachine()) {
         out = boundHost.empty() ? "127.0.0.1" : boundHost;
@@ -160,9 +175,12 @@ Status separateSiblings(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
     for (const PairMember& member : draft.members()) {
-        if (isManaged(member) || member->syntax == deploy::ServerSyntax::Workload)
+        if (draft.members(member->kind).size() < 2 || isManaged(member) ||
+            member->syntax == deploy::ServerSyntax::Workload)
             continue;
         auto changes = lint::hasOwnNetwork(*member.server) ? std::vector<FlagChange>() : planListeners(draft, member);
+        if (std::ranges::any_of(changes, &FlagChange::isRepeatable))
+            HALAB_TRY(checkSecondListener(draft, member));
         const deploy::ServerStorage& data = member->storage;
         const bool maySharePath = data.path.empty() && !lint::isContainer(*member.server);
         if (member.isNew &&

@@ -320,18 +320,17 @@ PairResult tryPair(
 PairResult planAndTryPair(
     const deploy::DeploymentInput& input, const PairOptions& options, const PairProgress& progress)
 {
-    PairResult planned = planPair(input, options);
-    if (!planned.problem.empty())
-        return planned;
-    const auto secrets = deploy::findSecrets(planned.deployment);
-    const std::size_t plannedWarningCount = planned.warnings.size();
-    PairResult out = tryPair(input, std::move(planned), options, progress);
-    out.problem = redact::redactMessage(out.problem, secrets);
-    for (std::string& text : out.assumptions)
-        text = redact::redactMessage(text, secrets);
-    for (std::size_t i = plannedWarningCount; i < out.warnings.size(); ++i)
-        out.warnings[i] = redact::redactMessage(out.warnings[i], secrets);
-    return out;
+    return planPair(input, options, [&](PairResult planned) {
+        const auto secrets = deploy::findSecrets(planned.deployment);
+        const std::size_t plannedWarningCount = planned.warnings.size();
+        PairResult out = tryPair(input, std::move(planned), options, progress);
+        out.problem = redact::redactMessage(out.problem, secrets);
+        for (std::string& text : out.assumptions)
+            text = redact::redactMessage(text, secrets);
+        for (std::size_t i = plannedWarningCount; i < out.warnings.size(); ++i)
+            out.warnings[i] = redact::redactMessage(out.warnings[i], secrets);
+        return out;
+    });
 }
 
 /// Returns the name of another deployment of `input` that does get a patch, or an empty string.

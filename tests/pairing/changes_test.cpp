@@ -36,12 +36,16 @@ Replacements::value_type addToAlertmanager(const std::string& line)
 {
     return {alertmanagerImage, alertmanagerImage + "    " + line + "\n"};
 }
+Replacements::value_type addToUnits(const std::string& lines)
+{
+    return {"User=monitor\n", "User=monitor\n" + lines + "\n"};
+}
 Replacements::value_type addService(const std::string& line) { return {"services:\n", "services:\n  " + line + "\n"}; }
 
 const std::vector<ChangeCase> changeCases{
     {"default command is written out", "compose", 1, {},
         {"- --storage.path=/alertmanager\n      - --cluster.peer=alertmanager-2:9094", "samples-2:/prometheus",
-            "127.0.0.1:9091:9090", "one machine", "compose restart prometheus", "!PrometheusDown"}},
+            "127.0.0.1:9091:9090", "one machine", "compose exec prometheus kill -HUP 1", "!PrometheusDown"}},
     {"down alert is added", "compose", 1, {{"up == 0", "cranes == 0"}}, {"alert: PrometheusDown"}},
     {"taken name and port", "compose", 1, {addService("prometheus-2: {image: pushgateway, ports: ['9091:9091']}")},
         {"  prometheus-3:", "127.0.0.1:9092:9090"}},
@@ -52,13 +56,13 @@ const std::vector<ChangeCase> changeCases{
             "command: --config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path /etc/prometheus/data")},
         {"--storage.tsdb.path=/etc/prometheus/data/replica-2"}},
     {"proxy routes stay with the first", "compose", 1, {addToPrometheus("labels: [traefik.enable=true, team=quay]")},
-        {"- team=quay", "!- traefik"}},
+        {"- team=quay\n      - traefik.enable=false", "!- traefik.enable=true"}},
     {"files mounted alone", "compose", 2,
         {{"./conf:/etc/prometheus:ro",
              "./conf/prometheus.yml:/etc/prometheus/prometheus.yml\n      - ./conf/rules.yml:/rules/a.yml"},
             {"[rules.yml]", "[/rules/*.yml]"}},
         {"./conf/high-availability.yml:/rules/high-availability.yml", "[/rules/*.yml]",
-            " conf/high-availability.yml conf/"}},
+            "add_tree file '' conf/high-availability.yml"}},
     {"gossip was off", "compose", 1,
         {addToAlertmanager("command: [--config.file=/etc/alertmanager/alertmanager.yml, --cluster.listen-address=]")},
         {"--cluster.listen-address=0.0.0.0:9094"}},
@@ -106,16 +110,57 @@ const std::vector<ChangeCase> changeCases{
     {"listens on loopback", "debian", 2,
         {{"ARGS=\"\"", "ARGS=\"--web.listen-address=127.0.0.1:9093 --cluster.listen-address=\""}},
         {"--web.listen-address=10.0.0.12:9093", "127.0.0.1:9093 --cluster.listen-address=10.0.0.11:9094"}},
-    {"files outside the folder", "units", 2, {{"receivers:", "templates: [/opt/mail/*.tmpl]\nreceivers:"}},
-        {"-chP /etc/prometheus /opt/mail /usr/local/bin/alertmanager"}},
+    {"only named files are copied", "units", 2, {},
+        {"add_named alertmanager /etc/prometheus/alertmanager.yml", "add_tree program '' /usr/local/bin/alertmanager",
+            "add_folder data /srv/prometheus", "!'' /etc/prometheus\n"}},
+    {"wrapper of the program", "units", 2,
+        {{"ExecStart=/usr/local/bin/prometheus", "ExecStart=/usr/bin/nice /usr/local/bin/prometheus"}},
+        {"add_tree program '' /usr/local/bin/prometheus", "!program '' /usr/bin/nice", "printf '%s\\n' /usr/bin/nice"}},
+    {"accounts and optional variables", "units", 2, {addToUnits("Group=quay\nEnvironmentFile=-/etc/proxy.env")},
+        {"groupadd --system --force quay", "add_tree unit '' /etc/proxy.env"}},
+    {"hooks act on their own server", "units", 1,
+        {{"ReadWritePaths=/srv/prometheus\n",
+            "ExecStartPre=-/bin/rm -f /srv/prometheus/lock\nExecReload=/usr/bin/curl -X POST \\\n  "
+            "localhost:9090/-/reload\n"
+            "ExecStop=/usr/bin/curl -X POST localhost:9090/-/quit\nStandardOutput=file:/var/log/p\n"}},
+        {"rm -f /srv/prometheus-2/lock\nExecReload=/bin/kill -HUP $MAINPID\nExecStart=", "!/-/quit", "!/var/log/p"}},
+    {"second unit outlives the first", "units", 1,
+        {{"[Install]", "[Unit]\nBindsTo=alertmanager.service time-sync.target\n[Install]"}},
+        {"BindsTo=time-sync.target"}},
+    {"folder of another unit", "units", 1,
+        {{"+systemd/db.service", "[Service]\nExecStart=/usr/bin/db --data=/srv/prometheus-2/tables\n"}},
+        {"--storage.tsdb.path=/srv/prometheus-3"}},
+    {"data in a variable with a slash", "compose", 1,
+        {{"samples:/prometheus", "${SAMPLES}:/prometheus"}, {"+.env", "SAMPLES=/srv/samples/\n"}},
+        {"- /srv/samples-2:/prometheus", "/srv/samples) /srv/samples-2"}},
+    {"data below a variable", "compose", 1, {{"samples:/prometheus", "${DISK:-/srv}/samples:/prometheus"}},
+        {"${DISK:-/srv}/samples-2:/prometheus", "/srv/samples) /srv/samples-2"}},
+    {"override merges as Compose does", "compose", 2,
+        {addToAlertmanager("environment: [TZ=UTC]"),
+            {"+compose.override.yaml",
+                "services:\n  alertmanager:\n    environment: {LANG: C}\n    volumes: ['/srv/am:/alertmanager']\n"}},
+        {"TZ: ", "LANG: C", "add_folder data /srv/am /srv/am-2", "!silences-2"}},
+    {"secret from a file", "compose", 2,
+        {addToAlertmanager("secrets: [duty]"),
+            {"volumes:\n  samples:", "secrets:\n  duty: {file: ./duty.txt}\nvolumes:\n  samples:"},
+            {"+duty.txt", "q7Zk2mXw9Lp4\n"}},
+        {"add_tree file '' duty.txt", "!q7Zk2mXw9Lp4"}},
+    {"link under its own name", "compose", 2, {addToPrometheus("links: ['alertmanager:alertmanager']")},
+        {"== conf/high-availability.yml"}},
+    {"health check of the first", "compose", 1,
+        {addToPrometheus("healthcheck: {test: 'wget -qO- prometheus:9090/-/ready'}")}, {"!healthcheck:\n"}},
+    {"image without a release", "compose", 2, {{":v3.5.3", ""}}, {"prom/prometheus names no release"}},
+    {"late address", "compose", 2, {}, {"ip_nonlocal_bind=1"}},
+    {"rule that needs history", "compose", 1, {{"absent(tide)", "'increase(backups_total[26h]) == 0'"}},
+        {"would page falsely: Flood", "--duration=27h 'alertname=\"Flood\"'"}},
     {"unused volume", "compose", 2, {{"silences:/alertmanager", "silences:/data"}}, {"silences: {}"}},
     {"hardened unit", "units", 1, {},
         {"ReadWritePaths=/srv/prometheus-2", "--storage.tsdb.path=/srv/prometheus-2 \\\n",
-            "install -d -o monitor /srv/prometheus-2"}},
+            "/srv/prometheus) /srv/prometheus-2"}},
     {"own claim and labels", "deployments", 1, {},
         {"claimName: prometheus-2", "app: prometheus-2", "--cluster.label=", "!replicas: 2"}},
     {"balancer is bypassed", "statefulsets", 1, {{"'exporter:9100'", "'alertmanager:9093'"}},
-        {"instance: alertmanager:9093", "!['alertmanager:9093'"}},
+        {"regex: alertmanager:9093", "replacement: alertmanager-0."}},
     {"operator writes once", "operator", 1, {}, {"regex: .*-1", "replicas: 2 # so far"}},
     {"pod without a volume stays", "chart", 1, {},
         {"retention: 30d\n            replicas: 2\n          podDisruptionBudget", "may share a node"}},
@@ -136,6 +181,30 @@ const std::vector<ChangeCase> refusalCases{
         {"copy of a secret", "!q7Zk2mXw9Lp4"}},
     {"secret in a unit", "units", 1, {{"User=", "Environment=API_TOKEN=q7Zk2mXw9Lp4\nUser="}},
         {"copy of a secret", "!q7Zk2mXw9Lp4"}},
+    {"unknown key of a service", "compose", 1, {addToPrometheus("warp_drive: true")},
+        {"compose.yaml:9: HA Lab does not know “warp_drive”"}},
+    {"hook of a service", "compose", 1, {addToPrometheus("post_start: [{command: ./register}]")},
+        {"compose.yaml:9: ", "post_start"}},
+    {"unknown key of a unit", "units", 2, {addToUnits("WarpDrive=yes")},
+        {"service:3: HA Lab does not know “WarpDrive”"}},
+    {"unknown hook", "units", 2, {addToUnits("ExecStopPost=/opt/leave-balancer")}, {"service:3: ", "ExecStopPost"}},
+    {"hook that deletes elsewhere", "units", 1,
+        {addToUnits("ExecStartPre=/bin/rm -rf /srv/alertmanager/../prometheus")}, {"service:3: "}},
+    {"mount that the second machine lacks", "units", 2, {{"[Install]", "[Unit]\nRequires=srv.mount\n[Install]"}},
+        {"“Requires”"}},
+    {"override tag", "compose", 2, {{"+compose.override.yaml", "services:\n  prometheus:\n    ports: !reset []\n"}},
+        {"compose.override.yaml:3: ", "ports: !reset"}},
+    {"data in an unset variable", "compose", 1, {{"samples:/prometheus", "${DISK}/samples:/prometheus"}},
+        {"Set the variable in .env"}},
+    {"variables of another service", "compose", 2,
+        {addToPrometheus("env_file: all.env"), addService("db: {image: postgres, env_file: all.env}"),
+            {"+all.env", "DB_PASSWORD=q7Zk2mXw9Lp4\n"}},
+        {"all.env, which may hold secrets of db", "!q7Zk2mXw9Lp4"}},
+    {"internal network", "compose", 2,
+        {{"  cap_drop: [ALL]\n", "  networks: [inner]\n"},
+            {"volumes:\n  samples:", "networks:\n  inner: {internal: true}\nvolumes:\n  samples:"}},
+        {"internal network"}},
+    {"script of the user", "compose", 2, {{"+pair.sh", "#!/bin/sh\necho mine\n"}}, {"you have a file of that name"}},
     {"local discovery", "compose", 2,
         {{"metrics_path: /metrics.txt", "docker_sd_configs: [{host: 'unix:///var/run/docker.sock'}]"}},
         {"job cranes finds its targets"}},
@@ -234,6 +303,79 @@ private Q_SLOTS:
                 prometheus::relabel(alert, server->prometheus.value_or(deploy::PrometheusSetup()).alertRelabelling) &&
                 alert == original);
         }
+    }
+
+    void doublesOnlyAlertmanager_data()
+    {
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<bool>("hasTwoMachines");
+        for (const char* input : {"compose", "debian", "units"})
+            for (const int machines : {1, 2})
+                QTest::addRow("%s on %d", input, machines) << input << (machines == 2);
+    }
+    void doublesOnlyAlertmanager()
+    {
+        QFETCH(QString, input);
+        QFETCH(bool, hasTwoMachines);
+        const auto files = readPairInput(input.toStdString());
+        const auto half = pairing::planPair(deploy::readDeployment(files),
+            {.machines = hasTwoMachines ? twoMachines : std::vector<std::string>(),
+                .kinds = {deploy::ServerKind::Alertmanager}});
+        QVERIFY2(
+            half.newServers.size() == 1 && half.deployment.serversOfKind(deploy::ServerKind::Prometheus).size() == 1,
+            printPair(half).c_str());
+        const auto whole = pairing::planPair(deploy::readDeployment(withChanges(files, half.files)), {});
+        QVERIFY2(whole.newServers.size() == 1, printPair(whole).c_str());
+        const auto servers = whole.deployment.serversOfKind(deploy::ServerKind::Prometheus);
+        QCOMPARE(servers.front()->machine != servers.back()->machine, hasTwoMachines);
+    }
+
+    void repairsLaterTarget_data()
+    {
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("repair");
+        QTest::newRow("compose") << "tugs:9101"
+                                 << "10.0.0.11:9101:9101";
+        QTest::newRow("debian") << "localhost:9101"
+                                << "replacement: 10.0.0.11:9101";
+        QTest::newRow("units") << "127.0.0.1:9101"
+                               << "replacement: 10.0.0.11:9101";
+    }
+    void repairsLaterTarget()
+    {
+        QFETCH(QString, target);
+        QFETCH(QString, repair);
+        auto files = readPairInput(QTest::currentDataTag());
+        files = withChanges(files, pairing::planPair(deploy::readDeployment(files), {.machines = twoMachines}).files);
+        for (auto& [name, text] : files) {
+            replaceAll(text, ":9100']", ":9100', '" + target.toStdString() + "']");
+            if (name == "compose.yaml")
+                replaceAll(text, "services:\n", "services:\n  tugs:\n    image: example/tugs\n");
+        }
+        const auto result = pairing::planPair(deploy::readDeployment(files), {});
+        const std::string text = printPair(result);
+        QVERIFY2(
+            text.find(repair.toStdString()) != std::string::npos && text.find("sh pair.sh sync") != std::string::npos,
+            text.c_str());
+        const auto again = pairing::planPair(deploy::readDeployment(withChanges(files, result.files)), {});
+        QVERIFY2(again.problem.empty() && again.files.empty(), printPair(again).c_str());
+    }
+
+    void saysHowToMovePair_data()
+    {
+        QTest::addColumn<bool>("hasTwoMachines");
+        QTest::newRow("from one machine") << false;
+        QTest::newRow("from other machines") << true;
+    }
+    void saysHowToMovePair()
+    {
+        QFETCH(bool, hasTwoMachines);
+        auto files = readPairInput("compose");
+        const pairing::PairOptions options{.machines = hasTwoMachines ? twoMachines : std::vector<std::string>()};
+        files = withChanges(files, pairing::planPair(deploy::readDeployment(files), options).files);
+        const auto moved = pairing::planPair(deploy::readDeployment(files), {.machines = {"10.0.0.11", "10.0.0.13"}});
+        QVERIFY2(
+            moved.problem.find("--undo") != std::string::npos && moved.manualLines.empty(), printPair(moved).c_str());
     }
 
     void patchOfDesignHasAddedServers()

@@ -69,7 +69,7 @@ private Q_SLOTS:
         QVERIFY2(ran.err.simplified().contains(
                      "Prometheus no page one page Alertmanager no page one page A machine no page one page"),
             ran.err.constData());
-        QVERIFY2(ran.err.contains("amtool cluster show"), ran.err.constData());
+        QVERIFY2(ran.err.contains("sh pair.sh sync"), ran.err.constData());
         QVERIFY(readText("conf/prometheus.yml") != before);
         QCOMPARE(readIdentity("conf/prometheus.yml"), identity);
         QCOMPARE(readText(".halab-backup/1/conf/prometheus.yml"), before);

@@ -3,7 +3,7 @@
 #include "convert/selection.h"
 #include "deploy/fields/tables.h"
 #include "lint/linter.h"
-#include "pairing/kubernetes_pod_rules.h"
+#include "pairing/kubernetes/kubernetes_pod_rules.h"
 #include "pairing/pair_inputs.h"
 #include "support/registry.h"
 
@@ -139,7 +139,7 @@ const std::vector<PodCase> patchedPods{
         {"--cluster.label=alertmanager.harbour", "!cluster-without-a-label"}},
     {"old release", "deployments", {{"v0.33.1", "v0.25.0"}}, {"!--cluster.label", "reconnect-timeout=5m"}},
     {"Flux", "deployments", {noNamespace, fluxKustomization}, {"git push", "kubectl -n dock exec", "!kubectl apply"}},
-    {"Argo CD", "chart", {}, {"git push", "!kubectl", "!helm upgrade"}},
+    {"Argo CD", "chart", {}, {"git push", " .halab-pair PAIR.md", "!kubectl apply", "!helm upgrade"}},
     {"namespace of a script", "deployments",
         {noNamespace, {"+up.sh", "#!/bin/sh\nkubectl apply -n dock -f monitoring.yaml\n"}},
         {"kubectl -n dock apply -f monitoring.yaml", "kubectl -n dock exec"}},

@@ -125,8 +125,9 @@ private Q_SLOTS:
                         .value()
                         .apply());
         };
-        change(pairing::planPair, {.machines = twoMachines, .folder = root});
-        change(pairing::planPair, {.heartbeatUrl = undoHeartbeatUrl, .folder = root});
+        const auto makePatch = [](const auto& input, const auto& options) { return pairing::planPair(input, options); };
+        change(makePatch, {.machines = twoMachines, .folder = root});
+        change(makePatch, {.heartbeatUrl = undoHeartbeatUrl, .folder = root});
         QVERIFY(deploy::collectFiles(disk, {root + "/compose.yaml"})->texts.contains(root + "/.halab-pair"));
         change(pairing::planUndo, {.folder = root});
         QCOMPARE(deploy::collectFiles(disk, {root})->texts.size(), files.size());
@@ -306,9 +307,9 @@ private Q_SLOTS:
     {
         auto files = pairTexts(readPairInput("compose"));
         const auto count = deploy::readDeployment(files).deployment.servers.size();
-        files["pair.sh"] = "#!/bin/sh\ndocker run -d --name other prom/alertmanager\n";
+        files["pair.sh"] = "#!/bin/sh\n# Written by halab pair\ndocker run -d --name other prom/alertmanager\n";
         QCOMPARE(deploy::readDeployment(files).deployment.servers.size(), count);
-        files.erase(".halab-pair");
+        replaceAll(files["pair.sh"], "# Written by halab pair\n", "");
         QCOMPARE(deploy::readDeployment(files).deployment.servers.size(), count + 1);
     }
 };

@@ -7,13 +7,14 @@
 # two machines, it cuts the power of each. It fails if an alert or a silence is lost, or if a false page arrives.
 # `kubernetes` needs micromamba, and has no firewall, TLS, upgrade or reboot.
 #
-# With pair-compose or pair-debian, it starts a single server instead, and follows what `halab pair` prints.
+# With pair-compose, pair-debian or pair-units, it starts a single server instead, and follows what `halab pair` prints:
+# the rollout, later changes, power cuts with a late address, and the undo.
 #
 # HALAB is build/quick/bin/halab by default. Run it as root, and beside nothing else: emulation is slow.
 set -euo pipefail
 case ${1:-} in
 docker | compose) guests=1 ;;
-debian | compose-two-machines | kubernetes | pair-compose | pair-debian) guests=2 ;;
+debian | compose-two-machines | kubernetes | pair-compose | pair-debian | pair-units) guests=2 ;;
 *) sed -n '2,/^set /s/^# \?//p' "$0" >&2 && exit 2 ;;
 esac
 halab=$(realpath -e "${2:-$(dirname "$0")/../../build/quick/bin/halab}")

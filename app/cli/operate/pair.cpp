@@ -2,15 +2,14 @@
 
 #include "pairing/pair.h"
 
-#include "base/display_escape.h"
 #include "base/flags.h"
 #include "cli/commands.h"
+#include "cli/operate/pair_output.h"
 #include "cli/operate/pair_undo.h"
 #include "common/command_line.h"
 #include "common/deployment_files.h"
 #include "common/file_patch.h"
 #include "common/terminal.h"
-#include "common/text_wrap.h"
 #include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 #include "host/world.h"
@@ -35,81 +34,6 @@ int reportPairError(const std::string& message, int exitCode)
     return exitCode;
 }
 
-void printWrapped(const std::string& prefix, const std::string& text)
-{
-    const std::string line = prefix + escapeLineForDisplay(text);
-    const auto width = terminal::errorColumns();
-    terminal::errorPage((width ? joined(wrapText(line, *width, int(prefix.size())), "\n") : line) + "\n");
-}
-
-void printPairSection(const std::string& title, const std::vector<std::string>& items)
-{
-    if (!items.empty())
-        terminal::errorPage("\n" + title + "\n");
-    for (const std::string& item : items)
-        printWrapped("- ", item);
-}
-
-/// Prints a command so that it can be copied. In a terminal, it is continued with backslashes between its words.
-void printRolloutCommand(const std::string& command)
-{
-    const auto width = terminal::errorColumns();
-    std::string line = "    ";
-    char quote = 0;
-    for (const std::string& word : splitAt(escapeLineForDisplay(command), ' ')) {
-        if (width && quote == 0 && displayWidth(line + word) + 3 > *width)
-            terminal::errorVerbatim(std::exchange(line, "      ") + " \\\n");
-        line += " " + word;
-        for (const char c : word)
-            quote = c == quote ? '\0' : quote == 0 && (c == '\'' || c == '"') ? c : quote;
-    }
-    terminal::errorVerbatim(line + "\n");
-}
-
-void printPairSummary(const pairing::PairResult& result, const FilePatch& patch)
-{
-    constexpr std::size_t assumptionsMax = 2;
-    printWrapped({}, result.headline);
-    if (!patch.files.empty())
-        printWrapped("  ", patch.summarize());
-    const auto printRow = [](const std::string& failure, const std::string& before, const std::string& after) {
-        terminal::errorPage(padText(failure, 30) + padText(before, 12) + after + "\n");
-    };
-    if (result.removedFiles.empty())
-        terminal::errorPage(result.failures.empty() ? "\nIt could not be tried in a simulation.\n" : "\n");
-    if (!result.failures.empty())
-        printRow("If this fails (simulated)", "Today", "As a pair");
-    for (const pairing::FailureComparison& row : result.failures)
-        printRow("  " + row.failure, describeOutcome(row.before), describeOutcome(row.after));
-    for (std::size_t i = 0; i < std::min(result.assumptions.size(), assumptionsMax); ++i)
-        printWrapped("  ", "Not certain: " + result.assumptions[i]);
-    printPairSection("Still single", result.stillSingle);
-    printPairSection("Warnings", result.warnings);
-    printPairSection("Notes", result.notes);
-}
-
-void printRollout(const std::vector<pairing::RolloutStep>& steps)
-{
-    int number = 0;
-    for (const pairing::RolloutStep& step : steps) {
-        printWrapped(
-            std::to_string(++number) + ". ", (step.machine.empty() ? "" : "On " + step.machine + ": ") + step.text);
-        for (const std::string& command : formatCommands(step))
-            printRolloutCommand(command);
-    }
-}
-
-int printRefusal(const pairing::PairResult& result)
-{
-    printWrapped({}, "No patch. " + result.problem);
-    printPairSection("Warnings", result.warnings);
-    if (!result.manualLines.empty())
-        terminal::errorPage("\nBy hand\n");
-    for (const std::string& line : result.manualLines)
-        printWrapped("  ", line);
-    return 1;
-}
-
 int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& options, bool applies, bool undoes)
 {
     const OriginalFiles originals{.folder = options.folder, .base = {}, .texts = input.files};
@@ -120,8 +44,10 @@ int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& op
                   terminal::statusOnStderr("Trying failures: " + std::to_string(done) + " of " + std::to_string(total));
               return true;
           });
-    if (!result.problem.empty())
-        return printRefusal(result);
+    if (!result.problem.empty()) {
+        printPairRefusal(result);
+        return 1;
+    }
     const auto patch = makeFilePatch(originals, result.files, result.removedFiles);
     const auto backup = !patch             ? tl::unexpected(patch.error())
         : applies && !patch->files.empty() ? patch->apply()
@@ -130,17 +56,7 @@ int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& op
         return reportPairError(backup.error().toString(), 1);
     if (!applies)
         terminal::fileContent(patch->toUnifiedDiff());
-    printPairSummary(result, *patch);
-    if (patch->files.empty())
-        return 0;
-    terminal::errorPage("\n");
-    printWrapped({},
-        applies
-            ? "Your files are changed. The backup is in " + *backup + ". Next:"
-            : "Nothing is changed yet. Add --apply, or pipe the patch into " + patch->formatGitCommand() + ". Then:");
-    if (const std::string risk = patch->describeGitRisk(); !applies && !risk.empty())
-        printWrapped("Warning: ", risk);
-    printRollout(result.rollout);
+    printPairOutcome({result, *patch, applies ? std::optional(*backup) : std::nullopt, undoes});
     return 0;
 }
 
@@ -151,6 +67,7 @@ int pairDeployment(const Arguments& arguments)
     pairing::PairOptions options;
     DeploymentFileOptions fileOptions{.command = "halab pair"};
     std::vector<std::string> paths;
+    std::string only;
     bool applies = false, undoes = false;
     Flags flags("halab pair", pairDescription);
     flags.boolean(
@@ -161,6 +78,7 @@ int pairDeployment(const Arguments& arguments)
         "one.");
     flags.string("heartbeat", options.heartbeatUrl,
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes.");
+    flags.choice("only", only, {"alertmanager"}, "Doubles only this server.");
     fileOptions.registerDeploymentFlag(flags);
     flags.arguments("FOLDER", paths, "The folder with your deployment.");
     if (const auto status = parseCommandLine(flags, arguments); !status)
@@ -171,6 +89,8 @@ int pairDeployment(const Arguments& arguments)
     }
     if (paths.size() != 1)
         return reportPairError("name one FOLDER, try --help", 2);
+    if (!only.empty())
+        options.kinds = {deploy::ServerKind::Alertmanager};
     if (const auto status = pairing::validateOptions(options); !status)
         return reportPairError(status.error().message + " Try --help.", 2);
     const QFileInfo path(QString::fromStdString(paths.front()));
@@ -178,7 +98,7 @@ int pairDeployment(const Arguments& arguments)
         return reportPairError(paths.front() + " is not a folder", 2);
     options.folder = deploy::normalizePath(
         path.isDir() ? paths.front() : deploy::findPairFolder(makeMachineHost()->host().disk(), paths.front()));
-    if (undoes && (!options.machines.empty() || !options.heartbeatUrl.empty()))
+    if (undoes && (!options.machines.empty() || !options.heartbeatUrl.empty() || !only.empty()))
         return reportPairError("--undo takes everything back, so it needs no other option than --apply", 2);
     if (undoes) // the record names files that the main file does not
         paths = {options.folder.empty() ? "." : options.folder};

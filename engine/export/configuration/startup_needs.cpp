@@ -2,15 +2,9 @@
 
 namespace halab::exports {
 
-std::string formatNetworkWait(std::string_view otherTargets)
+std::string formatNonlocalBindCommand(bool isIpv6, const std::string& file)
 {
-    const std::string targets = "network-online.target" + (otherTargets.empty() ? "" : " " + std::string(otherTargets));
-    return "Wants=" + targets + "\nAfter=" + targets + "\n";
-}
-
-std::string formatNonlocalBindCommand(bool isIpv6)
-{
-    return "echo net.ipv" + std::string(isIpv6 ? "6" : "4") + ".ip_nonlocal_bind=1 | sudo tee " + nonlocalBindFile +
+    return "echo net.ipv" + std::string(isIpv6 ? "6" : "4") + ".ip_nonlocal_bind=1 | sudo tee " + file +
         " && sudo sysctl --system";
 }
 

@@ -2,6 +2,7 @@
 // machine, and compose.sh, which selects it.
 
 #include "base/text.h"
+#include "export/configuration/startup_needs.h"
 #include "export/targets/writers.h"
 
 #include <algorithm>
@@ -283,8 +284,7 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
                                          : service;
     };
     addContainerSteps(plan, out, commands);
-    runbook.installation.push_back({"echo net.ipv" + std::string(hasIpv6 ? "6" : "4") +
-            ".ip_nonlocal_bind=1 | sudo tee /etc/sysctl.d/60-monitoring.conf && sudo sysctl --system",
+    runbook.installation.push_back({formatNonlocalBindCommand(hasIpv6, "/etc/sysctl.d/60-monitoring.conf"),
         "Let Docker publish the ports before the machine has its address. Otherwise the containers can stay down after "
         "a boot.",
         {}, all});

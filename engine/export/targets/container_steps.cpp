@@ -2,6 +2,7 @@
 
 #include "base/shell_quote.h"
 #include "export/documents/promtool_features.h"
+#include "export/targets/shell_functions.h"
 #include "export/targets/writers.h"
 
 namespace halab::exports {
@@ -18,10 +19,7 @@ inside() { container=$1 && shift && @EXEC@ "$@"; }
 prometheus_servers=@PROMETHEUS@
 alertmanagers=@ALERTMANAGERS@
 
-# The request stays inside the container and has no secret, so any certificate will do.
-metrics_of() { inside "$1" wget -q -Y off --no-check-certificate -O - "$2://127.0.0.1:$metrics"; }
-# The signal comes from inside, because Docker does not restart a container after `docker kill`.
-signal_reload() { inside "$1" kill -HUP 1; }
+@CONTAINER@
 log_since() { @LOGS@; }
 
 @RELOAD@
@@ -75,6 +73,7 @@ void addContainerSteps(const ExportPlan& plan, ExportResult& out, const Containe
                 {"LOGS", fillPlaceholders(commands.logsSince, {{"TIME", "$2"}, {"NAME", "$1"}})},
                 {"PROMETHEUS", namesOf(plan.prometheus)}, {"ALERTMANAGERS", namesOf(plan.alertmanager)},
                 {"FEATURES", promtoolFeatureFlag(plan)}, {"RELOAD", reloadShellFunctions()},
+                {"CONTAINER", containerShellFunctions("127.0.0.1:$metrics")},
                 {"PROMETHEUS-METRICS", metricsPortAndPath(plan.prometheus)},
                 {"ALERTMANAGER-METRICS", metricsPortAndPath(plan.alertmanager)}}));
     out.runbook.reload.push_back({"./reload.sh",

@@ -2,6 +2,7 @@
 
 #include "base/shell_quote.h"
 #include "base/text.h"
+#include "export/targets/shell_functions.h"
 #include "export/targets/writers.h"
 
 namespace halab::exports {
@@ -127,18 +128,7 @@ log_since() { journalctl --unit "$1" --since "@$2"; }
 
 @RELOAD@
 
-# restart SERVICE: waits until it listens and has read its data. Prometheus loads its files only after that.
-restart() {
-  systemctl restart "$1" || return 1
-  for _ in $(seq 600); do
-    sleep 1
-    systemctl is-active --quiet "$1" || break
-    code=0 && metrics_of "$1" http >/dev/null || code=$?
-    case $code in 7 | 28) continue ;; esac # curl could not connect, or got no answer
-    [ "$(loaded_at "$1")" = 0 ] || return 0
-  done
-  return 1
-}
+@RESTART@
 
 # flags_of SERVICE: prints a checksum of the files that it reads only when it starts.
 flags_of() { cat "/etc/default/$1" "/etc/systemd/system/$1.service.d"/* 2>/dev/null | cksum; }
@@ -188,7 +178,8 @@ std::string renderApplyScript(const ExportPlan& plan)
         machines += " ;;\n";
     }
     return fillPlaceholders(applyScriptTemplate,
-        {{"MACHINES", machines}, {"RELOAD", reloadShellFunctions()}, {"FIRST", plan.machineNames.front()},
+        {{"MACHINES", machines}, {"RELOAD", reloadShellFunctions()}, {"RESTART", restartShellFunction()},
+            {"FIRST", plan.machineNames.front()},
             {"PROMETHEUS-PATH", quotedForShell(routePrefixOf(plan.prometheus) + "/metrics")},
             {"ALERTMANAGER-PATH", quotedForShell(routePrefixOf(plan.alertmanager) + "/metrics")}});
 }

@@ -40,9 +40,6 @@ void addGeneratedFile(ExportResult& out, std::string path, std::string_view text
 /// Adds a script that has no settings to explain.
 void addScript(ExportResult& out, std::string path, std::string_view text);
 std::string renderApplyScript(const ExportPlan& plan);
-/// Returns the shell functions `loaded_at SERVER` and `reload SERVER`. The script must define `metrics_of SERVER
-/// SCHEME`, `signal_reload SERVER` and `log_since SERVER SECONDS`.
-std::string reloadShellFunctions();
 
 /// Returns the port on 127.0.0.1 at which a single-machine export publishes a server. `member` is the server's index in
 /// `group`.

@@ -1,5 +1,6 @@
 #include "pairing/rollout/actions.h"
 
+#include "base/i18n.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/configuration/startup_needs.h"
@@ -32,12 +33,10 @@ Words formatAction(const action::EnterFolder& action) { return {"cd " + formatPa
 
 Words formatAction(const action::MakeDataFolder& action)
 {
-    const std::string owner = action.model.empty()
-        ? "-o " + quotedForShell(action.owner)
-        : "$(sudo stat -Lc '-o %u -g %g -m %a' " + formatPath(action.model) + ")";
-    // HA Lab sees only the input. A folder that is in use elsewhere must not get another owner.
     const std::string path = formatPath(action.path);
-    return {"[ -e " + path + " ] && echo STOP: " + path + " exists || sudo install -d " + owner + " " + path};
+    return {"sudo ls -A " + path +
+        " 2>/dev/null | grep -qvx lost+found && echo STOP || sudo install -d $(sudo stat -Lc " +
+        "'-o %u -g %g -m %a' " + formatPath(action.model) + ") " + path};
 }
 
 Words formatAction(const action::MakeAccount& action)
@@ -69,6 +68,11 @@ Words formatAction(const action::InstallFile& action)
     return {program + formatPath(action.source) + " " + formatPath(action.path)};
 }
 
+Words formatAction(const action::CopyPackagedUnit& action)
+{
+    return {"sudo cp " + formatPath("/lib/systemd/system/" + action.unit + ".service") + " " + formatPath(action.path)};
+}
+
 Words formatAction(const action::RemoveFiles& action)
 {
     return {"sudo rm -f " + joined(action.paths, " ", formatPath)};
@@ -76,7 +80,7 @@ Words formatAction(const action::RemoveFiles& action)
 
 Words formatAction(const action::AllowLateAddress& action)
 {
-    return {exports::formatNonlocalBindCommand(action.isIpv6)};
+    return {exports::formatNonlocalBindCommand(action.isIpv6, action::AllowLateAddress::settingsFile)};
 }
 
 Words formatAction(const action::ProbePorts& action)
@@ -107,13 +111,26 @@ Words formatAction(const action::ControlUnits& action)
 Words formatAction(const action::ControlServices& action)
 {
     using enum action::ControlServices::Verb;
-    std::string out = "docker compose" + formatOptions("-f", action.files);
-    out += action.verb == Restart ? " restart" : " up -d --no-deps";
-    if (action.verb == BuildAndStart || action.verb == BuildAndRecreate)
-        out += " --build";
-    if (action.verb == Recreate || action.verb == BuildAndRecreate)
-        out += " --force-recreate";
-    return {out + " " + formatWords(action.services)};
+    const std::string compose = "docker compose" + formatOptions("-f", action.files);
+    const std::string up = compose + " up -d --no-deps ";
+    const std::string services = formatWords(action.services);
+    switch (action.verb) {
+    case List:
+        return {compose + " ps " + services};
+    case Start:
+        return {up + services};
+    case BuildAndStart:
+        return {up + "--build " + services};
+    case Recreate:
+        return {up + "--force-recreate " + services};
+    case BuildAndRecreate:
+        return {up + "--build --force-recreate " + services};
+    case Restart:
+        return {compose + " restart " + services};
+    case Reload:
+        return {compose + " exec " + services + " kill -HUP 1"};
+    }
+    return {};
 }
 
 Words formatAction(const action::RemoveContainers& action)
@@ -165,9 +182,14 @@ Words formatAction(const action::CommitFiles& action)
 
 } // namespace
 
+std::string describeStep(const RolloutStep& step)
+{
+    return step.machine.empty() ? step.text : formatText(I18n::tr("On %1: %2"), {step.machine, step.text});
+}
+
 std::vector<std::string> formatCommands(const RolloutStep& step)
 {
-    Words out = step.commands;
+    Words out;
     for (const RolloutAction& action : step.actions)
         std::ranges::move(
             std::visit([](const auto& typed) { return formatAction(typed); }, action), std::back_inserter(out));

@@ -19,10 +19,10 @@ struct EnterFolder {
     std::string path;
 };
 
-/// Creates the data folder of a new server. It gets the owner and mode of the folder `model`, or else `owner`.
+/// Creates the data folder of a new server, with the owner and mode of the folder `model`. Leaves a folder alone that
+/// has files, because HA Lab sees only its input.
 struct MakeDataFolder {
-    std::string path;
-    std::string model = {}, owner = {};
+    std::string path, model;
 };
 
 /// Creates a system user and its groups, unless they exist.
@@ -42,12 +42,19 @@ struct InstallFile {
     bool isNew = false;
 };
 
+/// Copies the unit of a Debian package to `path`.
+struct CopyPackagedUnit {
+    std::string unit, path;
+};
+
 struct RemoveFiles {
     Words paths;
 };
 
 /// Lets programs bind an address that the machine gets only later in its boot.
 struct AllowLateAddress {
+    static constexpr char settingsFile[] = "/etc/sysctl.d/60-halab-pair.conf";
+
     bool isIpv6 = false;
 };
 
@@ -65,7 +72,7 @@ struct ControlUnits {
 };
 
 struct ControlServices {
-    enum class Verb { Start, BuildAndStart, Recreate, BuildAndRecreate, Restart };
+    enum class Verb { List, Start, BuildAndStart, Recreate, BuildAndRecreate, Restart, Reload };
 
     Verb verb;
     Words files; ///< Empty if Compose finds the project's files by itself.
@@ -111,17 +118,20 @@ struct CommitFiles {
 } // namespace action
 
 using RolloutAction = std::variant<action::EnterFolder, action::MakeDataFolder, action::MakeAccount,
-    action::InstallPackages, action::InstallFile, action::RemoveFiles, action::AllowLateAddress, action::ProbePorts,
-    action::ControlUnits, action::ControlServices, action::RemoveContainers, action::RunPairScript, action::RunAmtool,
-    action::ApplyManifests, action::UpgradeRelease, action::RunKubectl, action::CommitFiles>;
+    action::InstallPackages, action::InstallFile, action::CopyPackagedUnit, action::RemoveFiles,
+    action::AllowLateAddress, action::ProbePorts, action::ControlUnits, action::ControlServices,
+    action::RemoveContainers, action::RunPairScript, action::RunAmtool, action::ApplyManifests, action::UpgradeRelease,
+    action::RunKubectl, action::CommitFiles>;
 
 struct RolloutStep {
     std::string text;
     std::vector<RolloutAction> actions = {};
-    std::vector<std::string> commands = {};
     std::string machine = {}; ///< The address of the second machine, if the actions run there.
+    bool startsServers = false;
 };
 
+/// Returns the text of a step, after the name of its machine if it has one.
+std::string describeStep(const RolloutStep& step);
 /// Returns the shell commands of a step. Each is one line.
 std::vector<std::string> formatCommands(const RolloutStep& step);
 

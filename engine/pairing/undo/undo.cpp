@@ -8,6 +8,7 @@
 #include "deploy/pair_files.h"
 #include "deploy/paths.h"
 #include "pairing/platform.h"
+#include "pairing/rollout/rollout.h"
 #include "pairing/undo/file_undo.h"
 #include "pairing/undo/leftovers.h"
 #include "redact/messages.h"
@@ -115,7 +116,7 @@ Status addWayBack(const deploy::DeploymentInput& input, deploy::DeploymentInput&
         draft.write(file, text, {});
     draft.reread();
     HALAB_TRY(checkForLeftovers(draft, selected->deployment, oldErrors));
-    auto steps = platform ? (*platform)->describeUndo() : std::vector<RolloutStep>();
+    auto steps = platform ? describeUndoSteps(**platform) : std::vector<RolloutStep>();
     if (steps.empty())
         steps = {{.text = I18n::tr("Deploy the changed files. Remove the servers that they no longer have.")}};
     result.rollout.insert(result.rollout.end(), steps.begin(), steps.end());

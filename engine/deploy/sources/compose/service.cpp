@@ -230,7 +230,8 @@ private:
         if (const auto* name = member("hostname"))
             m_service.hostName = interpolate(*name).value;
         for (const SourceValue& link : listOf(member("links"))) // "service:name"
-            if (const auto colon = link.value.find(':'); colon != std::string::npos)
+            if (const auto colon = link.value.find(':');
+                colon != std::string::npos && link.value.substr(0, colon) != link.value.substr(colon + 1))
                 m_service.extraHosts.emplace_back(link.value.substr(colon + 1), "");
         const auto* networks = member("networks");
         for (const SourceValue& name : listOf(networks))

@@ -1,0 +1,135 @@
+#include "pairing/rollout/common_steps.h"
+
+#include "base/durations.h"
+#include "deploy/pair_files.h"
+#include "deploy/setups.h"
+#include "export/configuration/pair_needs.h"
+#include "lint/sockets.h"
+
+#include <algorithm>
+
+namespace halab::pairing {
+
+RolloutStep makeDataFolderStep()
+{
+    return {.text = I18n::tr("Create the data folders of the new servers. If this prints STOP, the folder is in use: "
+                             "do not go on before you have moved its files away.")};
+}
+
+std::vector<RolloutStep> listLateAddressSteps(const PairDraft& draft)
+{
+    const auto& machines = draft.options().machines;
+    const action::AllowLateAddress action{.isIpv6 = machines.front().find(':') != std::string::npos};
+    const std::string text = I18n::tr("Let the servers start at boot before the machine has its address.");
+    return {{.text = text, .actions = {action}}, {.text = text, .actions = {action}, .machine = machines.back()}};
+}
+
+RolloutStep makeLateAddressUndoStep()
+{
+    return {.text = I18n::tr("On both machines, remove the setting for late addresses. It ends with the next boot."),
+        .actions = {action::RemoveFiles{{action::AllowLateAddress::settingsFile}}}};
+}
+
+RolloutStep makeReachabilityStep(const PairPlatform& platform)
+{
+    const auto& machines = platform.draft().options().machines;
+    action::ProbePorts probe{.host = machines.front(), .ports = {}};
+    for (const std::string& address : platform.sharedAddresses())
+        probe.ports.push_back(lint::parseHostAndPort(address).port);
+    RolloutStep out{
+        .text = I18n::tr(
+            "Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it."),
+        .machine = machines.back()};
+    if (!probe.ports.empty())
+        out.actions.emplace_back(std::move(probe));
+    return out;
+}
+
+RolloutStep makeScriptStartStep(const Result<MachineSync>& sync)
+{
+    std::vector<std::string> files, folders;
+    for (const SyncedPath& entry : sync ? sync->paths : std::set<SyncedPath>()) {
+        const bool isFolder = entry.kind == SyncedPath::Kind::DataFolder || entry.kind == SyncedPath::Kind::EmptyFolder;
+        (isFolder ? folders : files).push_back(entry.path);
+    }
+    std::string text = formatText(I18n::tr("Start the new servers. This copies the configurations, the files that "
+                                           "they name, and these: %1."),
+        {joined(files)});
+    if (!folders.empty())
+        text += " " + formatText(I18n::tr("It creates these folders: %1."), {joined(folders)});
+    return {
+        .text = text, .actions = {action::RunPairScript{deploy::pairScriptFileName, "start"}}, .startsServers = true};
+}
+
+RolloutStep makeScriptRemoveStep(const PairDraft& draft)
+{
+    return {.text = describeRemoval(),
+        .actions = {action::RunPairScript{
+            "~/" + std::string(secondMachineFolder) + "/" + deploy::pairScriptFileName, "remove"}},
+        .machine = draft.options().machines.back()};
+}
+
+std::string describeWait(const PairDraft& draft)
+{
+    using std::chrono::minutes;
+    constexpr minutes restoredFrom{10}; // --rules.alert.for-grace-period
+    Duration wait = minutes{1};
+    if (const auto& setup = draft.first(ServerKind::Prometheus)->prometheus)
+        for (const deploy::AlertRule& alert : setup->alerts)
+            if (const Duration pending = alert.forDuration.value_or(Duration());
+                pending < restoredFrom && alert.group != exports::selfMonitoringName)
+                wait = std::max(wait, pending + setup->scrapeInterval + setup->evaluationInterval);
+    return formatText(I18n::tr("Wait %1, so that the new Prometheus fires the current alerts. Restart the first one."),
+        {formatDuration(std::chrono::ceil<minutes>(wait))});
+}
+
+std::string describeRemoval() { return I18n::tr("Remove the second servers. Their data stays."); }
+
+std::string describeReturn()
+{
+    return I18n::tr("Go on at once, or the first servers report the second as down. Let them use their old files.");
+}
+
+std::vector<std::string> listConfigurationPaths(const PairMember& member)
+{
+    std::vector<std::string> out;
+    if (const deploy::ServerFile* main = deploy::configurationFile(*member.server))
+        out.push_back(main->path);
+    for (const char* name : {"web.config.file", "cluster.tls-config"})
+        if (const deploy::SourceValue* flag = member->flag(name); flag != nullptr && !flag->value.empty())
+            out.push_back(flag->value);
+    return out;
+}
+
+std::vector<std::string> listStartupPaths(const PairMember& member)
+{
+    std::vector<std::string> out;
+    for (const char* name : {"web.console.libraries", "web.console.templates", "web.user-assets"})
+        if (const deploy::SourceValue* flag = member->flag(name); flag != nullptr && !flag->value.empty())
+            out.push_back(flag->value);
+    for (const char* name :
+        {"AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "GOOGLE_APPLICATION_CREDENTIALS", "SSL_CERT_FILE"})
+        if (const auto found = member->environment.find(name);
+            found != member->environment.end() && !found->second.value.empty())
+            out.push_back(found->second.value);
+    return out;
+}
+
+SyncedServer describeSyncedServer(const PairMember& member, const std::string& name)
+{
+    return {.kind = member->kind,
+        .name = name,
+        .isSecond = member.isOnSecondMachine,
+        .webAddress = findOwnWebAddress(member),
+        .configurations = listConfigurationPaths(member),
+        .tool = member->kind == ServerKind::Prometheus ? "promtool" : "amtool"};
+}
+
+tl::unexpected<Error> refuseSharedSecrets(const std::string& file, const std::string& other, const std::string& server)
+{
+    return refuse(I18n::tr("The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, "
+                           "with only its variables."),
+        {file, other, server});
+}
+
+} // namespace halab::pairing

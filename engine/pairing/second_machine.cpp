@@ -1,0 +1,36 @@
+#include "pairing/second_machine.h"
+
+#include "deploy/sources/compose/project.h"
+#include "deploy/sources/systemd/unit_files.h"
+#include "lint/sockets.h"
+#include "pairing/pair.h"
+
+namespace halab::pairing {
+
+bool isMarkedAsSecond(const deploy::DeploymentInput& input, const deploy::DeployedServer& server)
+{
+    const auto file = input.files.find(server.location.file);
+    const std::string mark = server.syntax == deploy::ServerSyntax::Compose
+        ? std::string(deploy::compose::otherMachineKey) + ":"
+        : std::string(deploy::systemd::configurationFolderComment);
+    return file != input.files.end() &&
+        (file->second.starts_with(mark) || file->second.find("\n" + mark) != std::string::npos);
+}
+
+std::vector<std::string> findPairedMachines(const deploy::DeploymentInput& input, const deploy::Deployment& deployment)
+{
+    const auto alertmanagers = deployment.serversOfKind(deploy::ServerKind::Alertmanager);
+    if (alertmanagers.size() != 2)
+        return {};
+    PairOptions options{.machines = {"", ""}};
+    for (const deploy::DeployedServer* server : alertmanagers) {
+        const deploy::SourceValue* advertised = server->flag("cluster.advertise-address");
+        const deploy::SourceValue* address =
+            advertised != nullptr ? advertised : server->flag("cluster.listen-address");
+        if (address != nullptr)
+            options.machines.at(isMarkedAsSecond(input, *server) ? 1 : 0) = lint::parseHostAndPort(address->value).host;
+    }
+    return validateOptions(options) ? options.machines : std::vector<std::string>();
+}
+
+} // namespace halab::pairing
