@@ -12311,20 +12311,8 @@ hochverfügbar</translation>
         <translation>%1 hat kein Volume für seine Daten und verliert sie beim Neustart.</translation>
     </message>
     <message>
-        <source>The second machine also needs these, which the commands do not copy: %1.</source>
-        <translation>Die zweite Maschine braucht auch Folgendes, was die Befehle nicht kopieren: %1.</translation>
-    </message>
-    <message>
         <source>Start the new servers.</source>
         <translation>Starte die neuen Server.</translation>
-    </message>
-    <message>
-        <source>Copy the files. Do that again after each later change.</source>
-        <translation>Kopiere die Dateien. Wiederhole das nach jeder späteren Änderung.</translation>
-    </message>
-    <message>
-        <source>Go to the folder of your files.</source>
-        <translation>Wechsle in den Ordner deiner Dateien.</translation>
     </message>
     <message>
         <source>Restart what has changed.</source>
@@ -12347,20 +12335,12 @@ hochverfügbar</translation>
         <translation>Eine zweite Maschine braucht beide Server und zwei Adressen. „Zum Paar machen“ fragt danach.</translation>
     </message>
     <message>
-        <source>The files do not show which configuration %1 reads. A script, a template or a secret may supply it.</source>
-        <translation>Die Dateien zeigen nicht, welche Konfiguration %1 liest. Sie kann aus einem Skript, einer Vorlage oder einem Secret stammen.</translation>
-    </message>
-    <message>
         <source>Two pods of %1 would share one claim. A StatefulSet has one for each, but you must move the data there yourself.</source>
         <translation>Zwei Pods von %1 würden einen Claim teilen. Ein StatefulSet hat einen für jeden, aber die Daten musst du selbst dorthin bringen.</translation>
     </message>
     <message>
         <source>A drain of the nodes stops only one replica at a time.</source>
         <translation>Das Leeren der Knoten stoppt immer nur ein Replikat.</translation>
-    </message>
-    <message>
-        <source>The replicas never share a node, so your cluster needs two.</source>
-        <translation>Die Replikate teilen nie einen Knoten, also braucht dein Cluster zwei.</translation>
     </message>
     <message>
         <source>When all pods have been ready for two minutes, let them read their new files.</source>
@@ -12377,22 +12357,6 @@ hochverfügbar</translation>
     <message>
         <source>The servers find each other by this name.</source>
         <translation>Die Server finden einander über diesen Namen.</translation>
-    </message>
-    <message>
-        <source>You create your volumes by hand. The claim %1 needs one, too.</source>
-        <translation>Du legst deine Volumes von Hand an. Der Claim %1 braucht auch eines.</translation>
-    </message>
-    <message>
-        <source>These files start no %1. A pair needs both programs.</source>
-        <translation>Diese Dateien starten keinen %1. Ein Paar braucht beide Programme.</translation>
-    </message>
-    <message>
-        <source>There are several Prometheus servers, and %1 has other targets than the rest. HA Lab pairs only one.</source>
-        <translation>Es gibt mehrere Prometheus-Server, und %1 hat andere Ziele als die übrigen. HA Lab verdoppelt nur einen einzelnen.</translation>
-    </message>
-    <message>
-        <source>%1 sends its alerts to no Alertmanager. Connect them first.</source>
-        <translation>%1 sendet seine Alarme an keinen Alertmanager. Verbinde sie zuerst.</translation>
     </message>
     <message>
         <source>HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine.</source>
@@ -12415,10 +12379,6 @@ hochverfügbar</translation>
         <translation>Der Patch fügt einen zweiten Prometheus und einen zweiten Alertmanager hinzu.</translation>
     </message>
     <message>
-        <source>They run on %1.</source>
-        <translation>Sie laufen auf %1.</translation>
-    </message>
-    <message>
         <source>That doubles the need for disk and memory.</source>
         <translation>Das verdoppelt den Bedarf an Platte und Speicher.</translation>
     </message>
@@ -12427,20 +12387,12 @@ hochverfügbar</translation>
         <translation>Installiere die geänderten Dateien auf einer Maschine nach der anderen. Starte dort Alertmanager neu, dann Prometheus.</translation>
     </message>
     <message>
-        <source>Check that each Alertmanager lists its peer (amtool cluster show), and send a test alert (amtool alert add Test). Give amtool the address with --alertmanager.url. From now on, reload both replicas after a change.</source>
-        <translation>Prüfe, ob jeder Alertmanager seinen Peer nennt (amtool cluster show), und sende einen Testalarm (amtool alert add Test). Nenne amtool die Adresse mit --alertmanager.url. Lade künftig nach einer Änderung beide Replikate neu.</translation>
-    </message>
-    <message>
         <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>
         <translation>Zwei Maschinen brauchen zwei verschiedene IP-Adressen: zuerst die deiner Maschine, dann die der neuen.</translation>
     </message>
     <message>
         <source>The heartbeat needs a URL that starts with http:// or https://.</source>
         <translation>Der Heartbeat braucht eine URL, die mit http:// oder https:// beginnt.</translation>
-    </message>
-    <message>
-        <source>This is about %1. For another deployment: %2</source>
-        <translation>Es geht um %1. Für ein anderes Deployment: %2</translation>
     </message>
     <message>
         <source>Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it.</source>
@@ -12487,10 +12439,6 @@ hochverfügbar</translation>
         <translation>Der Patch zeigt ein Geheimnis in %1. Gib ihn nicht weiter.</translation>
     </message>
     <message>
-        <source>Between the machines, allow TCP %1 and UDP %2. Keep everybody else out: the patch adds no password.</source>
-        <translation>Erlaube zwischen den Maschinen TCP %1 und UDP %2. Sperre alle anderen aus: Der Patch fügt kein Passwort hinzu.</translation>
-    </message>
-    <message>
         <source>The pair would not work: %1</source>
         <translation>Das Paar würde nicht funktionieren: %1</translation>
     </message>
@@ -12499,16 +12447,8 @@ hochverfügbar</translation>
         <translation>Alle Server laufen auf einer Maschine. Fällt sie aus, wird niemand benachrichtigt.</translation>
     </message>
     <message>
-        <source>No receiver has an integration, so nobody is paged until you add one. The simulation assumes one.</source>
-        <translation>Kein Empfänger hat eine Integration. Bis du eine hinzufügst, wird niemand benachrichtigt. Die Simulation nimmt eine an.</translation>
-    </message>
-    <message>
         <source>Pushed samples reach only one Prometheus. Let their senders write to both, or the other may report them as absent.</source>
         <translation>Gepushte Messwerte erreichen nur einen Prometheus. Lass ihre Absender an beide schreiben, sonst kann der andere sie als fehlend melden.</translation>
-    </message>
-    <message>
-        <source>Both Prometheus pods may share a node. Give them a volume, and then require podAntiAffinity: now that restart would lose your samples.</source>
-        <translation>Beide Prometheus-Pods können einen Knoten teilen. Gib ihnen ein Volume und verlange dann podAntiAffinity: Jetzt würde dieser Neustart deine Messwerte löschen.</translation>
     </message>
     <message>
         <source>Grafana and other clients of the Service may get the new Prometheus, which starts empty.</source>
@@ -12523,10 +12463,6 @@ hochverfügbar</translation>
         <translation>Kein Heartbeat verlässt dein Netz. Niemand merkt es also, wenn alle Server stehen.</translation>
     </message>
     <message>
-        <source>Start each server twice, with the same files and with data of its own.</source>
-        <translation>Starte jeden Server zweimal, mit denselben Dateien und eigenen Daten.</translation>
-    </message>
-    <message>
         <source>To the flags of both Alertmanagers, add:</source>
         <translation>Ergänze die Flags beider Alertmanager um:</translation>
     </message>
@@ -12537,14 +12473,6 @@ hochverfügbar</translation>
     <message>
         <source>Prometheus has no rule file to which HA Lab can add rules.</source>
         <translation>Prometheus hat keine Regeldatei, die HA Lab ergänzen kann.</translation>
-    </message>
-    <message>
-        <source>The servers do not watch each other: %1 needs credentials, or cannot be reached.</source>
-        <translation>Die Server überwachen einander nicht: %1 braucht Zugangsdaten oder ist nicht erreichbar.</translation>
-    </message>
-    <message>
-        <source>No rules were added to watch the pair. %1</source>
-        <translation>Keine Regeln zur Überwachung des Paars hinzugefügt. %1</translation>
     </message>
     <message>
         <source>%1 already has a route, which stays as it is.</source>
@@ -12579,10 +12507,6 @@ hochverfügbar</translation>
         <translation>Bereite die zweite Maschine vor.</translation>
     </message>
     <message>
-        <source>Install the changed files, and restart Alertmanager.</source>
-        <translation>Installiere die geänderten Dateien und starte Alertmanager neu.</translation>
-    </message>
-    <message>
         <source>Reload Prometheus.</source>
         <translation>Lade Prometheus neu.</translation>
     </message>
@@ -12597,14 +12521,6 @@ hochverfügbar</translation>
     <message>
         <source>no page</source>
         <translation>keine Meldung</translation>
-    </message>
-    <message>
-        <source>In a simulation, your servers notify nobody even today, and a pair would not change that. Run the drill to see why.</source>
-        <translation>In einer Simulation benachrichtigen deine Server schon heute niemanden, und ein Paar würde das nicht ändern. Der Ausfalltest zeigt, warum.</translation>
-    </message>
-    <message>
-        <source>In a simulation, the pair loses an alert: %1 The drill can tell why.</source>
-        <translation>In einer Simulation verliert das Paar einen Alarm: %1 Der Ausfalltest zeigt, warum.</translation>
     </message>
     <message>
         <source>In a simulation, the pair pages twice although nothing fails.</source>
@@ -13213,6 +13129,726 @@ hochverfügbar</translation>
     <message>
         <source>Your release is newer than HA Lab, so these settings are not checked: %1.</source>
         <translation>Deine Version ist neuer als HA Lab, deshalb sind diese Einstellungen nicht geprüft: %1.</translation>
+    </message>
+    <message>
+        <source>git apply resets the mode and owner of %1. --apply keeps them.</source>
+        <translation>git apply setzt Rechte und Eigentümer von %1 zurück. --apply behält sie.</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (entfernt)</translation>
+    </message>
+    <message>
+        <source>%1 must be removed, but is a link or is outside the folder. Remove it first.</source>
+        <translation>%1 muss entfernt werden, ist aber ein Link oder liegt außerhalb des Ordners. Entferne die Datei zuerst.</translation>
+    </message>
+    <message>
+        <source>%1 is a symbolic link, so no file is changed. Remove or rename the link.</source>
+        <translation>%1 ist ein symbolischer Link, deshalb wird keine Datei geändert. Entferne den Link oder benenne ihn um.</translation>
+    </message>
+    <message>
+        <source>The claim of %1 names a volume that another claim has. The pod stays Pending.</source>
+        <translation>Der Claim von %1 nennt ein Volume, das ein anderer Claim belegt. Der Pod bleibt Pending.</translation>
+    </message>
+    <message>
+        <source>No PersistentVolume in these files is left for %1. Without one, the pod stays Pending.</source>
+        <translation>In diesen Dateien ist kein PersistentVolume für %1 übrig. Ohne eines bleibt der Pod Pending.</translation>
+    </message>
+    <message>
+        <source>An update of %1 starts the new pod while the old one still holds the volume.</source>
+        <translation>Ein Update von %1 startet den neuen Pod, während der alte das Volume noch belegt.</translation>
+    </message>
+    <message>
+        <source>A change of %1 does not replace all its running pods.</source>
+        <translation>Eine Änderung von %1 ersetzt nicht alle laufenden Pods.</translation>
+    </message>
+    <message>
+        <source>This Service is not headless, so %1 may not resolve.</source>
+        <translation>Dieser Service ist nicht headless, deshalb lässt sich %1 vielleicht nicht auflösen.</translation>
+    </message>
+    <message>
+        <source>Give each pod a PersistentVolume, and choose them by a selector instead of volumeName.</source>
+        <translation>Gib jedem Pod ein PersistentVolume, und wähle die Volumes mit einem Selektor statt mit volumeName.</translation>
+    </message>
+    <message>
+        <source>In the strategy, set rollingUpdate: {maxSurge: 0, maxUnavailable: 1}.</source>
+        <translation>Setz unter strategy rollingUpdate: {maxSurge: 0, maxUnavailable: 1}.</translation>
+    </message>
+    <message>
+        <source>Use RollingUpdate without a partition, or replace each pod after a change.</source>
+        <translation>Nimm RollingUpdate ohne partition, oder ersetze nach einer Änderung jeden Pod.</translation>
+    </message>
+    <message>
+        <source>Create the Service again with clusterIP: None, or give each pod a headless Service.</source>
+        <translation>Leg den Service mit clusterIP: None neu an, oder gib jedem Pod einen Headless Service.</translation>
+    </message>
+    <message>
+        <source>For a longer --cluster.peer-timeout, first make group_interval longer than that.</source>
+        <translation>Für ein längeres --cluster.peer-timeout setz zuerst group_interval auf einen noch längeren Wert.</translation>
+    </message>
+    <message>
+        <source>The address leads each server to its own machine, and the second one runs no such program.</source>
+        <translation>Die Adresse führt jeden Server zu seiner eigenen Maschine, und auf der zweiten läuft kein solches Programm.</translation>
+    </message>
+    <message>
+        <source>The name of a Compose service resolves only on its own machine.</source>
+        <translation>Der Name eines Compose-Dienstes lässt sich nur auf dessen eigener Maschine auflösen.</translation>
+    </message>
+    <message>
+        <source>The service does not publish this port to the other machine.</source>
+        <translation>Der Dienst veröffentlicht diesen Port nicht für die andere Maschine.</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2, although %3 can.</source>
+        <translation>%1 erreicht %2 nicht, %3 dagegen schon.</translation>
+    </message>
+    <message>
+        <source>One server therefore reports a healthy target as down.</source>
+        <translation>Ein Server meldet deshalb ein gesundes Target als ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Only one Alertmanager can therefore notify this receiver.</source>
+        <translation>Deshalb kann nur ein Alertmanager diesen Empfänger benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>The targets %1 and %2 of the job %3 have the same labels, with instance=&quot;%4&quot;. They write the same series.</source>
+        <translation>Die Targets %1 und %2 des Jobs %3 haben dieselben Labels, mit instance=&quot;%4&quot;. Sie schreiben dieselben Zeitreihen.</translation>
+    </message>
+    <message>
+        <source>Run halab pair on these files. Its patch lets both machines reach the address.</source>
+        <translation>Führe halab pair mit diesen Dateien aus. Mit dem Patch erreichen beide Maschinen die Adresse.</translation>
+    </message>
+    <message>
+        <source>Give each target its own label instance. If a group of static_configs sets that label, move the other targets to a new group.</source>
+        <translation>Gib jedem Target ein eigenes Label instance. Setzt eine Gruppe in static_configs dieses Label, verschiebe die anderen Targets in eine neue Gruppe.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same routes, but loaded different files. They may differ in a secret that the API hides, such as a webhook URL, or only in a comment.</source>
+        <translation>%1 und %2 haben dieselben Routen, aber verschiedene Dateien geladen. Der Unterschied kann ein Geheimnis sein, das die API verbirgt, etwa eine Webhook-URL, oder nur ein Kommentar.</translation>
+    </message>
+    <message>
+        <source>The second machine must reach %1, but Docker publishes no port of an internal network. Give that service a second network.</source>
+        <translation>Die zweite Maschine muss %1 erreichen, aber Docker veröffentlicht keinen Port eines internen Netzes. Gib diesem Dienst ein zweites Netz.</translation>
+    </message>
+    <message>
+        <source>%1 keeps its data in %2, which has no value here. Set the variable in .env.</source>
+        <translation>%1 speichert seine Daten in %2, das hier keinen Wert hat. Setz die Variable in .env.</translation>
+    </message>
+    <message>
+        <source>The volume of the second %1 is on Docker&apos;s own disk, unlike %2. Give it driver_opts of its own if that is too small.</source>
+        <translation>Das Volume des zweiten %1 liegt, anders als %2, auf Dockers eigener Platte. Ist sie zu klein, gib dem Volume eigene driver_opts.</translation>
+    </message>
+    <message>
+        <source>These get new containers, which keep only their volumes: %1.</source>
+        <translation>Diese Dienste bekommen neue Container, die nur ihre Volumes behalten: %1.</translation>
+    </message>
+    <message>
+        <source>Go on only if this lists your running servers. If you start them with -p, set COMPOSE_PROJECT_NAME to that name first.</source>
+        <translation>Mach nur weiter, wenn dies deine laufenden Server auflistet. Startest du sie mit -p, setz zuerst COMPOSE_PROJECT_NAME auf diesen Namen.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell where the second machine would find what %1 mounts at %2. Use a path below the Compose file, or set its variable in .env.</source>
+        <translation>HA Lab kann nicht erkennen, wo die zweite Maschine fände, was %1 unter %2 einhängt. Nimm einen Pfad im Ordner der Compose-Datei, oder setz seine Variable in .env.</translation>
+    </message>
+    <message>
+        <source>The second machine also needs %1, which is not copied.</source>
+        <translation>Die zweite Maschine braucht auch %1, das nicht kopiert wird.</translation>
+    </message>
+    <message>
+        <source>%1 is built from your whole folder, which has the files of other services. Give its build a folder of its own.</source>
+        <translation>%1 wird aus deinem ganzen Ordner gebaut, der auch Dateien anderer Dienste enthält. Gib dem Build einen eigenen Ordner.</translation>
+    </message>
+    <message>
+        <source>%1 names no release, so the second machine may get another one. Pin the tag.</source>
+        <translation>%1 nennt keine Version, also bekommt die zweite Maschine vielleicht eine andere. Leg den Tag fest.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it out, make the pair, and then add it to each server that needs it.</source>
+        <translation>HA Lab kennt „%2“ nicht und weiß daher nicht, ob eine Kopie von %1 sicher ist. Kommentiere es aus, erstelle das Paar und füge es dann jedem Server hinzu, der es braucht.</translation>
+    </message>
+    <message>
+        <source>Correct the file, and try again.</source>
+        <translation>Korrigiere die Datei und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Run halab pair on a copy of the files that it writes, such as the machine&apos;s /etc, and carry the patch over.</source>
+        <translation>HA Lab liest %1 nicht. Führe halab pair mit einer Kopie der Dateien aus, die es schreibt, etwa /etc der Maschine, und übertrage den Patch.</translation>
+    </message>
+    <message>
+        <source>%1 So HA Lab finds no %2 that it can double.</source>
+        <translation>%1 Deshalb findet HA Lab keinen %2, den es verdoppeln kann.</translation>
+    </message>
+    <message>
+        <source>No file here starts this %1. Add its Compose file, unit or manifest to the folder.</source>
+        <translation>Keine Datei hier startet diesen %1. Leg seine Compose-Datei, seine Unit oder sein Manifest in den Ordner.</translation>
+    </message>
+    <message>
+        <source>These files start no %1. Add one and connect it, or name a folder that has both programs.</source>
+        <translation>Diese Dateien starten keinen %1. Füge einen hinzu und verbinde ihn, oder nenne einen Ordner mit beiden Programmen.</translation>
+    </message>
+    <message>
+        <source>Only Prometheus 1 has -alertmanager.url. Upgrade to release 2 or later, and list Alertmanager below alerting in prometheus.yml.</source>
+        <translation>Nur Prometheus 1 hat -alertmanager.url. Aktualisiere auf Version 2 oder neuer, und trag Alertmanager in prometheus.yml unter alerting ein.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the flags of a pair. Upgrade to %2 or later first.</source>
+        <translation>%1 hat die Flags für ein Paar nicht. Aktualisiere zuerst auf %2 oder neuer.</translation>
+    </message>
+    <message>
+        <source>%1 So the files do not show a pair. Check the running servers: %2</source>
+        <translation>%1 Die Dateien zeigen also kein Paar. Prüfe die laufenden Server: %2</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to no Alertmanager. List yours below alerting, and try again.</source>
+        <translation>%1 sendet seine Alarme an keinen Alertmanager. Trag deinen unter alerting ein und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1. If this is a template, run halab pair on what is made of it.</source>
+        <translation>%1. Ist das eine Vorlage, führe halab pair mit der daraus erzeugten Datei aus.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among these files. Name a folder that has it, too.</source>
+        <translation>Die Konfiguration von %1 ist nicht unter diesen Dateien. Nenne einen Ordner, der auch sie enthält.</translation>
+    </message>
+    <message>
+        <source>%1 has other targets than the other Prometheus servers, so they are no pair. To double only Alertmanager, add --only=alertmanager.</source>
+        <translation>%1 hat andere Targets als die übrigen Prometheus-Server, also sind sie kein Paar. Um nur Alertmanager zu verdoppeln, füge --only=alertmanager hinzu.</translation>
+    </message>
+    <message>
+        <source>Thanos gets each series twice. Give its querier --query.replica-label=%1.</source>
+        <translation>Thanos bekommt jede Zeitreihe doppelt. Gib seinem Querier --query.replica-label=%1.</translation>
+    </message>
+    <message>
+        <source>Give Prometheus its replica label back, and let Thanos remove duplicates by that label. Or double only Alertmanager, with --only=alertmanager.</source>
+        <translation>Gib Prometheus sein Replikat-Label zurück, und lass Thanos Duplikate anhand dieses Labels entfernen. Oder verdopple mit --only=alertmanager nur Alertmanager.</translation>
+    </message>
+    <message>
+        <source>The replica label is cleared, so the Thanos sidecars of two pods would offer and upload different samples under the same labels.</source>
+        <translation>Das Replikat-Label ist geleert. Die Thanos-Sidecars zweier Pods würden deshalb verschiedene Messwerte unter denselben Labels anbieten und hochladen.</translation>
+    </message>
+    <message>
+        <source>Both pods use remote write. Your store must remove duplicates by the label __replica__.</source>
+        <translation>Beide Pods nutzen Remote Write. Dein Speicher muss Duplikate anhand des Labels __replica__ entfernen.</translation>
+    </message>
+    <message>
+        <source>To double only Alertmanager, use --only=alertmanager.</source>
+        <translation>Um nur Alertmanager zu verdoppeln, nimm --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>Give each pod its own claim, and make the pair again.</source>
+        <translation>Gib jedem Pod einen eigenen Claim, und erstelle das Paar erneut.</translation>
+    </message>
+    <message>
+        <source>The patch adds the receiver &quot;null&quot;, which the chart&apos;s routes need. Without it, Alertmanager refuses your configuration.</source>
+        <translation>Der Patch fügt den Empfänger &quot;null&quot; hinzu, den die Routen des Charts brauchen. Ohne ihn lehnt Alertmanager deine Konfiguration ab.</translation>
+    </message>
+    <message>
+        <source>%1 uses the DNS of its node, so it cannot find the other pods. Set dnsPolicy: ClusterFirstWithHostNet first.</source>
+        <translation>%1 nutzt das DNS seines Knotens und findet deshalb die anderen Pods nicht. Setz zuerst dnsPolicy: ClusterFirstWithHostNet.</translation>
+    </message>
+    <message>
+        <source>Another Alertmanager may get the address of a lost pod, and must not join.</source>
+        <translation>Ein fremder Alertmanager kann die Adresse eines verlorenen Pods bekommen und darf nicht beitreten.</translation>
+    </message>
+    <message>
+        <source>%1 is paused, so no change reaches its pod. Remove “%2” first.</source>
+        <translation>%1 ist pausiert, deshalb erreicht keine Änderung seinen Pod. Entferne zuerst „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 is tied to the node %2 and uses its ports, so a second pod cannot start. Allow a second node first.</source>
+        <translation>%1 ist an den Knoten %2 gebunden und nutzt dessen Ports, also kann kein zweiter Pod starten. Erlaube zuerst einen zweiten Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 keeps its data in a volume of the type %2, which a second pod could share. Move the data to a PersistentVolumeClaim first.</source>
+        <translation>%1 speichert seine Daten in einem Volume vom Typ %2, das ein zweiter Pod mitbenutzen könnte. Verschiebe die Daten zuerst in einen PersistentVolumeClaim.</translation>
+    </message>
+    <message>
+        <source>Both pods of %1 would use the volume %2. Replace it with a ConfigMap, a Secret or an emptyDir.</source>
+        <translation>Beide Pods von %1 würden das Volume %2 nutzen. Ersetze es durch eine ConfigMap, ein Secret oder ein emptyDir.</translation>
+    </message>
+    <message>
+        <source>Only one node has the address %2, so a second pod of %1 cannot use it. Remove hostIP.</source>
+        <translation>Nur ein Knoten hat die Adresse %2, also kann ein zweiter Pod von %1 sie nicht nutzen. Entferne hostIP.</translation>
+    </message>
+    <message>
+        <source>A second pod of %1 would run this %2 hook too, which may act on the first server. Comment it out, make the pair, and add it again if it is safe.</source>
+        <translation>Ein zweiter Pod von %1 würde diesen %2-Hook auch ausführen, was auf den ersten Server wirken kann. Kommentiere ihn aus, erstelle das Paar und füge ihn wieder hinzu, wenn er unbedenklich ist.</translation>
+    </message>
+    <message>
+        <source>In a second pod of %1, %2 would lead to the first server. Use localhost here.</source>
+        <translation>In einem zweiten Pod von %1 würde %2 zum ersten Server führen. Nimm hier localhost.</translation>
+    </message>
+    <message>
+        <source>A second pod of %1 would run the container %2 too, which may upload or send everything twice. To double only Alertmanager, use --only=alertmanager.</source>
+        <translation>Ein zweiter Pod von %1 würde auch den Container %2 ausführen, der dann vielleicht alles doppelt hochlädt oder sendet. Um nur Alertmanager zu verdoppeln, nimm --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell what the container %2 would do in a second pod of %1. Comment it out, make the pair, and add it again if it is safe.</source>
+        <translation>HA Lab kann nicht erkennen, was der Container %2 in einem zweiten Pod von %1 täte. Kommentiere ihn aus, erstelle das Paar und füge ihn wieder hinzu, wenn er unbedenklich ist.</translation>
+    </message>
+    <message>
+        <source>Both %1 pods are tied to the node %2. Allow a second node.</source>
+        <translation>Beide %1-Pods sind an den Knoten %2 gebunden. Erlaube einen zweiten Knoten.</translation>
+    </message>
+    <message>
+        <source>Both Prometheus pods may share a node. Separating them restarts them, so give them a volume first, and make the pair again.</source>
+        <translation>Beide Prometheus-Pods können auf demselben Knoten landen. Das Trennen startet sie neu. Gib ihnen deshalb zuerst ein Volume, und erstelle das Paar erneut.</translation>
+    </message>
+    <message>
+        <source>Both %1 pods may share a node. Require podAntiAffinity.</source>
+        <translation>Beide %1-Pods können auf demselben Knoten landen. Verlange podAntiAffinity.</translation>
+    </message>
+    <message>
+        <source>Commit and push, and wait until %1 has applied the files.</source>
+        <translation>Committe und pushe, und warte, bis %1 die Dateien angewendet hat.</translation>
+    </message>
+    <message>
+        <source>Run helm upgrade with all your values files. Leave out --reuse-values, which would keep the second servers.</source>
+        <translation>Führe helm upgrade mit all deinen Values-Dateien aus. Lass --reuse-values weg, sonst blieben die zweiten Server erhalten.</translation>
+    </message>
+    <message>
+        <source>When all pods are ready, replace %1, which still has its old settings.</source>
+        <translation>Wenn alle Pods bereit sind, ersetze %1, der noch seine alten Einstellungen hat.</translation>
+    </message>
+    <message>
+        <source>Stop the old pod of %1, for which the new one waits.</source>
+        <translation>Stoppe den alten Pod von %1, auf den der neue wartet.</translation>
+    </message>
+    <message>
+        <source>%1 defines the %2 %3 too, and no script applies this file. Choose the one in use with --deployment.</source>
+        <translation>Auch %1 definiert %2 %3, und kein Skript wendet diese Datei an. Wähle mit --deployment die Datei, die in Gebrauch ist.</translation>
+    </message>
+    <message>
+        <source>Prometheus gets a new pod and has no volume, so it loses its samples.</source>
+        <translation>Prometheus bekommt einen neuen Pod und hat kein Volume, also verliert er seine Messwerte.</translation>
+    </message>
+    <message>
+        <source>Alertmanager gets a new pod and has no volume, so it loses its silences.</source>
+        <translation>Alertmanager bekommt einen neuen Pod und hat kein Volume, also verliert er seine Silences.</translation>
+    </message>
+    <message>
+        <source>%1 defines the %2 %3 too, and no script shows which of the two is in use. Remove one, or name only the files in use.</source>
+        <translation>Auch %1 definiert %2 %3, und kein Skript zeigt, welche der beiden Definitionen in Gebrauch ist. Entferne eine, oder nenne nur die verwendeten Dateien.</translation>
+    </message>
+    <message>
+        <source>Delete what the pair had added. A remaining budget would block each drain.</source>
+        <translation>Lösche, was das Paar hinzugefügt hatte. Ein übrig gebliebenes PodDisruptionBudget würde jedes Leeren eines Knotens blockieren.</translation>
+    </message>
+    <message>
+        <source>If your controller prunes, it deletes the claim %1 with its data.</source>
+        <translation>Wenn dein Controller Pruning nutzt, löscht er den Claim %1 samt Daten.</translation>
+    </message>
+    <message>
+        <source>Your retention policy deletes the claim of %1 with its data.</source>
+        <translation>Deine Aufbewahrungsrichtlinie löscht den Claim von %1 samt Daten.</translation>
+    </message>
+    <message>
+        <source>These commands keep the claims of the second servers, with their data.</source>
+        <translation>Diese Befehle behalten die Claims der zweiten Server samt Daten.</translation>
+    </message>
+    <message>
+        <source>The old pod must stop before the new one can start.</source>
+        <translation>Der alte Pod muss stoppen, bevor der neue starten kann.</translation>
+    </message>
+    <message>
+        <source>This partition keeps the changes from the first pod of %1. Remove it first.</source>
+        <translation>Diese partition hält die Änderungen vom ersten Pod von %1 fern. Entferne sie zuerst.</translation>
+    </message>
+    <message>
+        <source>This keeps the replicas on separate nodes.</source>
+        <translation>Das hält die Replikate auf getrennten Knoten.</translation>
+    </message>
+    <message>
+        <source>The claim of %1 needs a hand-made volume. Create it before the rollout.</source>
+        <translation>Der Claim von %1 braucht ein von Hand angelegtes Volume. Leg es vor dem Rollout an.</translation>
+    </message>
+    <message>
+        <source>Create a PersistentVolume for each new pod, on another node than that of the first. Add it to these files, and make the pair again.</source>
+        <translation>Leg für jeden neuen Pod ein PersistentVolume an, auf einem anderen Knoten als dem des ersten. Füge es diesen Dateien hinzu, und erstelle das Paar erneut.</translation>
+    </message>
+    <message>
+        <source>Each claim of %1 would name this one volume, so the second pod would stay Pending. Replace volumeName with a selector or a storage class.</source>
+        <translation>Jeder Claim von %1 würde dieses eine Volume nennen, also bliebe der zweite Pod Pending. Ersetze volumeName durch einen Selektor oder eine StorageClass.</translation>
+    </message>
+    <message>
+        <source>No PersistentVolume in these files is left for a second claim of %1, so its pod would stay Pending.</source>
+        <translation>In diesen Dateien ist kein PersistentVolume für einen zweiten Claim von %1 übrig, also bliebe dessen Pod Pending.</translation>
+    </message>
+    <message>
+        <source>Your cluster needs two nodes, or a new pod stays Pending.</source>
+        <translation>Dein Cluster braucht zwei Knoten, sonst bleibt ein neuer Pod Pending.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 needs other labels. HA Lab can change them only in a selector that has just matchLabels.</source>
+        <translation>Eine Kopie von %1 braucht andere Labels. HA Lab kann sie nur in einem Selektor ändern, der allein matchLabels enthält.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 has other labels, so this NetworkPolicy would treat it differently. Run it as a StatefulSet with volumeClaimTemplates first.</source>
+        <translation>Eine Kopie von %1 hat andere Labels, also würde diese NetworkPolicy sie anders behandeln. Betreibe den Server zuerst als StatefulSet mit volumeClaimTemplates.</translation>
+    </message>
+    <message>
+        <source>The claim %1 is not among the files, so HA Lab cannot write one like it. Add its manifest.</source>
+        <translation>Der Claim %1 ist nicht unter den Dateien, deshalb kann HA Lab keinen gleichartigen schreiben. Füge sein Manifest hinzu.</translation>
+    </message>
+    <message>
+        <source>A kustomization patches %1 by its name, so a copy would miss that. Move the patch into this file.</source>
+        <translation>Eine Kustomization patcht %1 über den Namen, also fehlte das einer Kopie. Verschiebe den Patch in diese Datei.</translation>
+    </message>
+    <message>
+        <source>A kustomization or an autoscaler sets the replicas of %1. Set the number there.</source>
+        <translation>Eine Kustomization oder ein Autoscaler legt die Replikate von %1 fest. Setz die Zahl dort.</translation>
+    </message>
+    <message>
+        <source>%1:%2 sends alerts to only one Alertmanager. Add the other one there.</source>
+        <translation>%1:%2 sendet Alarme nur an einen Alertmanager. Trag dort den anderen ein.</translation>
+    </message>
+    <message>
+        <source>This pair runs on %1 and %2. To move it, take it back with --undo, and make it again.</source>
+        <translation>Dieses Paar läuft auf %1 und %2. Um es zu verlegen, nimm es mit --undo zurück und erstelle es erneut.</translation>
+    </message>
+    <message>
+        <source>This pair runs on one machine. To move its second servers, take it back with --undo --apply and run the printed commands. Then make it again with --machine.</source>
+        <translation>Dieses Paar läuft auf einer Maschine. Um seine zweiten Server zu verlegen, nimm es mit --undo --apply zurück und führe die ausgegebenen Befehle aus. Erstelle es dann mit --machine erneut.</translation>
+    </message>
+    <message>
+        <source>Nothing changes, but the replicas may fail together.</source>
+        <translation>Nichts ändert sich, aber die Replikate können gemeinsam ausfallen.</translation>
+    </message>
+    <message>
+        <source>The second machine is %1.</source>
+        <translation>Die zweite Maschine ist %1.</translation>
+    </message>
+    <message>
+        <source>This is about %1. --deployment chooses another one.</source>
+        <translation>Es geht um %1. --deployment wählt ein anderes Deployment.</translation>
+    </message>
+    <message>
+        <source>group_interval rises to %1, or a healthy pair would page twice.</source>
+        <translation>group_interval steigt auf %1, sonst würde ein gesundes Paar doppelt benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>The second Alertmanager must wait less than group_interval, or it pages again.</source>
+        <translation>Der zweite Alertmanager muss kürzer als group_interval warten, sonst benachrichtigt er noch einmal.</translation>
+    </message>
+    <message>
+        <source>The peer timeout is %1, because a group_interval is only %2.</source>
+        <translation>Das Peer-Timeout ist %1, weil ein group_interval nur %2 beträgt.</translation>
+    </message>
+    <message>
+        <source>With a group_interval of %1, a healthy pair pages twice. Set it to 1m, and try again.</source>
+        <translation>Mit einem group_interval von %1 benachrichtigt ein gesundes Paar doppelt. Setz es auf 1m und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 may fire for good on the second Prometheus, which writes nothing. Exclude it there.</source>
+        <translation>%1 feuert vielleicht dauerhaft auf dem zweiten Prometheus, der nichts schreibt. Schließ den Alarm dort aus.</translation>
+    </message>
+    <message>
+        <source>If you have PrometheusRemoteWriteBehind, exclude the second pod: it writes nothing.</source>
+        <translation>Wenn du PrometheusRemoteWriteBehind nutzt, schließ den zweiten Pod aus: Er schreibt nichts.</translation>
+    </message>
+    <message>
+        <source>With %1, both servers would write each sample to your remote store. Upgrade to 2.27 or later first.</source>
+        <translation>Mit %1 würden beide Server jeden Messwert in deinen Remote-Speicher schreiben. Aktualisiere zuerst auf 2.27 oder neuer.</translation>
+    </message>
+    <message>
+        <source>Allow TCP %1 and UDP %2 only between the machines. They have no password.</source>
+        <translation>Erlaube TCP %1 und UDP %2 nur zwischen den Maschinen. Diese Ports haben kein Passwort.</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration, so nobody is paged until you add one.</source>
+        <translation>Kein Empfänger hat eine Integration. Bis du eine hinzufügst, wird niemand benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>%1 runs only once. If it fails, nobody is paged.</source>
+        <translation>%1 läuft nur einmal. Bei einem Ausfall wird niemand benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Start a second %1 like this one, with data of its own.</source>
+        <translation>Starte einen zweiten %1 wie diesen, mit eigenen Daten.</translation>
+    </message>
+    <message>
+        <source>On %1: %2</source>
+        <translation>Auf %1: %2</translation>
+    </message>
+    <message>
+        <source>Create the data folders of the new servers. If this prints STOP, the folder is in use: do not go on before you have moved its files away.</source>
+        <translation>Leg die Datenordner der neuen Server an. Gibt dies STOP aus, ist der Ordner in Gebrauch: Mach erst weiter, wenn du seine Dateien verschoben hast.</translation>
+    </message>
+    <message>
+        <source>Let the servers start at boot before the machine has its address.</source>
+        <translation>Lass die Server beim Booten starten, bevor die Maschine ihre Adresse hat.</translation>
+    </message>
+    <message>
+        <source>On both machines, remove the setting for late addresses. It ends with the next boot.</source>
+        <translation>Entferne auf beiden Maschinen die Einstellung für spät zugewiesene Adressen. Sie gilt noch bis zum nächsten Booten.</translation>
+    </message>
+    <message>
+        <source>Start the new servers. This copies the configurations, the files that they name, and these: %1.</source>
+        <translation>Starte die neuen Server. Das kopiert die Konfigurationen, die darin genannten Dateien und Folgendes: %1.</translation>
+    </message>
+    <message>
+        <source>It creates these folders: %1.</source>
+        <translation>Dabei entstehen diese Ordner: %1.</translation>
+    </message>
+    <message>
+        <source>Remove the second servers. Their data stays.</source>
+        <translation>Entferne die zweiten Server. Ihre Daten bleiben.</translation>
+    </message>
+    <message>
+        <source>Go on at once, or the first servers report the second as down. Let them use their old files.</source>
+        <translation>Mach sofort weiter, sonst melden die ersten Server die zweiten als ausgefallen. Lass die ersten ihre alten Dateien nutzen.</translation>
+    </message>
+    <message>
+        <source>The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, with only its variables.</source>
+        <translation>Die zweite Maschine bekäme %1, worin Geheimnisse von %2 stehen können. Gib %3 eine eigene Datei, nur mit seinen Variablen.</translation>
+    </message>
+    <message>
+        <source>Silence the alerts that need more history than the new Prometheus has. That also mutes them when they are true, so watch those things yourself meanwhile.</source>
+        <translation>Leg Silences für die Alarme an, die mehr Verlauf brauchen, als der neue Prometheus hat. Sie bleiben dann auch stumm, wenn sie zutreffen. Behalte diese Dinge so lange selbst im Blick.</translation>
+    </message>
+    <message>
+        <source>The new Prometheus starts empty, and would page falsely: %1. A step silences that.</source>
+        <translation>Der neue Prometheus startet leer und würde Fehlalarme auslösen: %1. Ein Schritt legt dafür Silences an.</translation>
+    </message>
+    <message>
+        <source>The job %1 reads its targets from files. If a program writes those, let it write them on both machines.</source>
+        <translation>Der Job %1 liest seine Targets aus Dateien. Schreibt ein Programm diese Dateien, lass es sie auf beiden Maschinen schreiben.</translation>
+    </message>
+    <message>
+        <source>Check that this lists both Alertmanagers as peers. From now on, reload both replicas after each change.</source>
+        <translation>Prüfe, ob dies beide Alertmanager als Peers auflistet. Lade künftig nach jeder Änderung beide Replikate neu.</translation>
+    </message>
+    <message>
+        <source>Copy the files, reload both replicas, and compare them. Do that again after each change.</source>
+        <translation>Kopiere die Dateien, lade beide Replikate neu und vergleiche sie. Wiederhole das nach jeder Änderung.</translation>
+    </message>
+    <message>
+        <source>Warn the people on call. Then let the second Alertmanager deliver a test alert to each receiver.</source>
+        <translation>Warne die Bereitschaft vor. Lass dann den zweiten Alertmanager jedem Empfänger einen Testalarm zustellen.</translation>
+    </message>
+    <message>
+        <source>The new data folder %1 would overlap with %2, which %3 uses.</source>
+        <translation>Der neue Datenordner %1 würde sich mit %2 überschneiden, das von %3 genutzt wird.</translation>
+    </message>
+    <message>
+        <source>No step would create %1, where %2 keeps its data.</source>
+        <translation>Kein Schritt würde %1 anlegen, wo %2 seine Daten speichert.</translation>
+    </message>
+    <message>
+        <source>A step would create %1, which no new server uses.</source>
+        <translation>Ein Schritt würde %1 anlegen, das kein neuer Server nutzt.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 would take %2 to the second machine, which belongs to %3.</source>
+        <translation>Eine Kopie von %1 brächte %2, das zu %3 gehört, auf die zweite Maschine.</translation>
+    </message>
+    <message>
+        <source>The second machine needs %1, but %2 must not be copied. Move it out of there.</source>
+        <translation>Die zweite Maschine braucht %1, aber %2 darf nicht kopiert werden. Verschiebe das Benötigte aus diesem Ordner.</translation>
+    </message>
+    <message>
+        <source>Rolling out the pair</source>
+        <translation>Rollout des Paars</translation>
+    </message>
+    <message>
+        <source>Run the commands one by one, in the folder of this file. Each change has a section. To take all of them back, run: halab pair . --undo</source>
+        <translation>Führe die Befehle einzeln aus, im Ordner dieser Datei. Jede Änderung hat einen Abschnitt. Um alle zurückzunehmen, führe aus: halab pair . --undo</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Not certain</source>
+        <translation>Nicht sicher</translation>
+    </message>
+    <message>
+        <source>Still single</source>
+        <translation>Weiterhin einzeln</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>HA Lab saves the rollout in %1, but you have a file of that name. Rename it.</source>
+        <translation>HA Lab speichert den Rollout in %1, aber du hast schon eine Datei dieses Namens. Benenne sie um.</translation>
+    </message>
+    <message>
+        <source>The commands of the rollout stay with your files.</source>
+        <translation>Die Befehle des Rollouts bleiben bei deinen Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 may need credentials.</source>
+        <translation>%1 braucht vielleicht Zugangsdaten.</translation>
+    </message>
+    <message>
+        <source>The files do not show that each Prometheus reaches %1.</source>
+        <translation>Die Dateien zeigen nicht, dass jeder Prometheus %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>To reach a receiver, the added alerts have %1. Check who gets them.</source>
+        <translation>Damit sie einen Empfänger erreichen, haben die hinzugefügten Alarme %1. Prüfe, wer sie bekommt.</translation>
+    </message>
+    <message>
+        <source>The alerts that watch the pair would reach nobody. Add a route for severity=%1 to a receiver with an integration, and try again.</source>
+        <translation>Die Alarme, die das Paar überwachen, würden niemanden erreichen. Füge eine Route für severity=%1 zu einem Empfänger mit Integration hinzu und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>No rule watches the pair. %1</source>
+        <translation>Keine Regel überwacht das Paar. %1</translation>
+    </message>
+    <message>
+        <source>The heartbeat cannot be added. %1 Leave out --heartbeat to get the pair without it.</source>
+        <translation>Der Heartbeat lässt sich nicht hinzufügen. %1 Lass --heartbeat weg, um das Paar ohne ihn zu bekommen.</translation>
+    </message>
+    <message>
+        <source>%1 listens only on localhost, and its release cannot have a second address. Give it the address of its machine, or upgrade it.</source>
+        <translation>%1 lauscht nur auf localhost, und seine Version erlaubt keine zweite Adresse. Gib ihm die Adresse seiner Maschine, oder aktualisiere ihn.</translation>
+    </message>
+    <message>
+        <source>Alertmanager gets a second --web.listen-address. Releases before 0.25 do not start with it.</source>
+        <translation>Alertmanager bekommt ein zweites --web.listen-address. Versionen vor 0.25 starten damit nicht.</translation>
+    </message>
+    <message>
+        <source>Give %1 its own copy of %2, and make the pair again.</source>
+        <translation>Gib %1 eine eigene Kopie von %2, und erstelle das Paar erneut.</translation>
+    </message>
+    <message>
+        <source>%1 uses %2 too. %3</source>
+        <translation>Auch %1 nutzt %2. %3</translation>
+    </message>
+    <message>
+        <source>It would connect to %1, which is none of its servers.</source>
+        <translation>Dieses Deployment würde sich mit %1 verbinden, das nicht zu seinen Servern gehört.</translation>
+    </message>
+    <message>
+        <source>Its heartbeat would go to the same URL, and hide an outage of this pair.</source>
+        <translation>Sein Heartbeat ginge an dieselbe URL und würde einen Ausfall dieses Paars verbergen.</translation>
+    </message>
+    <message>
+        <source>It would get the rules of a pair, but stay single.</source>
+        <translation>Dieses Deployment bekäme die Regeln eines Paars, bliebe aber einzeln.</translation>
+    </message>
+    <message>
+        <source>The patch also changes %1, which shares these files.</source>
+        <translation>Der Patch ändert auch %1, das diese Dateien mitbenutzt.</translation>
+    </message>
+    <message>
+        <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so these must be like your old ones.</source>
+        <translation>Installiere die geänderten Dateien, und lass Alertmanager sie nutzen. Die Befehle ersetzen die installierten Dateien, deshalb müssen diese deinen alten entsprechen.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell what this %1 would do to the first server if the second ran it. Comment it out, make the pair, and then add it to each unit that needs it.</source>
+        <translation>HA Lab kann nicht erkennen, was dieses %1 mit dem ersten Server täte, wenn der zweite es ausführt. Kommentiere es aus, erstelle das Paar und füge es dann jeder Unit hinzu, die es braucht.</translation>
+    </message>
+    <message>
+        <source>%1 reaches nobody even today, and a pair would not change that. %2</source>
+        <translation>%1 erreicht schon heute niemanden, und ein Paar würde das nicht ändern. %2</translation>
+    </message>
+    <message>
+        <source>In a simulation, your servers lose alerts even today.</source>
+        <translation>In einer Simulation verlieren deine Server schon heute Alarme.</translation>
+    </message>
+    <message>
+        <source>In a simulation, the pair loses an alert: %1</source>
+        <translation>In einer Simulation verliert das Paar einen Alarm: %1</translation>
+    </message>
+    <message>
+        <source>There is nothing to add, but the pair could not be simulated. %1</source>
+        <translation>Es gibt nichts hinzuzufügen, aber das Paar ließ sich nicht simulieren. %1</translation>
+    </message>
+    <message>
+        <source>Another deployment here does get a patch: %1</source>
+        <translation>Ein anderes Deployment hier bekommt dagegen einen Patch: %1</translation>
+    </message>
+    <message>
+        <source>The patch removed “%1” here, and HA Lab cannot put it back. Give this entry the form that the patch left, and try again.</source>
+        <translation>Der Patch hat hier „%1“ entfernt, und HA Lab kann es nicht wieder einfügen. Bring diesen Eintrag in die Form, die der Patch hinterlassen hat, und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>The patch replaced a secret here, and the record has no copy of it. Take this file from your backup, remove its lines from the record, and try again.</source>
+        <translation>Der Patch hat hier ein Geheimnis ersetzt, und das Änderungsprotokoll hat keine Kopie davon. Hol diese Datei aus deiner Sicherung, entferne ihre Zeilen aus dem Protokoll und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell whether the patch changed this entry or that in line %1. Remove one of them for now, and try again.</source>
+        <translation>HA Lab kann nicht erkennen, ob der Patch diesen Eintrag oder den in Zeile %1 geändert hat. Entferne vorerst einen davon und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 is a server that the undo removes. Remove it here, and try again.</source>
+        <translation>%1 ist ein Server, den die Rücknahme entfernt. Entferne ihn hier und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 would be left beside %2. It was added or changed after the patch. Take that edit back, and try again.</source>
+        <translation>%1 bliebe neben %2 übrig. Er wurde nach dem Patch hinzugefügt oder geändert. Nimm diese Änderung zurück und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>This still names %1, which the undo removes.</source>
+        <translation>Hier steht noch %1, das die Rücknahme entfernt.</translation>
+    </message>
+    <message>
+        <source>The undo would leave an error. Change this first, and try again: %1</source>
+        <translation>Die Rücknahme würde einen Fehler hinterlassen. Ändere zuerst dies und versuch es noch einmal: %1</translation>
+    </message>
+    <message>
+        <source>This is not a record of format 1. Use the release of HA Lab that wrote it.</source>
+        <translation>Das ist kein Änderungsprotokoll im Format 1. Nimm die Version von HA Lab, die es geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>The record is damaged or too long. Restore it from version control.</source>
+        <translation>Das Änderungsprotokoll ist beschädigt oder zu lang. Stell es aus der Versionsverwaltung wieder her.</translation>
+    </message>
+    <message>
+        <source>--undo cannot take this patch back. %1</source>
+        <translation>--undo kann diesen Patch nicht zurücknehmen. %1</translation>
+    </message>
+    <message>
+        <source>With this record, halab pair --undo takes the pair back.</source>
+        <translation>Mit diesem Änderungsprotokoll nimmt halab pair --undo das Paar zurück.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. Make it a readable file inside the folder.</source>
+        <translation>%1 lässt sich nicht lesen. Mach daraus eine lesbare Datei innerhalb des Ordners.</translation>
+    </message>
+    <message>
+        <source>The record of your pair is %1. Name its folder.</source>
+        <translation>Das Änderungsprotokoll deines Paars ist %1. Nenne seinen Ordner.</translation>
+    </message>
+    <message>
+        <source>This is no pair, so there is nothing to take back.</source>
+        <translation>Das ist kein Paar, also gibt es nichts zurückzunehmen.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, so HA Lab cannot tell your lines from those of the pair. HA Lab 1.5.0 wrote no such record. Revert the commit that made the pair, or remove its lines and files by hand. Then remove the second servers, and restart the first ones.</source>
+        <translation>%1 fehlt, deshalb kann HA Lab deine Zeilen nicht von denen des Paars unterscheiden. HA Lab 1.5.0 schrieb kein solches Änderungsprotokoll. Mach den Commit rückgängig, der das Paar erstellt hat, oder entferne dessen Zeilen und Dateien von Hand. Entferne dann die zweiten Server, und starte die ersten neu.</translation>
+    </message>
+    <message>
+        <source>Deploy the changed files. Remove the servers that they no longer have.</source>
+        <translation>Rolle die geänderten Dateien aus. Entferne die Server, die darin nicht mehr vorkommen.</translation>
+    </message>
+    <message>
+        <source>Your edits in what the pair added are dropped: %1. --apply backs them up.</source>
+        <translation>Deine Änderungen an dem, was das Paar hinzugefügt hat, werden verworfen: %1. --apply sichert sie.</translation>
+    </message>
+    <message>
+        <source>A change of the pair was edited or moved, and may stay. Look at %1.</source>
+        <translation>Eine Änderung des Paars wurde bearbeitet oder verschoben und bleibt vielleicht bestehen. Sieh dir %1 an.</translation>
+    </message>
+    <message>
+        <source>The patch takes back the recorded changes. They added no server, so all servers stay.</source>
+        <translation>Der Patch nimmt die protokollierten Änderungen zurück. Sie haben keinen Server hinzugefügt, also bleiben alle Server.</translation>
+    </message>
+    <message>
+        <source>The patch takes the pair back. The data of the second servers stays.</source>
+        <translation>Der Patch nimmt das Paar zurück. Die Daten der zweiten Server bleiben.</translation>
+    </message>
+    <message>
+        <source>The patch shows a secret. Do not share it.</source>
+        <translation>Der Patch zeigt ein Geheimnis. Gib ihn nicht weiter.</translation>
     </message>
 </context>
 <context>
@@ -14129,6 +14765,14 @@ hochverfügbar</translation>
     <message>
         <source>Commands</source>
         <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>The patch saves these steps in %1.</source>
+        <translation>Der Patch speichert diese Schritte in %1.</translation>
     </message>
 </context>
 <context>
@@ -20983,6 +21627,26 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Changed lines</source>
         <translation>Geänderte Zeilen</translation>
+    </message>
+    <message>
+        <source>the steps of the rollout</source>
+        <translation>die Schritte des Rollouts</translation>
+    </message>
+    <message>
+        <source>copies your later changes to the second machine</source>
+        <translation>kopiert deine späteren Änderungen auf die zweite Maschine</translation>
+    </message>
+    <message>
+        <source>lets halab pair --undo take the pair back</source>
+        <translation>lässt halab pair --undo das Paar zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Your servers still run as before. Follow the steps in %1.</source>
+        <translation>Deine Server laufen noch wie bisher. Folge den Schritten in %1.</translation>
+    </message>
+    <message>
+        <source>Add only a second Alertmanager</source>
+        <translation>Nur einen zweiten Alertmanager hinzufügen</translation>
     </message>
 </context>
 <context>

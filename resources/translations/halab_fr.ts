@@ -12311,20 +12311,8 @@ en haute disponibilité</translation>
         <translation>%1 n&apos;a pas de volume pour ses données, et les perd au redémarrage.</translation>
     </message>
     <message>
-        <source>The second machine also needs these, which the commands do not copy: %1.</source>
-        <translation>La seconde machine a aussi besoin de ceci, que les commandes ne copient pas&#xa0;: %1.</translation>
-    </message>
-    <message>
         <source>Start the new servers.</source>
         <translation>Démarrez les nouveaux serveurs.</translation>
-    </message>
-    <message>
-        <source>Copy the files. Do that again after each later change.</source>
-        <translation>Copiez les fichiers. Recommencez après chaque modification.</translation>
-    </message>
-    <message>
-        <source>Go to the folder of your files.</source>
-        <translation>Allez dans le dossier de vos fichiers.</translation>
     </message>
     <message>
         <source>Restart what has changed.</source>
@@ -12347,20 +12335,12 @@ en haute disponibilité</translation>
         <translation>Une seconde machine exige les deux serveurs et deux adresses. «&#xa0;En faire une paire&#xa0;» les demande.</translation>
     </message>
     <message>
-        <source>The files do not show which configuration %1 reads. A script, a template or a secret may supply it.</source>
-        <translation>Les fichiers ne montrent pas quelle configuration lit %1. Un script, un modèle ou un secret peut la fournir.</translation>
-    </message>
-    <message>
         <source>Two pods of %1 would share one claim. A StatefulSet has one for each, but you must move the data there yourself.</source>
         <translation>Deux pods de %1 partageraient un claim. Un StatefulSet en a un pour chacun, mais vous devez y déplacer les données.</translation>
     </message>
     <message>
         <source>A drain of the nodes stops only one replica at a time.</source>
         <translation>Le drainage des nœuds n&apos;arrête qu&apos;une réplique à la fois.</translation>
-    </message>
-    <message>
-        <source>The replicas never share a node, so your cluster needs two.</source>
-        <translation>Les répliques ne partagent jamais un nœud. Votre cluster en exige donc deux.</translation>
     </message>
     <message>
         <source>When all pods have been ready for two minutes, let them read their new files.</source>
@@ -12377,22 +12357,6 @@ en haute disponibilité</translation>
     <message>
         <source>The servers find each other by this name.</source>
         <translation>Les serveurs se trouvent par ce nom.</translation>
-    </message>
-    <message>
-        <source>You create your volumes by hand. The claim %1 needs one, too.</source>
-        <translation>Vous créez vos volumes à la main. Le claim %1 en exige un aussi.</translation>
-    </message>
-    <message>
-        <source>These files start no %1. A pair needs both programs.</source>
-        <translation>Ces fichiers ne lancent aucun %1. Une paire exige les deux programmes.</translation>
-    </message>
-    <message>
-        <source>There are several Prometheus servers, and %1 has other targets than the rest. HA Lab pairs only one.</source>
-        <translation>Il y a plusieurs serveurs Prometheus, et %1 a d&apos;autres cibles que le reste. HA Lab ne double qu&apos;un serveur seul.</translation>
-    </message>
-    <message>
-        <source>%1 sends its alerts to no Alertmanager. Connect them first.</source>
-        <translation>%1 n&apos;envoie ses alertes à aucun Alertmanager. Reliez-les d&apos;abord.</translation>
     </message>
     <message>
         <source>HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine.</source>
@@ -12415,10 +12379,6 @@ en haute disponibilité</translation>
         <translation>Le patch ajoute un second Prometheus et un second Alertmanager.</translation>
     </message>
     <message>
-        <source>They run on %1.</source>
-        <translation>Ils tournent sur %1.</translation>
-    </message>
-    <message>
         <source>That doubles the need for disk and memory.</source>
         <translation>Cela double le besoin en disque et en mémoire.</translation>
     </message>
@@ -12427,20 +12387,12 @@ en haute disponibilité</translation>
         <translation>Une machine à la fois, installez ses fichiers modifiés. Redémarrez son Alertmanager, puis son Prometheus.</translation>
     </message>
     <message>
-        <source>Check that each Alertmanager lists its peer (amtool cluster show), and send a test alert (amtool alert add Test). Give amtool the address with --alertmanager.url. From now on, reload both replicas after a change.</source>
-        <translation>Vérifiez que chaque Alertmanager liste son pair (amtool cluster show), et envoyez une alerte de test (amtool alert add Test). Donnez l’adresse à amtool avec --alertmanager.url. Désormais, rechargez les deux répliques après une modification.</translation>
-    </message>
-    <message>
         <source>Two machines need two different IP addresses: first that of your machine, then that of the new one.</source>
         <translation>Deux machines exigent deux adresses IP différentes&#xa0;: d&apos;abord celle de votre machine, puis celle de la nouvelle.</translation>
     </message>
     <message>
         <source>The heartbeat needs a URL that starts with http:// or https://.</source>
         <translation>Le heartbeat exige une URL qui commence par http:// ou https://.</translation>
-    </message>
-    <message>
-        <source>This is about %1. For another deployment: %2</source>
-        <translation>Il s&apos;agit de %1. Pour un autre déploiement&#xa0;: %2</translation>
     </message>
     <message>
         <source>Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it.</source>
@@ -12487,10 +12439,6 @@ en haute disponibilité</translation>
         <translation>Le patch montre un secret dans %1. Ne le partagez pas.</translation>
     </message>
     <message>
-        <source>Between the machines, allow TCP %1 and UDP %2. Keep everybody else out: the patch adds no password.</source>
-        <translation>Entre les machines, autorisez TCP %1 et UDP %2. Bloquez tous les autres&#xa0;: le patch n&apos;ajoute aucun mot de passe.</translation>
-    </message>
-    <message>
         <source>The pair would not work: %1</source>
         <translation>La paire ne fonctionnerait pas&#xa0;: %1</translation>
     </message>
@@ -12499,16 +12447,8 @@ en haute disponibilité</translation>
         <translation>Tous les serveurs tournent sur une machine. Si elle tombe, personne n&apos;est notifié.</translation>
     </message>
     <message>
-        <source>No receiver has an integration, so nobody is paged until you add one. The simulation assumes one.</source>
-        <translation>Aucun destinataire n&apos;a d&apos;intégration. Personne n&apos;est notifié avant que vous en ajoutiez une. La simulation en suppose une.</translation>
-    </message>
-    <message>
         <source>Pushed samples reach only one Prometheus. Let their senders write to both, or the other may report them as absent.</source>
         <translation>Les échantillons poussés n&apos;atteignent qu&apos;un Prometheus. Faites-les envoyer aux deux, sinon l&apos;autre peut les signaler absents.</translation>
-    </message>
-    <message>
-        <source>Both Prometheus pods may share a node. Give them a volume, and then require podAntiAffinity: now that restart would lose your samples.</source>
-        <translation>Les deux pods Prometheus peuvent partager un nœud. Donnez-leur un volume, puis exigez podAntiAffinity&#xa0;: pour l&apos;instant, ce redémarrage perdrait vos échantillons.</translation>
     </message>
     <message>
         <source>Grafana and other clients of the Service may get the new Prometheus, which starts empty.</source>
@@ -12523,10 +12463,6 @@ en haute disponibilité</translation>
         <translation>Aucun heartbeat ne quitte votre réseau. Personne ne remarque donc l&apos;arrêt de tous les serveurs.</translation>
     </message>
     <message>
-        <source>Start each server twice, with the same files and with data of its own.</source>
-        <translation>Lancez chaque serveur deux fois, avec les mêmes fichiers et ses propres données.</translation>
-    </message>
-    <message>
         <source>To the flags of both Alertmanagers, add:</source>
         <translation>Aux options des deux Alertmanagers, ajoutez&#xa0;:</translation>
     </message>
@@ -12537,14 +12473,6 @@ en haute disponibilité</translation>
     <message>
         <source>Prometheus has no rule file to which HA Lab can add rules.</source>
         <translation>Prometheus n&apos;a aucun fichier de règles que HA Lab puisse compléter.</translation>
-    </message>
-    <message>
-        <source>The servers do not watch each other: %1 needs credentials, or cannot be reached.</source>
-        <translation>Les serveurs ne se surveillent pas&#xa0;: %1 exige des identifiants, ou est injoignable.</translation>
-    </message>
-    <message>
-        <source>No rules were added to watch the pair. %1</source>
-        <translation>Aucune règle ajoutée pour surveiller la paire. %1</translation>
     </message>
     <message>
         <source>%1 already has a route, which stays as it is.</source>
@@ -12579,10 +12507,6 @@ en haute disponibilité</translation>
         <translation>Préparez la seconde machine.</translation>
     </message>
     <message>
-        <source>Install the changed files, and restart Alertmanager.</source>
-        <translation>Installez les fichiers modifiés, et redémarrez Alertmanager.</translation>
-    </message>
-    <message>
         <source>Reload Prometheus.</source>
         <translation>Rechargez Prometheus.</translation>
     </message>
@@ -12597,14 +12521,6 @@ en haute disponibilité</translation>
     <message>
         <source>no page</source>
         <translation>aucun appel</translation>
-    </message>
-    <message>
-        <source>In a simulation, your servers notify nobody even today, and a pair would not change that. Run the drill to see why.</source>
-        <translation>En simulation, vos serveurs ne notifient déjà personne, et une paire n&apos;y changerait rien. Le test de pannes montre pourquoi.</translation>
-    </message>
-    <message>
-        <source>In a simulation, the pair loses an alert: %1 The drill can tell why.</source>
-        <translation>En simulation, la paire perd une alerte&#xa0;: %1 Le test de pannes montre pourquoi.</translation>
     </message>
     <message>
         <source>In a simulation, the pair pages twice although nothing fails.</source>
@@ -13160,7 +13076,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>That is too long: a line or a paste has at most %1 KiB.</source>
-        <translation>C&apos;est trop long : une ligne ou un texte collé fait au plus %1 Kio.</translation>
+        <translation>C&apos;est trop long&#xa0;: une ligne ou un texte collé fait au plus %1 Kio.</translation>
     </message>
     <message>
         <source>the log entry of %1 lists other alerts of this group, so this may be a repeat</source>
@@ -13212,7 +13128,727 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Your release is newer than HA Lab, so these settings are not checked: %1.</source>
-        <translation>Votre version est plus récente que HA Lab, donc ces réglages ne sont pas vérifiés : %1.</translation>
+        <translation>Votre version est plus récente que HA Lab, donc ces réglages ne sont pas vérifiés&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>git apply resets the mode and owner of %1. --apply keeps them.</source>
+        <translation>git apply réinitialise les droits et le propriétaire de %1. --apply les conserve.</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (supprimé)</translation>
+    </message>
+    <message>
+        <source>%1 must be removed, but is a link or is outside the folder. Remove it first.</source>
+        <translation>%1 doit être supprimé, mais c&apos;est un lien ou il est hors du dossier. Supprimez-le d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>%1 is a symbolic link, so no file is changed. Remove or rename the link.</source>
+        <translation>%1 est un lien symbolique, donc aucun fichier n&apos;est modifié. Supprimez ou renommez le lien.</translation>
+    </message>
+    <message>
+        <source>The claim of %1 names a volume that another claim has. The pod stays Pending.</source>
+        <translation>Le claim de %1 désigne un volume déjà pris par un autre claim. Le pod reste Pending.</translation>
+    </message>
+    <message>
+        <source>No PersistentVolume in these files is left for %1. Without one, the pod stays Pending.</source>
+        <translation>Il ne reste aucun PersistentVolume pour %1 dans ces fichiers. Sans volume, le pod reste Pending.</translation>
+    </message>
+    <message>
+        <source>An update of %1 starts the new pod while the old one still holds the volume.</source>
+        <translation>Une mise à jour de %1 démarre le nouveau pod alors que l&apos;ancien occupe encore le volume.</translation>
+    </message>
+    <message>
+        <source>A change of %1 does not replace all its running pods.</source>
+        <translation>Une modification de %1 ne remplace pas tous ses pods en cours d&apos;exécution.</translation>
+    </message>
+    <message>
+        <source>This Service is not headless, so %1 may not resolve.</source>
+        <translation>Ce Service n&apos;est pas headless, donc %1 risque de ne pas se résoudre.</translation>
+    </message>
+    <message>
+        <source>Give each pod a PersistentVolume, and choose them by a selector instead of volumeName.</source>
+        <translation>Donnez un PersistentVolume à chaque pod, et choisissez-les par un sélecteur plutôt que par volumeName.</translation>
+    </message>
+    <message>
+        <source>In the strategy, set rollingUpdate: {maxSurge: 0, maxUnavailable: 1}.</source>
+        <translation>Dans strategy, définissez rollingUpdate: {maxSurge: 0, maxUnavailable: 1}.</translation>
+    </message>
+    <message>
+        <source>Use RollingUpdate without a partition, or replace each pod after a change.</source>
+        <translation>Utilisez RollingUpdate sans partition, ou remplacez chaque pod après une modification.</translation>
+    </message>
+    <message>
+        <source>Create the Service again with clusterIP: None, or give each pod a headless Service.</source>
+        <translation>Recréez le Service avec clusterIP: None, ou donnez un Service headless à chaque pod.</translation>
+    </message>
+    <message>
+        <source>For a longer --cluster.peer-timeout, first make group_interval longer than that.</source>
+        <translation>Pour allonger --cluster.peer-timeout, donnez d&apos;abord à group_interval une valeur encore plus longue.</translation>
+    </message>
+    <message>
+        <source>The address leads each server to its own machine, and the second one runs no such program.</source>
+        <translation>L&apos;adresse mène chaque serveur à sa propre machine, et ce programme ne tourne pas sur la seconde.</translation>
+    </message>
+    <message>
+        <source>The name of a Compose service resolves only on its own machine.</source>
+        <translation>Le nom d&apos;un service Compose ne se résout que sur sa propre machine.</translation>
+    </message>
+    <message>
+        <source>The service does not publish this port to the other machine.</source>
+        <translation>Le service ne publie pas ce port pour l&apos;autre machine.</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2, although %3 can.</source>
+        <translation>%1 ne peut pas joindre %2, alors que %3 le peut.</translation>
+    </message>
+    <message>
+        <source>One server therefore reports a healthy target as down.</source>
+        <translation>Un serveur signale donc une cible saine comme en panne.</translation>
+    </message>
+    <message>
+        <source>Only one Alertmanager can therefore notify this receiver.</source>
+        <translation>Un seul Alertmanager peut donc notifier ce destinataire.</translation>
+    </message>
+    <message>
+        <source>The targets %1 and %2 of the job %3 have the same labels, with instance=&quot;%4&quot;. They write the same series.</source>
+        <translation>Les cibles %1 et %2 du job %3 ont les mêmes labels, avec instance=&quot;%4&quot;. Elles écrivent les mêmes séries.</translation>
+    </message>
+    <message>
+        <source>Run halab pair on these files. Its patch lets both machines reach the address.</source>
+        <translation>Lancez halab pair sur ces fichiers. Son patch permet aux deux machines de joindre l&apos;adresse.</translation>
+    </message>
+    <message>
+        <source>Give each target its own label instance. If a group of static_configs sets that label, move the other targets to a new group.</source>
+        <translation>Donnez à chaque cible son propre label instance. Si un groupe de static_configs définit ce label, déplacez les autres cibles dans un nouveau groupe.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same routes, but loaded different files. They may differ in a secret that the API hides, such as a webhook URL, or only in a comment.</source>
+        <translation>%1 et %2 ont les mêmes routes, mais ont chargé des fichiers différents. La différence peut être un secret que l&apos;API masque, comme l&apos;URL d&apos;un webhook, ou un simple commentaire.</translation>
+    </message>
+    <message>
+        <source>The second machine must reach %1, but Docker publishes no port of an internal network. Give that service a second network.</source>
+        <translation>La seconde machine doit joindre %1, mais Docker ne publie aucun port d&apos;un réseau interne. Donnez un second réseau à ce service.</translation>
+    </message>
+    <message>
+        <source>%1 keeps its data in %2, which has no value here. Set the variable in .env.</source>
+        <translation>%1 garde ses données dans %2, qui n&apos;a pas de valeur ici. Définissez la variable dans .env.</translation>
+    </message>
+    <message>
+        <source>The volume of the second %1 is on Docker&apos;s own disk, unlike %2. Give it driver_opts of its own if that is too small.</source>
+        <translation>Le volume du second %1 est sur le disque de Docker, contrairement à %2. Si ce disque est trop petit, donnez au volume ses propres driver_opts.</translation>
+    </message>
+    <message>
+        <source>These get new containers, which keep only their volumes: %1.</source>
+        <translation>Ces services reçoivent de nouveaux conteneurs, qui ne gardent que leurs volumes : %1.</translation>
+    </message>
+    <message>
+        <source>Go on only if this lists your running servers. If you start them with -p, set COMPOSE_PROJECT_NAME to that name first.</source>
+        <translation>Ne continuez que si ceci liste vos serveurs en marche. Si vous les démarrez avec -p, donnez d&apos;abord ce nom à COMPOSE_PROJECT_NAME.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell where the second machine would find what %1 mounts at %2. Use a path below the Compose file, or set its variable in .env.</source>
+        <translation>HA Lab ne peut pas savoir où la seconde machine trouverait ce que %1 monte sur %2. Utilisez un chemin dans le dossier du fichier Compose, ou définissez sa variable dans .env.</translation>
+    </message>
+    <message>
+        <source>The second machine also needs %1, which is not copied.</source>
+        <translation>La seconde machine a aussi besoin de %1, qui n&apos;est pas copié.</translation>
+    </message>
+    <message>
+        <source>%1 is built from your whole folder, which has the files of other services. Give its build a folder of its own.</source>
+        <translation>%1 est construit à partir de tout votre dossier, qui contient les fichiers d&apos;autres services. Donnez à son build un dossier à part.</translation>
+    </message>
+    <message>
+        <source>%1 names no release, so the second machine may get another one. Pin the tag.</source>
+        <translation>%1 n&apos;indique aucune version, donc la seconde machine peut en recevoir une autre. Fixez le tag.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it out, make the pair, and then add it to each server that needs it.</source>
+        <translation>HA Lab ne connaît pas « %2 » et ne sait donc pas si une copie de %1 est sans risque. Mettez-le en commentaire, créez la paire, puis ajoutez-le à chaque serveur qui en a besoin.</translation>
+    </message>
+    <message>
+        <source>Correct the file, and try again.</source>
+        <translation>Corrigez le fichier, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Run halab pair on a copy of the files that it writes, such as the machine&apos;s /etc, and carry the patch over.</source>
+        <translation>HA Lab ne lit pas %1. Lancez halab pair sur une copie des fichiers qu&apos;il écrit, comme le /etc de la machine, puis reportez le patch.</translation>
+    </message>
+    <message>
+        <source>%1 So HA Lab finds no %2 that it can double.</source>
+        <translation>%1 HA Lab ne trouve donc aucun %2 à doubler.</translation>
+    </message>
+    <message>
+        <source>No file here starts this %1. Add its Compose file, unit or manifest to the folder.</source>
+        <translation>Aucun fichier ici ne démarre ce serveur %1. Ajoutez son fichier Compose, son unité ou son manifeste au dossier.</translation>
+    </message>
+    <message>
+        <source>These files start no %1. Add one and connect it, or name a folder that has both programs.</source>
+        <translation>Ces fichiers ne démarrent aucun %1. Ajoutez-en un et connectez-le, ou indiquez un dossier qui contient les deux programmes.</translation>
+    </message>
+    <message>
+        <source>Only Prometheus 1 has -alertmanager.url. Upgrade to release 2 or later, and list Alertmanager below alerting in prometheus.yml.</source>
+        <translation>Seul Prometheus 1 a -alertmanager.url. Passez à la version 2 ou ultérieure, et listez Alertmanager sous alerting dans prometheus.yml.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the flags of a pair. Upgrade to %2 or later first.</source>
+        <translation>%1 n&apos;a pas les options d&apos;une paire. Passez d&apos;abord à la version %2 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>%1 So the files do not show a pair. Check the running servers: %2</source>
+        <translation>%1 Les fichiers ne montrent donc pas de paire. Vérifiez les serveurs en marche : %2</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to no Alertmanager. List yours below alerting, and try again.</source>
+        <translation>%1 n&apos;envoie ses alertes à aucun Alertmanager. Listez le vôtre sous alerting, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>%1. If this is a template, run halab pair on what is made of it.</source>
+        <translation>%1. Si c&apos;est un modèle, lancez halab pair sur le fichier qu&apos;il produit.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among these files. Name a folder that has it, too.</source>
+        <translation>La configuration de %1 n&apos;est pas dans ces fichiers. Indiquez un dossier qui la contient aussi.</translation>
+    </message>
+    <message>
+        <source>%1 has other targets than the other Prometheus servers, so they are no pair. To double only Alertmanager, add --only=alertmanager.</source>
+        <translation>%1 n&apos;a pas les mêmes cibles que les autres serveurs Prometheus, ils ne forment donc pas une paire. Pour ne doubler qu&apos;Alertmanager, ajoutez --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>Thanos gets each series twice. Give its querier --query.replica-label=%1.</source>
+        <translation>Thanos reçoit chaque série deux fois. Donnez --query.replica-label=%1 à son querier.</translation>
+    </message>
+    <message>
+        <source>Give Prometheus its replica label back, and let Thanos remove duplicates by that label. Or double only Alertmanager, with --only=alertmanager.</source>
+        <translation>Rendez à Prometheus son label de réplica, et laissez Thanos dédupliquer selon ce label. Ou ne doublez qu&apos;Alertmanager, avec --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>The replica label is cleared, so the Thanos sidecars of two pods would offer and upload different samples under the same labels.</source>
+        <translation>Le label de réplica est vidé, donc les sidecars Thanos de deux pods proposeraient et enverraient des échantillons différents sous les mêmes labels.</translation>
+    </message>
+    <message>
+        <source>Both pods use remote write. Your store must remove duplicates by the label __replica__.</source>
+        <translation>Les deux pods utilisent le remote write. Votre stockage doit dédupliquer selon le label __replica__.</translation>
+    </message>
+    <message>
+        <source>To double only Alertmanager, use --only=alertmanager.</source>
+        <translation>Pour ne doubler qu&apos;Alertmanager, utilisez --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>Give each pod its own claim, and make the pair again.</source>
+        <translation>Donnez à chaque pod son propre claim, puis recréez la paire.</translation>
+    </message>
+    <message>
+        <source>The patch adds the receiver &quot;null&quot;, which the chart&apos;s routes need. Without it, Alertmanager refuses your configuration.</source>
+        <translation>Le patch ajoute le destinataire &quot;null&quot;, dont les routes du chart ont besoin. Sans lui, Alertmanager refuse votre configuration.</translation>
+    </message>
+    <message>
+        <source>%1 uses the DNS of its node, so it cannot find the other pods. Set dnsPolicy: ClusterFirstWithHostNet first.</source>
+        <translation>%1 utilise le DNS de son nœud et ne peut donc pas trouver les autres pods. Définissez d&apos;abord dnsPolicy: ClusterFirstWithHostNet.</translation>
+    </message>
+    <message>
+        <source>Another Alertmanager may get the address of a lost pod, and must not join.</source>
+        <translation>Un autre Alertmanager peut recevoir l&apos;adresse d&apos;un pod perdu, et ne doit pas rejoindre le cluster.</translation>
+    </message>
+    <message>
+        <source>%1 is paused, so no change reaches its pod. Remove “%2” first.</source>
+        <translation>%1 est en pause, donc aucune modification n&apos;atteint son pod. Retirez d&apos;abord « %2 ».</translation>
+    </message>
+    <message>
+        <source>%1 is tied to the node %2 and uses its ports, so a second pod cannot start. Allow a second node first.</source>
+        <translation>%1 est lié au nœud %2 et utilise ses ports, donc un second pod ne peut pas démarrer. Autorisez d&apos;abord un second nœud.</translation>
+    </message>
+    <message>
+        <source>%1 keeps its data in a volume of the type %2, which a second pod could share. Move the data to a PersistentVolumeClaim first.</source>
+        <translation>%1 garde ses données dans un volume de type %2, qu&apos;un second pod risquerait de partager. Déplacez d&apos;abord les données vers un PersistentVolumeClaim.</translation>
+    </message>
+    <message>
+        <source>Both pods of %1 would use the volume %2. Replace it with a ConfigMap, a Secret or an emptyDir.</source>
+        <translation>Les deux pods de %1 utiliseraient le volume %2. Remplacez-le par une ConfigMap, un Secret ou un emptyDir.</translation>
+    </message>
+    <message>
+        <source>Only one node has the address %2, so a second pod of %1 cannot use it. Remove hostIP.</source>
+        <translation>Un seul nœud a l&apos;adresse %2, donc un second pod de %1 ne peut pas l&apos;utiliser. Retirez hostIP.</translation>
+    </message>
+    <message>
+        <source>A second pod of %1 would run this %2 hook too, which may act on the first server. Comment it out, make the pair, and add it again if it is safe.</source>
+        <translation>Un second pod de %1 exécuterait aussi ce hook %2, qui peut agir sur le premier serveur. Mettez-le en commentaire, créez la paire, puis remettez-le s&apos;il est sans risque.</translation>
+    </message>
+    <message>
+        <source>In a second pod of %1, %2 would lead to the first server. Use localhost here.</source>
+        <translation>Dans un second pod de %1, %2 mènerait au premier serveur. Utilisez localhost ici.</translation>
+    </message>
+    <message>
+        <source>A second pod of %1 would run the container %2 too, which may upload or send everything twice. To double only Alertmanager, use --only=alertmanager.</source>
+        <translation>Un second pod de %1 exécuterait aussi le conteneur %2, qui risque de tout téléverser ou envoyer deux fois. Pour ne doubler qu&apos;Alertmanager, utilisez --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell what the container %2 would do in a second pod of %1. Comment it out, make the pair, and add it again if it is safe.</source>
+        <translation>HA Lab ne peut pas savoir ce que ferait le conteneur %2 dans un second pod de %1. Mettez-le en commentaire, créez la paire, puis remettez-le s&apos;il est sans risque.</translation>
+    </message>
+    <message>
+        <source>Both %1 pods are tied to the node %2. Allow a second node.</source>
+        <translation>Les deux pods %1 sont liés au nœud %2. Autorisez un second nœud.</translation>
+    </message>
+    <message>
+        <source>Both Prometheus pods may share a node. Separating them restarts them, so give them a volume first, and make the pair again.</source>
+        <translation>Les deux pods Prometheus peuvent partager un nœud. Les séparer les redémarre : donnez-leur d&apos;abord un volume, puis recréez la paire.</translation>
+    </message>
+    <message>
+        <source>Both %1 pods may share a node. Require podAntiAffinity.</source>
+        <translation>Les deux pods %1 peuvent partager un nœud. Exigez podAntiAffinity.</translation>
+    </message>
+    <message>
+        <source>Commit and push, and wait until %1 has applied the files.</source>
+        <translation>Faites un commit et un push, puis attendez que %1 ait appliqué les fichiers.</translation>
+    </message>
+    <message>
+        <source>Run helm upgrade with all your values files. Leave out --reuse-values, which would keep the second servers.</source>
+        <translation>Lancez helm upgrade avec tous vos fichiers de valeurs. Omettez --reuse-values, qui garderait les seconds serveurs.</translation>
+    </message>
+    <message>
+        <source>When all pods are ready, replace %1, which still has its old settings.</source>
+        <translation>Quand tous les pods sont prêts, remplacez %1, qui a encore ses anciens réglages.</translation>
+    </message>
+    <message>
+        <source>Stop the old pod of %1, for which the new one waits.</source>
+        <translation>Arrêtez l&apos;ancien pod de %1 : le nouveau attend cet arrêt.</translation>
+    </message>
+    <message>
+        <source>%1 defines the %2 %3 too, and no script applies this file. Choose the one in use with --deployment.</source>
+        <translation>%1 définit aussi l&apos;objet %2 %3, et aucun script n&apos;applique ce fichier. Choisissez celui qui est utilisé avec --deployment.</translation>
+    </message>
+    <message>
+        <source>Prometheus gets a new pod and has no volume, so it loses its samples.</source>
+        <translation>Prometheus reçoit un nouveau pod et n&apos;a pas de volume, il perd donc ses échantillons.</translation>
+    </message>
+    <message>
+        <source>Alertmanager gets a new pod and has no volume, so it loses its silences.</source>
+        <translation>Alertmanager reçoit un nouveau pod et n&apos;a pas de volume, il perd donc ses silences.</translation>
+    </message>
+    <message>
+        <source>%1 defines the %2 %3 too, and no script shows which of the two is in use. Remove one, or name only the files in use.</source>
+        <translation>%1 définit aussi l&apos;objet %2 %3, et aucun script ne montre lequel des deux est utilisé. Retirez-en un, ou n&apos;indiquez que les fichiers utilisés.</translation>
+    </message>
+    <message>
+        <source>Delete what the pair had added. A remaining budget would block each drain.</source>
+        <translation>Supprimez ce que la paire avait ajouté. Un PodDisruptionBudget restant bloquerait chaque drainage.</translation>
+    </message>
+    <message>
+        <source>If your controller prunes, it deletes the claim %1 with its data.</source>
+        <translation>Si votre contrôleur fait du pruning, il supprime le claim %1 avec ses données.</translation>
+    </message>
+    <message>
+        <source>Your retention policy deletes the claim of %1 with its data.</source>
+        <translation>Votre politique de rétention supprime le claim de %1 avec ses données.</translation>
+    </message>
+    <message>
+        <source>These commands keep the claims of the second servers, with their data.</source>
+        <translation>Ces commandes conservent les claims des seconds serveurs, avec leurs données.</translation>
+    </message>
+    <message>
+        <source>The old pod must stop before the new one can start.</source>
+        <translation>L&apos;ancien pod doit s&apos;arrêter avant que le nouveau puisse démarrer.</translation>
+    </message>
+    <message>
+        <source>This partition keeps the changes from the first pod of %1. Remove it first.</source>
+        <translation>Cette partition empêche les modifications d&apos;atteindre le premier pod de %1. Retirez-la d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>This keeps the replicas on separate nodes.</source>
+        <translation>Ceci maintient les réplicas sur des nœuds distincts.</translation>
+    </message>
+    <message>
+        <source>The claim of %1 needs a hand-made volume. Create it before the rollout.</source>
+        <translation>Le claim de %1 a besoin d&apos;un volume créé à la main. Créez-le avant le déploiement.</translation>
+    </message>
+    <message>
+        <source>Create a PersistentVolume for each new pod, on another node than that of the first. Add it to these files, and make the pair again.</source>
+        <translation>Créez un PersistentVolume pour chaque nouveau pod, sur un autre nœud que celui du premier. Ajoutez-le à ces fichiers, puis recréez la paire.</translation>
+    </message>
+    <message>
+        <source>Each claim of %1 would name this one volume, so the second pod would stay Pending. Replace volumeName with a selector or a storage class.</source>
+        <translation>Chaque claim de %1 désignerait ce même volume, donc le second pod resterait Pending. Remplacez volumeName par un sélecteur ou une classe de stockage.</translation>
+    </message>
+    <message>
+        <source>No PersistentVolume in these files is left for a second claim of %1, so its pod would stay Pending.</source>
+        <translation>Il ne reste dans ces fichiers aucun PersistentVolume pour un second claim de %1, donc son pod resterait Pending.</translation>
+    </message>
+    <message>
+        <source>Your cluster needs two nodes, or a new pod stays Pending.</source>
+        <translation>Votre cluster a besoin de deux nœuds, sinon un nouveau pod reste Pending.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 needs other labels. HA Lab can change them only in a selector that has just matchLabels.</source>
+        <translation>Une copie de %1 a besoin d&apos;autres labels. HA Lab ne peut les changer que dans un sélecteur qui contient uniquement matchLabels.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 has other labels, so this NetworkPolicy would treat it differently. Run it as a StatefulSet with volumeClaimTemplates first.</source>
+        <translation>Une copie de %1 a d&apos;autres labels, donc cette NetworkPolicy la traiterait différemment. Faites d&apos;abord tourner le serveur en StatefulSet avec volumeClaimTemplates.</translation>
+    </message>
+    <message>
+        <source>The claim %1 is not among the files, so HA Lab cannot write one like it. Add its manifest.</source>
+        <translation>Le claim %1 n&apos;est pas dans les fichiers, donc HA Lab ne peut pas en écrire un semblable. Ajoutez son manifeste.</translation>
+    </message>
+    <message>
+        <source>A kustomization patches %1 by its name, so a copy would miss that. Move the patch into this file.</source>
+        <translation>Une kustomization patche %1 par son nom, donc une copie n&apos;aurait pas ce patch. Déplacez le patch dans ce fichier.</translation>
+    </message>
+    <message>
+        <source>A kustomization or an autoscaler sets the replicas of %1. Set the number there.</source>
+        <translation>Une kustomization ou un autoscaler fixe les réplicas de %1. Définissez leur nombre à cet endroit.</translation>
+    </message>
+    <message>
+        <source>%1:%2 sends alerts to only one Alertmanager. Add the other one there.</source>
+        <translation>%1:%2 n&apos;envoie les alertes qu&apos;à un seul Alertmanager. Ajoutez-y l&apos;autre.</translation>
+    </message>
+    <message>
+        <source>This pair runs on %1 and %2. To move it, take it back with --undo, and make it again.</source>
+        <translation>Cette paire tourne sur %1 et %2. Pour la déplacer, annulez-la avec --undo, puis recréez-la.</translation>
+    </message>
+    <message>
+        <source>This pair runs on one machine. To move its second servers, take it back with --undo --apply and run the printed commands. Then make it again with --machine.</source>
+        <translation>Cette paire tourne sur une seule machine. Pour déplacer ses seconds serveurs, annulez-la avec --undo --apply et lancez les commandes affichées. Recréez-la ensuite avec --machine.</translation>
+    </message>
+    <message>
+        <source>Nothing changes, but the replicas may fail together.</source>
+        <translation>Rien ne change, mais les réplicas peuvent tomber en panne ensemble.</translation>
+    </message>
+    <message>
+        <source>The second machine is %1.</source>
+        <translation>La seconde machine est %1.</translation>
+    </message>
+    <message>
+        <source>This is about %1. --deployment chooses another one.</source>
+        <translation>Il s&apos;agit de %1. --deployment choisit un autre déploiement.</translation>
+    </message>
+    <message>
+        <source>group_interval rises to %1, or a healthy pair would page twice.</source>
+        <translation>group_interval passe à %1, sinon une paire saine notifierait deux fois.</translation>
+    </message>
+    <message>
+        <source>The second Alertmanager must wait less than group_interval, or it pages again.</source>
+        <translation>Le second Alertmanager doit attendre moins que group_interval, sinon il notifie à nouveau.</translation>
+    </message>
+    <message>
+        <source>The peer timeout is %1, because a group_interval is only %2.</source>
+        <translation>Le délai entre pairs est de %1, car un group_interval n&apos;est que de %2.</translation>
+    </message>
+    <message>
+        <source>With a group_interval of %1, a healthy pair pages twice. Set it to 1m, and try again.</source>
+        <translation>Avec un group_interval de %1, une paire saine notifie deux fois. Mettez-le à 1m, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>%1 may fire for good on the second Prometheus, which writes nothing. Exclude it there.</source>
+        <translation>%1 peut se déclencher en permanence sur le second Prometheus, qui n&apos;écrit rien. Excluez-y cette alerte.</translation>
+    </message>
+    <message>
+        <source>If you have PrometheusRemoteWriteBehind, exclude the second pod: it writes nothing.</source>
+        <translation>Si vous avez PrometheusRemoteWriteBehind, excluez le second pod : il n&apos;écrit rien.</translation>
+    </message>
+    <message>
+        <source>With %1, both servers would write each sample to your remote store. Upgrade to 2.27 or later first.</source>
+        <translation>Avec %1, les deux serveurs écriraient chaque échantillon dans votre stockage distant. Passez d&apos;abord à la version 2.27 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>Allow TCP %1 and UDP %2 only between the machines. They have no password.</source>
+        <translation>N&apos;autorisez TCP %1 et UDP %2 qu&apos;entre les machines. Ces ports n&apos;ont pas de mot de passe.</translation>
+    </message>
+    <message>
+        <source>No receiver has an integration, so nobody is paged until you add one.</source>
+        <translation>Aucun destinataire n&apos;a d&apos;intégration, donc personne n&apos;est notifié tant que vous n&apos;en ajoutez pas.</translation>
+    </message>
+    <message>
+        <source>%1 runs only once. If it fails, nobody is paged.</source>
+        <translation>%1 ne tourne qu&apos;en un exemplaire. S&apos;il tombe, personne n&apos;est notifié.</translation>
+    </message>
+    <message>
+        <source>Start a second %1 like this one, with data of its own.</source>
+        <translation>Démarrez un second %1 comme celui-ci, avec ses propres données.</translation>
+    </message>
+    <message>
+        <source>On %1: %2</source>
+        <translation>Sur %1 : %2</translation>
+    </message>
+    <message>
+        <source>Create the data folders of the new servers. If this prints STOP, the folder is in use: do not go on before you have moved its files away.</source>
+        <translation>Créez les dossiers de données des nouveaux serveurs. Si ceci affiche STOP, le dossier est utilisé : ne continuez pas avant d&apos;avoir déplacé ses fichiers.</translation>
+    </message>
+    <message>
+        <source>Let the servers start at boot before the machine has its address.</source>
+        <translation>Permettez aux serveurs de se lancer au démarrage, avant que la machine ait son adresse.</translation>
+    </message>
+    <message>
+        <source>On both machines, remove the setting for late addresses. It ends with the next boot.</source>
+        <translation>Sur les deux machines, retirez le réglage des adresses attribuées tardivement. Il reste actif jusqu&apos;au prochain démarrage.</translation>
+    </message>
+    <message>
+        <source>Start the new servers. This copies the configurations, the files that they name, and these: %1.</source>
+        <translation>Démarrez les nouveaux serveurs. Ceci copie les configurations, les fichiers qu&apos;elles citent, ainsi que : %1.</translation>
+    </message>
+    <message>
+        <source>It creates these folders: %1.</source>
+        <translation>Ces dossiers sont alors créés : %1.</translation>
+    </message>
+    <message>
+        <source>Remove the second servers. Their data stays.</source>
+        <translation>Retirez les seconds serveurs. Leurs données restent.</translation>
+    </message>
+    <message>
+        <source>Go on at once, or the first servers report the second as down. Let them use their old files.</source>
+        <translation>Continuez tout de suite, sinon les premiers serveurs signalent les seconds comme en panne. Faites reprendre aux premiers leurs anciens fichiers.</translation>
+    </message>
+    <message>
+        <source>The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, with only its variables.</source>
+        <translation>La seconde machine recevrait %1, qui peut contenir des secrets de %2. Donnez à %3 son propre fichier, avec seulement ses variables.</translation>
+    </message>
+    <message>
+        <source>Silence the alerts that need more history than the new Prometheus has. That also mutes them when they are true, so watch those things yourself meanwhile.</source>
+        <translation>Créez des silences pour les alertes qui demandent plus d&apos;historique que n&apos;en a le nouveau Prometheus. Elles restent alors muettes même si elles sont fondées : surveillez ces points vous-même en attendant.</translation>
+    </message>
+    <message>
+        <source>The new Prometheus starts empty, and would page falsely: %1. A step silences that.</source>
+        <translation>Le nouveau Prometheus démarre vide et déclencherait de fausses alertes : %1. Une étape crée des silences pour elles.</translation>
+    </message>
+    <message>
+        <source>The job %1 reads its targets from files. If a program writes those, let it write them on both machines.</source>
+        <translation>Le job %1 lit ses cibles dans des fichiers. Si un programme les écrit, faites-les-lui écrire sur les deux machines.</translation>
+    </message>
+    <message>
+        <source>Check that this lists both Alertmanagers as peers. From now on, reload both replicas after each change.</source>
+        <translation>Vérifiez que ceci liste les deux Alertmanagers comme pairs. Désormais, rechargez les deux réplicas après chaque modification.</translation>
+    </message>
+    <message>
+        <source>Copy the files, reload both replicas, and compare them. Do that again after each change.</source>
+        <translation>Copiez les fichiers, rechargez les deux réplicas et comparez-les. Refaites-le après chaque modification.</translation>
+    </message>
+    <message>
+        <source>Warn the people on call. Then let the second Alertmanager deliver a test alert to each receiver.</source>
+        <translation>Prévenez les personnes d&apos;astreinte. Faites ensuite envoyer par le second Alertmanager une alerte de test à chaque destinataire.</translation>
+    </message>
+    <message>
+        <source>The new data folder %1 would overlap with %2, which %3 uses.</source>
+        <translation>Le nouveau dossier de données %1 chevaucherait %2, utilisé par %3.</translation>
+    </message>
+    <message>
+        <source>No step would create %1, where %2 keeps its data.</source>
+        <translation>Aucune étape ne créerait %1, où %2 garde ses données.</translation>
+    </message>
+    <message>
+        <source>A step would create %1, which no new server uses.</source>
+        <translation>Une étape créerait %1, qu&apos;aucun nouveau serveur n&apos;utilise.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 would take %2 to the second machine, which belongs to %3.</source>
+        <translation>Une copie de %1 emporterait %2, qui appartient à %3, sur la seconde machine.</translation>
+    </message>
+    <message>
+        <source>The second machine needs %1, but %2 must not be copied. Move it out of there.</source>
+        <translation>La seconde machine a besoin de %1, mais %2 ne doit pas être copié. Sortez de ce dossier ce dont elle a besoin.</translation>
+    </message>
+    <message>
+        <source>Rolling out the pair</source>
+        <translation>Déploiement de la paire</translation>
+    </message>
+    <message>
+        <source>Run the commands one by one, in the folder of this file. Each change has a section. To take all of them back, run: halab pair . --undo</source>
+        <translation>Lancez les commandes une par une, dans le dossier de ce fichier. Chaque modification a sa section. Pour les annuler toutes, lancez : halab pair . --undo</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Avertissements</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>Not certain</source>
+        <translation>Incertain</translation>
+    </message>
+    <message>
+        <source>Still single</source>
+        <translation>Toujours unique</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Remarques</translation>
+    </message>
+    <message>
+        <source>HA Lab saves the rollout in %1, but you have a file of that name. Rename it.</source>
+        <translation>HA Lab enregistre le déploiement dans %1, mais vous avez déjà un fichier de ce nom. Renommez-le.</translation>
+    </message>
+    <message>
+        <source>The commands of the rollout stay with your files.</source>
+        <translation>Les commandes du déploiement restent avec vos fichiers.</translation>
+    </message>
+    <message>
+        <source>%1 may need credentials.</source>
+        <translation>%1 peut exiger des identifiants.</translation>
+    </message>
+    <message>
+        <source>The files do not show that each Prometheus reaches %1.</source>
+        <translation>Les fichiers ne montrent pas que chaque Prometheus atteint %1.</translation>
+    </message>
+    <message>
+        <source>To reach a receiver, the added alerts have %1. Check who gets them.</source>
+        <translation>Pour atteindre un destinataire, les alertes ajoutées portent %1. Vérifiez qui les reçoit.</translation>
+    </message>
+    <message>
+        <source>The alerts that watch the pair would reach nobody. Add a route for severity=%1 to a receiver with an integration, and try again.</source>
+        <translation>Les alertes qui surveillent la paire n&apos;atteindraient personne. Ajoutez une route pour severity=%1 vers un destinataire doté d&apos;une intégration, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>No rule watches the pair. %1</source>
+        <translation>Aucune règle ne surveille la paire. %1</translation>
+    </message>
+    <message>
+        <source>The heartbeat cannot be added. %1 Leave out --heartbeat to get the pair without it.</source>
+        <translation>Impossible d&apos;ajouter le signal de vie. %1 Omettez --heartbeat pour obtenir la paire sans lui.</translation>
+    </message>
+    <message>
+        <source>%1 listens only on localhost, and its release cannot have a second address. Give it the address of its machine, or upgrade it.</source>
+        <translation>%1 n&apos;écoute que sur localhost, et sa version n&apos;accepte pas de seconde adresse. Donnez-lui l&apos;adresse de sa machine, ou mettez-le à jour.</translation>
+    </message>
+    <message>
+        <source>Alertmanager gets a second --web.listen-address. Releases before 0.25 do not start with it.</source>
+        <translation>Alertmanager reçoit un second --web.listen-address. Les versions antérieures à 0.25 ne démarrent pas avec cela.</translation>
+    </message>
+    <message>
+        <source>Give %1 its own copy of %2, and make the pair again.</source>
+        <translation>Donnez à %1 sa propre copie de %2, puis recréez la paire.</translation>
+    </message>
+    <message>
+        <source>%1 uses %2 too. %3</source>
+        <translation>%1 utilise aussi %2. %3</translation>
+    </message>
+    <message>
+        <source>It would connect to %1, which is none of its servers.</source>
+        <translation>Ce déploiement se connecterait à %1, qui n&apos;est pas un de ses serveurs.</translation>
+    </message>
+    <message>
+        <source>Its heartbeat would go to the same URL, and hide an outage of this pair.</source>
+        <translation>Son signal de vie irait à la même URL, et masquerait une panne de cette paire.</translation>
+    </message>
+    <message>
+        <source>It would get the rules of a pair, but stay single.</source>
+        <translation>Ce déploiement recevrait les règles d&apos;une paire, mais ne serait pas doublé.</translation>
+    </message>
+    <message>
+        <source>The patch also changes %1, which shares these files.</source>
+        <translation>Le patch modifie aussi %1, qui partage ces fichiers.</translation>
+    </message>
+    <message>
+        <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so these must be like your old ones.</source>
+        <translation>Installez les fichiers modifiés, et faites-les utiliser par Alertmanager. Les commandes remplacent les fichiers installés, qui doivent donc correspondre à vos anciens fichiers.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell what this %1 would do to the first server if the second ran it. Comment it out, make the pair, and then add it to each unit that needs it.</source>
+        <translation>HA Lab ne peut pas savoir ce que cette ligne %1 ferait au premier serveur si le second l&apos;exécutait. Mettez-la en commentaire, créez la paire, puis ajoutez-la à chaque unité qui en a besoin.</translation>
+    </message>
+    <message>
+        <source>%1 reaches nobody even today, and a pair would not change that. %2</source>
+        <translation>%1 n&apos;atteint déjà personne aujourd&apos;hui, et une paire n&apos;y changerait rien. %2</translation>
+    </message>
+    <message>
+        <source>In a simulation, your servers lose alerts even today.</source>
+        <translation>En simulation, vos serveurs perdent déjà des alertes aujourd&apos;hui.</translation>
+    </message>
+    <message>
+        <source>In a simulation, the pair loses an alert: %1</source>
+        <translation>En simulation, la paire perd une alerte : %1</translation>
+    </message>
+    <message>
+        <source>There is nothing to add, but the pair could not be simulated. %1</source>
+        <translation>Il n&apos;y a rien à ajouter, mais la paire n&apos;a pas pu être simulée. %1</translation>
+    </message>
+    <message>
+        <source>Another deployment here does get a patch: %1</source>
+        <translation>Un autre déploiement ici reçoit bien un patch : %1</translation>
+    </message>
+    <message>
+        <source>The patch removed “%1” here, and HA Lab cannot put it back. Give this entry the form that the patch left, and try again.</source>
+        <translation>Le patch a retiré « %1 » ici, et HA Lab ne peut pas le remettre. Redonnez à cette entrée la forme laissée par le patch, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>The patch replaced a secret here, and the record has no copy of it. Take this file from your backup, remove its lines from the record, and try again.</source>
+        <translation>Le patch a remplacé un secret ici, et le relevé des modifications n&apos;en a pas de copie. Reprenez ce fichier dans votre sauvegarde, retirez ses lignes du relevé, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot tell whether the patch changed this entry or that in line %1. Remove one of them for now, and try again.</source>
+        <translation>HA Lab ne peut pas savoir si le patch a modifié cette entrée ou celle de la ligne %1. Retirez l&apos;une des deux pour l&apos;instant, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>%1 is a server that the undo removes. Remove it here, and try again.</source>
+        <translation>%1 est un serveur que l&apos;annulation supprime. Retirez-le ici, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>%1 would be left beside %2. It was added or changed after the patch. Take that edit back, and try again.</source>
+        <translation>%1 resterait à côté de %2. Il a été ajouté ou modifié après le patch. Annulez cette modification, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>This still names %1, which the undo removes.</source>
+        <translation>Ceci cite encore %1, que l&apos;annulation supprime.</translation>
+    </message>
+    <message>
+        <source>The undo would leave an error. Change this first, and try again: %1</source>
+        <translation>L&apos;annulation laisserait une erreur. Modifiez d&apos;abord ceci, puis réessayez : %1</translation>
+    </message>
+    <message>
+        <source>This is not a record of format 1. Use the release of HA Lab that wrote it.</source>
+        <translation>Ce n&apos;est pas un relevé des modifications au format 1. Utilisez la version de HA Lab qui l&apos;a écrit.</translation>
+    </message>
+    <message>
+        <source>The record is damaged or too long. Restore it from version control.</source>
+        <translation>Le relevé des modifications est endommagé ou trop long. Restaurez-le depuis la gestion de versions.</translation>
+    </message>
+    <message>
+        <source>--undo cannot take this patch back. %1</source>
+        <translation>--undo ne peut pas annuler ce patch. %1</translation>
+    </message>
+    <message>
+        <source>With this record, halab pair --undo takes the pair back.</source>
+        <translation>Avec ce relevé des modifications, halab pair --undo annule la paire.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. Make it a readable file inside the folder.</source>
+        <translation>Impossible de lire %1. Faites-en un fichier lisible à l&apos;intérieur du dossier.</translation>
+    </message>
+    <message>
+        <source>The record of your pair is %1. Name its folder.</source>
+        <translation>Le relevé des modifications de votre paire est %1. Indiquez son dossier.</translation>
+    </message>
+    <message>
+        <source>This is no pair, so there is nothing to take back.</source>
+        <translation>Ce n&apos;est pas une paire, il n&apos;y a donc rien à annuler.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, so HA Lab cannot tell your lines from those of the pair. HA Lab 1.5.0 wrote no such record. Revert the commit that made the pair, or remove its lines and files by hand. Then remove the second servers, and restart the first ones.</source>
+        <translation>%1 manque, donc HA Lab ne peut pas distinguer vos lignes de celles de la paire. HA Lab 1.5.0 n&apos;écrivait pas ce relevé des modifications. Annulez le commit qui a créé la paire, ou retirez ses lignes et ses fichiers à la main. Retirez ensuite les seconds serveurs, et redémarrez les premiers.</translation>
+    </message>
+    <message>
+        <source>Deploy the changed files. Remove the servers that they no longer have.</source>
+        <translation>Déployez les fichiers modifiés. Retirez les serveurs qui n&apos;y figurent plus.</translation>
+    </message>
+    <message>
+        <source>Your edits in what the pair added are dropped: %1. --apply backs them up.</source>
+        <translation>Vos modifications dans ce que la paire a ajouté sont abandonnées : %1. --apply les sauvegarde.</translation>
+    </message>
+    <message>
+        <source>A change of the pair was edited or moved, and may stay. Look at %1.</source>
+        <translation>Une modification de la paire a été retouchée ou déplacée, et risque de rester. Regardez %1.</translation>
+    </message>
+    <message>
+        <source>The patch takes back the recorded changes. They added no server, so all servers stay.</source>
+        <translation>Le patch annule les modifications du relevé. Elles n&apos;ont ajouté aucun serveur, donc tous les serveurs restent.</translation>
+    </message>
+    <message>
+        <source>The patch takes the pair back. The data of the second servers stays.</source>
+        <translation>Le patch annule la paire. Les données des seconds serveurs restent.</translation>
+    </message>
+    <message>
+        <source>The patch shows a secret. Do not share it.</source>
+        <translation>Le patch montre un secret. Ne le partagez pas.</translation>
     </message>
 </context>
 <context>
@@ -14129,6 +14765,14 @@ en haute disponibilité</translation>
     <message>
         <source>Commands</source>
         <translation>Commandes</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Remarques</translation>
+    </message>
+    <message>
+        <source>The patch saves these steps in %1.</source>
+        <translation>Le patch enregistre ces étapes dans %1.</translation>
     </message>
 </context>
 <context>
@@ -20983,6 +21627,26 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Changed lines</source>
         <translation>Lignes modifiées</translation>
+    </message>
+    <message>
+        <source>the steps of the rollout</source>
+        <translation>les étapes du déploiement</translation>
+    </message>
+    <message>
+        <source>copies your later changes to the second machine</source>
+        <translation>copie vos modifications ultérieures sur la seconde machine</translation>
+    </message>
+    <message>
+        <source>lets halab pair --undo take the pair back</source>
+        <translation>permet à halab pair --undo d&apos;annuler la paire</translation>
+    </message>
+    <message>
+        <source>Your servers still run as before. Follow the steps in %1.</source>
+        <translation>Vos serveurs tournent encore comme avant. Suivez les étapes de %1.</translation>
+    </message>
+    <message>
+        <source>Add only a second Alertmanager</source>
+        <translation>Ajouter seulement un second Alertmanager</translation>
     </message>
 </context>
 <context>
