@@ -47,6 +47,21 @@ std::vector<FlagChange> planListeners(PairDraft& draft, const PairMember& member
     return out;
 }
 
+/// Returns another gossip port for two machines if a neighbour of the first Alertmanager publishes its own.
+std::optional<std::uint16_t> chooseFreeGossipPort(PairDraft& draft)
+{
+    const PairMember first = draft.first(ServerKind::Alertmanager);
+    const std::uint16_t port = lint::gossipPortOf(*first.server);
+    const auto publishesIt = [&](const deploy::DeployedServer& other) {
+        return &other != first.server && other.machine == first->machine &&
+            std::ranges::count(other.publishedPorts, port, &deploy::PublishedPort::hostPort) > 0;
+    };
+    const bool isNewPair = draft.addsMachine() && draft.members(ServerKind::Alertmanager).back().isNew;
+    return isNewPair && std::ranges::any_of(draft.input().deployment.servers, publishesIt)
+        ? std::optional(draft.claimPort(port))
+        : std::nullopt;
+}
+
 Status checkSecondListener(PairDraft& draft, const PairMember& member)
 {
     const deploy::Tristate isKnown = exports::hasFeature(*member.server, exports::PairFeature::SeveralListenAddresses);
@@ -174,6 +189,7 @@ Status changeFlags(
 Status separateSiblings(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
+    const auto gossipPort = chooseFreeGossipPort(draft);
     for (const PairMember& member : draft.members()) {
         if (draft.members(member->kind).size() < 2 || isManaged(member) ||
             member->syntax == deploy::ServerSyntax::Workload)
@@ -181,6 +197,8 @@ Status separateSiblings(PairPlatform& platform)
         auto changes = lint::hasOwnNetwork(*member.server) ? std::vector<FlagChange>() : planListeners(draft, member);
         if (std::ranges::any_of(changes, &FlagChange::isRepeatable))
             HALAB_TRY(checkSecondListener(draft, member));
+        if (gossipPort && member->kind == ServerKind::Alertmanager)
+            changes.push_back({"cluster.listen-address", formatAddress("0.0.0.0", *gossipPort)});
         const deploy::ServerStorage& data = member->storage;
         const bool maySharePath = data.path.empty() && !lint::isContainer(*member.server);
         if (member.isNew &&

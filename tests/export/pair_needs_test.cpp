@@ -125,6 +125,34 @@ private Q_SLOTS:
         QVERIFY(row.holds(deploy::readDeployment(textsOf(*exported))));
     }
 
+    static void startsBeforeAddressExists_data()
+    {
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("exportedRemedy");
+        QTest::newRow("compose") << "compose-two-machines"
+                                 << "ip_nonlocal_bind=1";
+        QTest::newRow("debian") << "debian"
+                                << "After=network-online.target";
+    }
+    static void startsBeforeAddressExists()
+    {
+        QFETCH(QString, target);
+        QFETCH(QString, exportedRemedy);
+        const Replacements listensLocally{{"ARGS=\"\"", "ARGS=\"--web.listen-address=127.0.0.1:9093\""}};
+        const auto single = deploy::readDeployment(
+            readPairInput(QTest::currentDataTag(), target == "debian" ? listensLocally : Replacements()));
+        std::set<std::string> preparedMachines;
+        for (const pairing::RolloutStep& step : pairing::planPair(single, {.machines = twoMachines}).rollout)
+            if (joined(formatCommands(step)).find("net.ipv4.ip_nonlocal_bind=1") != std::string::npos)
+                preparedMachines.insert(step.machine);
+        QCOMPARE(preparedMachines.size(), 2U);
+
+        const auto texts = textsOf(
+            exports::exportDeployment(single.deployment, *exports::findExportTarget(target.toStdString()), {}).value());
+        QVERIFY(std::ranges::any_of(texts,
+            [&](const auto& file) { return file.second.find(exportedRemedy.toStdString()) != std::string::npos; }));
+    }
+
     static void knowsFirstReleaseOfEachFeature()
     {
         using enum exports::PairFeature;

@@ -150,6 +150,8 @@ const std::vector<ChangeCase> changeCases{
     {"health check of the first", "compose", 1,
         {addToPrometheus("healthcheck: {test: 'wget -qO- prometheus:9090/-/ready'}")}, {"!healthcheck:\n"}},
     {"image without a release", "compose", 2, {{":v3.5.3", ""}}, {"prom/prometheus names no release"}},
+    {"gossip port is taken", "compose", 2, {addService("broker: {image: kafka, ports: ['9094:9094']}")},
+        {"--cluster.peer=10.0.0.12:9095", "10.0.0.11:9095:9095/udp", "UDP 9095"}},
     {"late address", "compose", 2, {}, {"ip_nonlocal_bind=1"}},
     {"rule that needs history", "compose", 1, {{"absent(tide)", "'increase(backups_total[26h]) == 0'"}},
         {"would page falsely: Flood", "--duration=27h 'alertname=\"Flood\"'"}},

@@ -49,6 +49,7 @@ private Q_SLOTS:
         QTest::newRow("pair @ --machine=10.0.0.1") << "two different IP addresses";
         QTest::newRow("pair @ --machine=10.0.0.1 --machine=10.0.0.1") << "two different IP addresses";
         QTest::newRow("pair @ --machine=127.0.0.1 --machine=10.0.0.1") << "two different IP addresses";
+        QTest::newRow("pair @ --only=grafana") << "alertmanager";
         QTest::newRow("pair @ --heartbeat=beat") << "starts with http";
     }
     void rejectsWrongUse()
@@ -75,6 +76,24 @@ private Q_SLOTS:
         QCOMPARE(readText(".halab-backup/1/conf/prometheus.yml"), before);
         const Ran check = runHalab("check @");
         QVERIFY2(check.code == 0 && !check.out.contains("halab pair"), check.out.constData());
+    }
+
+    void summaryFitsTerminal()
+    {
+        writeTexts(
+            readPairInput("compose", {{"absent(sight)", "'increase(backups_total[26h]) == 0'"}, {":v3.5.3", ""}}),
+            m_folder->path());
+        const QString command = "stty cols 80; exec '" + ourProgram() + "' pair '" + m_folder->path() +
+            "' --apply --machine=10.0.0.11 --machine=10.0.0.12";
+        const Ran ran = run("script", {"-qec", command, "/dev/null"}, 5 * hangLimit);
+        const auto lines = QString::fromUtf8(ran.out.mid(ran.out.indexOf("The patch adds"))).split("\r\n");
+        QVERIFY2(ran.code == 0 && lines.size() <= 24, ran.out.constData());
+        QVERIFY(std::ranges::all_of(lines, [](const QString& line) { return line.size() <= 80; }));
+        QVERIFY2(lines.indexOf("Warnings") > 0 && ran.out.indexOf("falsely: Fog") < ran.out.indexOf("If this fails") &&
+                ran.out.contains("falsely: Fog"),
+            ran.out.constData());
+        for (const char* part : {"alertname=\"Fog\"", "sh pair.sh sync", "No heartbeat"})
+            QVERIFY2(readText("PAIR.md").find(part) != std::string::npos, part);
     }
 
     void namesExporterThatFailsWithItsMachine()

@@ -25,7 +25,8 @@ namespace {
 constexpr char pairDescription[] =
     "Makes a pair of your single Prometheus and Alertmanager, in your own files: Compose, Debian's packages, systemd "
     "units, manifests, operator resources or Helm values. It prints a patch for git apply in FOLDER, and changes "
-    "nothing. What the patch does, and how to roll it out, goes to standard error. Exit code: 0 the pair works, 1 HA "
+    "nothing. A summary goes to standard error, and the patch saves the steps of the rollout in PAIR.md. Exit code: 0 "
+    "the pair works, 1 HA "
     "Lab cannot make it work, 2 wrong use.";
 
 int reportPairError(const std::string& message, int exitCode)

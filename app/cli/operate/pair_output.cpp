@@ -115,10 +115,10 @@ void printPairOutcome(const PairOutcome& outcome)
         warnings.insert(warnings.begin(), std::move(risk)); // it is not in the saved steps, so it must be shown
     std::vector<PairSection> sections{{"Warnings", warnings}, {"Not certain", result.assumptions},
         {"Still single", result.stillSingle}, {"Notes", result.notes}};
+    PairLines fileLines = hasPatch ? wrapPairText("  ", outcome.patch.summarize()) : PairLines();
     const auto formatSummary = [&] {
         PairLines out = wrapPairText({}, result.headline);
-        if (hasPatch)
-            appendPairLines(out, wrapPairText("  ", outcome.patch.summarize()));
+        appendPairLines(out, fileLines);
         std::size_t hiddenCount = 0;
         for (const PairSection& section : sections) {
             appendPairLines(out, section.format());
@@ -139,6 +139,8 @@ void printPairOutcome(const PairOutcome& outcome)
         appendPairLines(out, wrapPairText({}, describeState(outcome) + " " + next));
         return out;
     };
+    if (isBrief && fileLines.size() > 2 && formatSummary().size() > pairSummaryLinesMax)
+        fileLines = {"  It changes or adds " + std::to_string(outcome.patch.files.size()) + " files."};
     for (auto section = sections.rbegin(); isBrief && section != sections.rend(); ++section)
         while (section->shownCount > 0 && formatSummary().size() > pairSummaryLinesMax)
             --section->shownCount;
