@@ -187,6 +187,15 @@ Status redirectJobs(PairDraft& draft, const deploy::PrometheusSetup& setup,
     return {};
 }
 
+/// Returns true if `address` leads to neither machine.
+bool isElsewhere(const PairDraft& draft, const PairMember& scraper, const std::string& address)
+{
+    const std::string host = lint::parseHostAndPort(address).host;
+    return !lint::isLoopback(host) && host != "0.0.0.0" && host != "host.docker.internal" &&
+        !scraper->extraHostNames.contains(host) && !containsValue(draft.options().machines, host) &&
+        draft.resolve(scraper, address).servers.empty();
+}
+
 Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy::ScrapeJob& job, const yaml::Node& node,
     TargetRedirects& redirects)
 {
@@ -204,6 +213,9 @@ Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy:
             continue;
         const auto common = findCommonAddress(platform, scraper, address);
         HALAB_TRY(common);
+        if (*common == address && isOnBothMachines(draft, ServerKind::Prometheus) &&
+            isElsewhere(draft, scraper, address))
+            platform.addRemoteTarget(address);
         if (*common == address)
             continue;
         if (memberText(&node, "scheme") == "https")

@@ -42,8 +42,8 @@ Status CopyTable::checkKey(
     const auto rule = find(parent, name);
     if (!rule)
         return refuseAt(where,
-            I18n::tr("HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it "
-                     "out, make the pair, and then add it to each server that needs it."),
+            I18n::tr("HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment that key out, "
+                     "make the pair, and then add it to each server that needs it."),
             {server, name});
     return rule == CopyRule::Refuse ? refuseToCopy(server, name, where) : Status();
 }

@@ -130,7 +130,8 @@ Status checkConfigurationWasRead(const PairMember& member)
         return refuseInput({error->file, error->line, error->column},
             I18n::tr("%1. If this is a template, run halab pair on what is made of it."), {error->message});
     return refuseInput(member->location,
-        I18n::tr("The configuration of %1 is not among these files. Name a folder that has it, too."),
+        I18n::tr("The configuration of %1 is not among these files. Name a folder that has it, too. If it is made from "
+                 "a template, make it first, and repeat the patch in the template."),
         {member->baseName()});
 }
 

@@ -67,6 +67,9 @@ public:
 
     /// Returns the addresses of the first machine that the second one must reach.
     const std::set<std::string>& sharedAddresses() const { return m_sharedAddresses; }
+    /// Returns the scrape targets on neither machine. Their firewalls may admit only the first one.
+    const std::set<std::string>& remoteTargets() const { return m_remoteTargets; }
+    void addRemoteTarget(const std::string& address) { m_remoteTargets.insert(address); }
 
 protected:
     /// Returns the address of this port of the first machine, and records it.
@@ -76,6 +79,7 @@ protected:
 private:
     PairDraft& m_draft;
     std::set<std::string> m_sharedAddresses;
+    std::set<std::string> m_remoteTargets;
 };
 
 /// Each returns an error if the files deploy the servers in a way that cannot be changed safely.

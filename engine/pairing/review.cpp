@@ -49,10 +49,13 @@ std::string formatDiffOf(const PairDraft& draft, const std::string& file)
         file, old == draft.original().files.end() ? std::nullopt : std::optional(old->second), draft.text(file));
 }
 
-/// Returns the secrets in `files`. The `secrets` of a Compose file are only names, unlike those of `http_headers`.
+/// Returns the secrets in `files`. The `secrets` of a Compose file are only names, unlike those of `http_headers`, and
+/// so is a variable without a default.
 redact::SecretSet findSecretValues(edit::FileTexts files)
 {
+    static const Regex bareVariable = *Regex::compile(R"(=\$\{\w+(:?-|:?\?[^}]*)?\})");
     for (auto& [name, text] : files) {
+        text = bareVariable.replaceAll(text, "=");
         yaml::Node root = text.find("secrets:") == std::string::npos ? yaml::Node() : yaml::parseResolvedYaml(text);
         if (yaml::memberOf(&root, "services") == nullptr)
             continue;
@@ -62,6 +65,22 @@ redact::SecretSet findSecretValues(edit::FileTexts files)
         text = yaml::formatYaml(root);
     }
     return redact::findSecretsInFiles(files);
+}
+
+/// Returns the first line of the servers' definitions that has a secret of the new `file`.
+SourceLocation findSecretLine(const PairDraft& draft, const std::string& file)
+{
+    const auto secrets = findSecretValues({{file, draft.text(file)}});
+    for (const PairMember& member : draft.members()) {
+        const auto text = draft.original().files.find(member->location.file);
+        if (text == draft.original().files.end())
+            continue;
+        const auto lines = edit::splitLines(text->second);
+        for (std::size_t i = 0; i < lines.size(); ++i)
+            if (secrets.replaceIn(lines[i]) != lines[i])
+                return {.file = text->first, .line = int(i + 1)};
+    }
+    return {};
 }
 
 Status reviewFiles(PairDraft& draft)
@@ -83,7 +102,7 @@ Status reviewFiles(PairDraft& draft)
         }
         const std::string diff = formatDiffOf(draft, file);
         if (!draft.original().files.contains(file) && !findSecretValues({entry}).empty())
-            return refuse(
+            return refuseAt(findSecretLine(draft, file),
                 I18n::tr("%1 would get a copy of a secret. Move it into a variable or a file first."), {file});
         if (const auto& url = draft.options().heartbeatUrl;
             hide(diff) != diff || (!url.empty() && diff.find(url) != std::string::npos))
@@ -128,7 +147,7 @@ void reportOpenPorts(PairPlatform& platform)
                 ports.insert(socket.port);
     const std::string list = joined(ports, ", ", [](std::uint16_t port) { return std::to_string(port); });
     if (draft.hasSecondMachine())
-        draft.warn(I18n::tr("Allow TCP %1 and UDP %2 only between the machines. They have no password."),
+        draft.warn(I18n::tr("Allow TCP %1 and UDP %2 only between the machines. These ports have no password."),
             {list, std::to_string(lint::gossipPortOf(*draft.first(ServerKind::Alertmanager).server))});
     else if (!ports.empty())
         draft.note(I18n::tr("These ports are opened, and must be free: %1."), {list});
@@ -278,6 +297,11 @@ std::vector<std::string> listManualLines(const deploy::DeploymentInput& input, c
         const auto addressesAt = [&](std::uint16_t port, const std::string& separator) {
             return joined(hosts, separator, [&](const std::string& host) { return formatAddress(host, port); });
         };
+        if (lint::hasOwnNetwork(server) && !options.machines.empty())
+            out.push_back(
+                formatText(I18n::tr("On each machine, publish TCP %1, TCP %2 and UDP %2 at its address, and give "
+                                    "Alertmanager --cluster.advertise-address=ADDRESS:%2."),
+                    {std::to_string(lint::webPortOf(server)), std::to_string(lint::gossipPortOf(server))}));
         out.insert(out.end(),
             {I18n::tr("To the flags of both Alertmanagers, add:"),
                 "  --cluster.peer=" + addressesAt(lint::gossipPortOf(server), " --cluster.peer="),

@@ -4,6 +4,7 @@
 #include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "convert/assumed_files.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "export/configuration/heartbeat_routes.h"
@@ -168,12 +169,22 @@ std::string explainUnscraped(const PairPlatform& platform, const PairMember& mem
 
 using AlertLabels = std::map<std::string, std::string>;
 
-/// Returns true if each of `rules` notifies somebody, or if the routes do not tell.
-bool reachReceivers(const PairDraft& draft, const std::string& rules, const exports::HaRuleOptions& options)
+/// Returns the routes of the first Alertmanager. If its file is made at deployment, they are those of the template.
+std::optional<deploy::AlertmanagerSetup> findLikelyRoutes(const PairDraft& draft)
 {
-    const auto& routes = draft.first(ServerKind::Alertmanager)->alertmanager;
-    if (!routes || !deploy::hasIntegrations(*routes))
-        return true;
+    const PairMember first = draft.first(ServerKind::Alertmanager);
+    if (!convert::lacksConfiguration(*first.server))
+        return first->alertmanager;
+    deploy::Deployment alone;
+    alone.servers = {*first.server};
+    convert::assumeMissingFiles(draft.input(), alone);
+    return alone.servers.front().alertmanager;
+}
+
+/// Returns true if each of `rules` notifies somebody.
+bool reachReceivers(const PairDraft& draft, const deploy::AlertmanagerSetup& routes, const std::string& rules,
+    const exports::HaRuleOptions& options)
+{
     deploy::PrometheusSetup added;
     deploy::addRules(yaml::parseResolvedYaml("groups:\n- rules:\n" + rules), {}, added);
     const auto externalLabels = lint::externalLabelsOf(*draft.first(ServerKind::Prometheus).server);
@@ -186,13 +197,14 @@ bool reachReceivers(const PairDraft& draft, const std::string& rules, const expo
         for (const auto& [name, value] : externalLabels.value_or(AlertLabels()))
             if (labels.get(name).empty())
                 labels.set(name, value);
-        return exports::reachesIntegration(&*routes, alert, labels);
+        return exports::reachesIntegration(&routes, alert, labels);
     });
 }
 
 /// Returns sets of labels with which an alert may reach a receiver: those of the user's alerts, the most urgent first,
-/// and then those that the routes ask for.
-std::vector<AlertLabels> listRoutedLabels(const PairDraft& draft, const std::string& severity)
+/// and then those that lead into a route, or past it.
+std::vector<AlertLabels> listRoutedLabels(
+    const PairDraft& draft, const deploy::AlertmanagerSetup& routes, const std::string& severity)
 {
     constexpr std::size_t candidatesMax = 50;
     const deploy::PrometheusSetup& setup = *draft.first(ServerKind::Prometheus)->prometheus;
@@ -206,10 +218,12 @@ std::vector<AlertLabels> listRoutedLabels(const PairDraft& draft, const std::str
     }
     std::ranges::stable_partition(out,
         [&](const AlertLabels& labels) { return labels.contains("severity") && labels.at("severity") == severity; });
-    for (const deploy::DeployedRoute* route : draft.first(ServerKind::Alertmanager)->alertmanager->route.flattened()) {
+    for (const deploy::DeployedRoute* route : routes.route.flattened()) {
         AlertLabels labels;
         for (const model::Matcher& matcher : route->matchers)
-            if (matcher.type() == model::Matcher::Type::Equal &&
+            if (const bool namesValue =
+                    matcher.type() == model::Matcher::Type::Equal || matcher.type() == model::Matcher::Type::NotEqual;
+                namesValue && !matcher.value().empty() &&
                 !containsValue(std::array{"alertname", "instance", "job"}, matcher.name()))
                 labels[matcher.name()] = matcher.value();
         if (out.size() < 2 * candidatesMax && !containsValue(out, labels))
@@ -222,22 +236,25 @@ std::vector<AlertLabels> listRoutedLabels(const PairDraft& draft, const std::str
 Result<std::string> formatRoutedRules(
     PairDraft& draft, const exports::WatchedServers& servers, const exports::HaRuleOptions& options)
 {
-    if (std::string rules = exports::formatSelfMonitoringRules(servers, options); reachReceivers(draft, rules, options))
+    const auto routes = findLikelyRoutes(draft);
+    if (!routes || !deploy::hasIntegrations(*routes))
+        return exports::formatSelfMonitoringRules(servers, options);
+    if (std::string rules = exports::formatSelfMonitoringRules(servers, options);
+        reachReceivers(draft, *routes, rules, options))
         return rules;
-    for (const AlertLabels& labels : listRoutedLabels(draft, servers.severity)) {
+    for (const AlertLabels& labels : listRoutedLabels(draft, *routes, servers.severity)) {
         exports::WatchedServers routed = servers;
         routed.routingLabels = labels;
         if (const auto severity = routed.routingLabels.extract("severity"))
             routed.severity = severity.mapped();
         if (std::string rules = exports::formatSelfMonitoringRules(routed, options);
-            reachReceivers(draft, rules, options)) {
+            reachReceivers(draft, *routes, rules, options)) {
             draft.warn(I18n::tr("To reach a receiver, the added alerts have %1. Check who gets them."),
                 {joined(labels, ", ", [](const auto& label) { return label.first + "=" + label.second; })});
             return rules;
         }
     }
-    const deploy::SourceValue& receiver = draft.first(ServerKind::Alertmanager)->alertmanager->route.receiver;
-    return refuseInput(receiver.location,
+    return refuseInput(routes->route.receiver.location,
         I18n::tr("The alerts that watch the pair would reach nobody. Add a route for severity=%1 to a receiver with an "
                  "integration, and try again."),
         {servers.severity});

@@ -7,6 +7,7 @@
 #include "deploy/secrets.h"
 #include "drill/delivery_survey.h"
 #include "drill/drill.h"
+#include "drill/texts.h"
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "pairing/pair.h"
@@ -167,8 +168,8 @@ const lint::CheckFinding* findWhyUnreachable(
             continue;
         for (const deploy::DeployedIntegration& integration : receiver->integrations) {
             const auto found = std::ranges::find_if(findings, [&](const lint::CheckFinding& finding) {
-                return finding.location == integration.url.location && !finding.restsOnGuess &&
-                    std::ranges::count(rules, finding.rule, &lint::LintRule::id) > 0;
+                return (finding.location == integration.url.location || finding.location == integration.location) &&
+                    !finding.restsOnGuess && std::ranges::count(rules, finding.rule, &lint::LintRule::id) > 0;
             });
             if (found == findings.end())
                 return nullptr;
@@ -224,7 +225,8 @@ std::string reviewDeliveries(
         const auto isReported = [text = cause.explanation.text](
                                     const std::string& warning) { return warning.find(text) != std::string::npos; };
         if (std::ranges::none_of(pair.warnings, isReported))
-            pair.warnings.push_back(cause.explanation.text);
+            pair.warnings.push_back(cause.explanation.text +
+                (finding.alerts.empty() ? "" : " (" + drill::formatShortList(finding.alerts) + ")"));
     }
     return {};
 }

@@ -13239,10 +13239,6 @@ hochverfügbar</translation>
         <translation>Das Volume des zweiten %1 liegt, anders als %2, auf Dockers eigener Platte. Ist sie zu klein, gib dem Volume eigene driver_opts.</translation>
     </message>
     <message>
-        <source>These get new containers, which keep only their volumes: %1.</source>
-        <translation>Diese Dienste bekommen neue Container, die nur ihre Volumes behalten: %1.</translation>
-    </message>
-    <message>
         <source>Go on only if this lists your running servers. If you start them with -p, set COMPOSE_PROJECT_NAME to that name first.</source>
         <translation>Mach nur weiter, wenn dies deine laufenden Server auflistet. Startest du sie mit -p, setz zuerst COMPOSE_PROJECT_NAME auf diesen Namen.</translation>
     </message>
@@ -13261,10 +13257,6 @@ hochverfügbar</translation>
     <message>
         <source>%1 names no release, so the second machine may get another one. Pin the tag.</source>
         <translation>%1 nennt keine Version, also bekommt die zweite Maschine vielleicht eine andere. Leg den Tag fest.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it out, make the pair, and then add it to each server that needs it.</source>
-        <translation>HA Lab kennt „%2“ nicht und weiß daher nicht, ob eine Kopie von %1 sicher ist. Kommentiere es aus, erstelle das Paar und füge es dann jedem Server hinzu, der es braucht.</translation>
     </message>
     <message>
         <source>Correct the file, and try again.</source>
@@ -13305,10 +13297,6 @@ hochverfügbar</translation>
     <message>
         <source>%1. If this is a template, run halab pair on what is made of it.</source>
         <translation>%1. Ist das eine Vorlage, führe halab pair mit der daraus erzeugten Datei aus.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 is not among these files. Name a folder that has it, too.</source>
-        <translation>Die Konfiguration von %1 ist nicht unter diesen Dateien. Nenne einen Ordner, der auch sie enthält.</translation>
     </message>
     <message>
         <source>%1 has other targets than the other Prometheus servers, so they are no pair. To double only Alertmanager, add --only=alertmanager.</source>
@@ -13551,10 +13539,6 @@ hochverfügbar</translation>
         <translation>Mit %1 würden beide Server jeden Messwert in deinen Remote-Speicher schreiben. Aktualisiere zuerst auf 2.27 oder neuer.</translation>
     </message>
     <message>
-        <source>Allow TCP %1 and UDP %2 only between the machines. They have no password.</source>
-        <translation>Erlaube TCP %1 und UDP %2 nur zwischen den Maschinen. Diese Ports haben kein Passwort.</translation>
-    </message>
-    <message>
         <source>No receiver has an integration, so nobody is paged until you add one.</source>
         <translation>Kein Empfänger hat eine Integration. Bis du eine hinzufügst, wird niemand benachrichtigt.</translation>
     </message>
@@ -13579,10 +13563,6 @@ hochverfügbar</translation>
         <translation>Lass die Server beim Booten starten, bevor die Maschine ihre Adresse hat.</translation>
     </message>
     <message>
-        <source>On both machines, remove the setting for late addresses. It ends with the next boot.</source>
-        <translation>Entferne auf beiden Maschinen die Einstellung für spät zugewiesene Adressen. Sie gilt noch bis zum nächsten Booten.</translation>
-    </message>
-    <message>
         <source>Start the new servers. This copies the configurations, the files that they name, and these: %1.</source>
         <translation>Starte die neuen Server. Das kopiert die Konfigurationen, die darin genannten Dateien und Folgendes: %1.</translation>
     </message>
@@ -13593,10 +13573,6 @@ hochverfügbar</translation>
     <message>
         <source>Remove the second servers. Their data stays.</source>
         <translation>Entferne die zweiten Server. Ihre Daten bleiben.</translation>
-    </message>
-    <message>
-        <source>Go on at once, or the first servers report the second as down. Let them use their old files.</source>
-        <translation>Mach sofort weiter, sonst melden die ersten Server die zweiten als ausgefallen. Lass die ersten ihre alten Dateien nutzen.</translation>
     </message>
     <message>
         <source>The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, with only its variables.</source>
@@ -13637,14 +13613,6 @@ hochverfügbar</translation>
     <message>
         <source>A step would create %1, which no new server uses.</source>
         <translation>Ein Schritt würde %1 anlegen, das kein neuer Server nutzt.</translation>
-    </message>
-    <message>
-        <source>A copy of %1 would take %2 to the second machine, which belongs to %3.</source>
-        <translation>Eine Kopie von %1 brächte %2, das zu %3 gehört, auf die zweite Maschine.</translation>
-    </message>
-    <message>
-        <source>The second machine needs %1, but %2 must not be copied. Move it out of there.</source>
-        <translation>Die zweite Maschine braucht %1, aber %2 darf nicht kopiert werden. Verschiebe das Benötigte aus diesem Ordner.</translation>
     </message>
     <message>
         <source>Rolling out the pair</source>
@@ -13737,10 +13705,6 @@ hochverfügbar</translation>
     <message>
         <source>The patch also changes %1, which shares these files.</source>
         <translation>Der Patch ändert auch %1, das diese Dateien mitbenutzt.</translation>
-    </message>
-    <message>
-        <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so these must be like your old ones.</source>
-        <translation>Installiere die geänderten Dateien, und lass Alertmanager sie nutzen. Die Befehle ersetzen die installierten Dateien, deshalb müssen diese deinen alten entsprechen.</translation>
     </message>
     <message>
         <source>HA Lab cannot tell what this %1 would do to the first server if the second ran it. Comment it out, make the pair, and then add it to each unit that needs it.</source>
@@ -13849,6 +13813,50 @@ hochverfügbar</translation>
     <message>
         <source>The patch shows a secret. Do not share it.</source>
         <translation>Der Patch zeigt ein Geheimnis. Gib ihn nicht weiter.</translation>
+    </message>
+    <message>
+        <source>A step replaces the containers of other services. They lose all data outside their volumes, and their start commands run again: %1.</source>
+        <translation>Ein Schritt ersetzt die Container anderer Dienste. Sie verlieren alle Daten außerhalb ihrer Volumes, und ihre Startbefehle laufen erneut: %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment that key out, make the pair, and then add it to each server that needs it.</source>
+        <translation>HA Lab kennt „%2“ nicht und weiß daher nicht, ob eine Kopie von %1 sicher ist. Kommentiere diesen Schlüssel aus, erstelle das Paar und füge ihn dann jedem Server hinzu, der ihn braucht.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among these files. Name a folder that has it, too. If it is made from a template, make it first, and repeat the patch in the template.</source>
+        <translation>Die Konfiguration von %1 ist nicht unter diesen Dateien. Nenne einen Ordner, der auch sie enthält. Wird sie aus einer Vorlage erzeugt, erzeuge sie zuerst und wiederhole den Patch in der Vorlage.</translation>
+    </message>
+    <message>
+        <source>Allow TCP %1 and UDP %2 only between the machines. These ports have no password.</source>
+        <translation>Erlaube TCP %1 und UDP %2 nur zwischen den Maschinen. Diese Ports haben kein Passwort.</translation>
+    </message>
+    <message>
+        <source>On each machine, publish TCP %1, TCP %2 and UDP %2 at its address, and give Alertmanager --cluster.advertise-address=ADDRESS:%2.</source>
+        <translation>Veröffentliche auf jeder Maschine TCP %1, TCP %2 und UDP %2 an ihrer Adresse, und gib Alertmanager --cluster.advertise-address=ADRESSE:%2.</translation>
+    </message>
+    <message>
+        <source>On both machines, remove the kernel setting of the rollout. It stays active until the next boot.</source>
+        <translation>Entferne auf beiden Maschinen die Kernel-Einstellung des Rollouts. Sie gilt noch bis zum nächsten Booten.</translation>
+    </message>
+    <message>
+        <source>Try your other targets, or the first 40 of them. The new Prometheus would report each one that this prints as down.</source>
+        <translation>Probiere deine übrigen Targets, oder die ersten 40 davon. Der neue Prometheus würde jedes, das hier erscheint, als ausgefallen melden.</translation>
+    </message>
+    <message>
+        <source>Let the first servers use their old files. Do that at once, or they report the second servers as down.</source>
+        <translation>Lass die ersten Server ihre alten Dateien nutzen. Tu das sofort, sonst melden sie die zweiten Server als ausgefallen.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 would include %2, which belongs to %3.</source>
+        <translation>Eine Kopie von %1 enthielte %2, das zu %3 gehört.</translation>
+    </message>
+    <message>
+        <source>The second machine needs %1, but %2 must not be copied. Move %1 to another folder.</source>
+        <translation>Die zweite Maschine braucht %1, aber %2 darf nicht kopiert werden. Verschiebe %1 in einen anderen Ordner.</translation>
+    </message>
+    <message>
+        <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so first check that those match your files from before the patch.</source>
+        <translation>Installiere die geänderten Dateien, und lass Alertmanager sie nutzen. Die Befehle ersetzen die installierten Dateien. Prüfe deshalb zuerst, ob diese deinen Dateien vor dem Patch entsprechen.</translation>
     </message>
 </context>
 <context>

@@ -13239,10 +13239,6 @@ en haute disponibilité</translation>
         <translation>Le volume du second %1 est sur le disque de Docker, contrairement à %2. Si ce disque est trop petit, donnez au volume ses propres driver_opts.</translation>
     </message>
     <message>
-        <source>These get new containers, which keep only their volumes: %1.</source>
-        <translation>Ces services reçoivent de nouveaux conteneurs, qui ne gardent que leurs volumes : %1.</translation>
-    </message>
-    <message>
         <source>Go on only if this lists your running servers. If you start them with -p, set COMPOSE_PROJECT_NAME to that name first.</source>
         <translation>Ne continuez que si ceci liste vos serveurs en marche. Si vous les démarrez avec -p, donnez d&apos;abord ce nom à COMPOSE_PROJECT_NAME.</translation>
     </message>
@@ -13261,10 +13257,6 @@ en haute disponibilité</translation>
     <message>
         <source>%1 names no release, so the second machine may get another one. Pin the tag.</source>
         <translation>%1 n&apos;indique aucune version, donc la seconde machine peut en recevoir une autre. Fixez le tag.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment it out, make the pair, and then add it to each server that needs it.</source>
-        <translation>HA Lab ne connaît pas « %2 » et ne sait donc pas si une copie de %1 est sans risque. Mettez-le en commentaire, créez la paire, puis ajoutez-le à chaque serveur qui en a besoin.</translation>
     </message>
     <message>
         <source>Correct the file, and try again.</source>
@@ -13305,10 +13297,6 @@ en haute disponibilité</translation>
     <message>
         <source>%1. If this is a template, run halab pair on what is made of it.</source>
         <translation>%1. Si c&apos;est un modèle, lancez halab pair sur le fichier qu&apos;il produit.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 is not among these files. Name a folder that has it, too.</source>
-        <translation>La configuration de %1 n&apos;est pas dans ces fichiers. Indiquez un dossier qui la contient aussi.</translation>
     </message>
     <message>
         <source>%1 has other targets than the other Prometheus servers, so they are no pair. To double only Alertmanager, add --only=alertmanager.</source>
@@ -13551,10 +13539,6 @@ en haute disponibilité</translation>
         <translation>Avec %1, les deux serveurs écriraient chaque échantillon dans votre stockage distant. Passez d&apos;abord à la version 2.27 ou ultérieure.</translation>
     </message>
     <message>
-        <source>Allow TCP %1 and UDP %2 only between the machines. They have no password.</source>
-        <translation>N&apos;autorisez TCP %1 et UDP %2 qu&apos;entre les machines. Ces ports n&apos;ont pas de mot de passe.</translation>
-    </message>
-    <message>
         <source>No receiver has an integration, so nobody is paged until you add one.</source>
         <translation>Aucun destinataire n&apos;a d&apos;intégration, donc personne n&apos;est notifié tant que vous n&apos;en ajoutez pas.</translation>
     </message>
@@ -13579,10 +13563,6 @@ en haute disponibilité</translation>
         <translation>Permettez aux serveurs de se lancer au démarrage, avant que la machine ait son adresse.</translation>
     </message>
     <message>
-        <source>On both machines, remove the setting for late addresses. It ends with the next boot.</source>
-        <translation>Sur les deux machines, retirez le réglage des adresses attribuées tardivement. Il reste actif jusqu&apos;au prochain démarrage.</translation>
-    </message>
-    <message>
         <source>Start the new servers. This copies the configurations, the files that they name, and these: %1.</source>
         <translation>Démarrez les nouveaux serveurs. Ceci copie les configurations, les fichiers qu&apos;elles citent, ainsi que : %1.</translation>
     </message>
@@ -13593,10 +13573,6 @@ en haute disponibilité</translation>
     <message>
         <source>Remove the second servers. Their data stays.</source>
         <translation>Retirez les seconds serveurs. Leurs données restent.</translation>
-    </message>
-    <message>
-        <source>Go on at once, or the first servers report the second as down. Let them use their old files.</source>
-        <translation>Continuez tout de suite, sinon les premiers serveurs signalent les seconds comme en panne. Faites reprendre aux premiers leurs anciens fichiers.</translation>
     </message>
     <message>
         <source>The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, with only its variables.</source>
@@ -13637,14 +13613,6 @@ en haute disponibilité</translation>
     <message>
         <source>A step would create %1, which no new server uses.</source>
         <translation>Une étape créerait %1, qu&apos;aucun nouveau serveur n&apos;utilise.</translation>
-    </message>
-    <message>
-        <source>A copy of %1 would take %2 to the second machine, which belongs to %3.</source>
-        <translation>Une copie de %1 emporterait %2, qui appartient à %3, sur la seconde machine.</translation>
-    </message>
-    <message>
-        <source>The second machine needs %1, but %2 must not be copied. Move it out of there.</source>
-        <translation>La seconde machine a besoin de %1, mais %2 ne doit pas être copié. Sortez de ce dossier ce dont elle a besoin.</translation>
     </message>
     <message>
         <source>Rolling out the pair</source>
@@ -13737,10 +13705,6 @@ en haute disponibilité</translation>
     <message>
         <source>The patch also changes %1, which shares these files.</source>
         <translation>Le patch modifie aussi %1, qui partage ces fichiers.</translation>
-    </message>
-    <message>
-        <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so these must be like your old ones.</source>
-        <translation>Installez les fichiers modifiés, et faites-les utiliser par Alertmanager. Les commandes remplacent les fichiers installés, qui doivent donc correspondre à vos anciens fichiers.</translation>
     </message>
     <message>
         <source>HA Lab cannot tell what this %1 would do to the first server if the second ran it. Comment it out, make the pair, and then add it to each unit that needs it.</source>
@@ -13849,6 +13813,50 @@ en haute disponibilité</translation>
     <message>
         <source>The patch shows a secret. Do not share it.</source>
         <translation>Le patch montre un secret. Ne le partagez pas.</translation>
+    </message>
+    <message>
+        <source>A step replaces the containers of other services. They lose all data outside their volumes, and their start commands run again: %1.</source>
+        <translation>Une étape remplace les conteneurs d&apos;autres services. Ils perdent toutes les données hors de leurs volumes, et leurs commandes de démarrage s&apos;exécutent à nouveau : %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment that key out, make the pair, and then add it to each server that needs it.</source>
+        <translation>HA Lab ne connaît pas « %2 » et ne sait donc pas si une copie de %1 est sans risque. Mettez cette clé en commentaire, créez la paire, puis ajoutez-la à chaque serveur qui en a besoin.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among these files. Name a folder that has it, too. If it is made from a template, make it first, and repeat the patch in the template.</source>
+        <translation>La configuration de %1 n&apos;est pas dans ces fichiers. Indiquez un dossier qui la contient aussi. Si elle provient d&apos;un modèle, générez-la d&apos;abord, puis reportez le patch dans le modèle.</translation>
+    </message>
+    <message>
+        <source>Allow TCP %1 and UDP %2 only between the machines. These ports have no password.</source>
+        <translation>N&apos;autorisez TCP %1 et UDP %2 qu&apos;entre les machines. Ces ports n&apos;ont pas de mot de passe.</translation>
+    </message>
+    <message>
+        <source>On each machine, publish TCP %1, TCP %2 and UDP %2 at its address, and give Alertmanager --cluster.advertise-address=ADDRESS:%2.</source>
+        <translation>Sur chaque machine, publiez TCP %1, TCP %2 et UDP %2 à son adresse, et donnez à Alertmanager --cluster.advertise-address=ADRESSE:%2.</translation>
+    </message>
+    <message>
+        <source>On both machines, remove the kernel setting of the rollout. It stays active until the next boot.</source>
+        <translation>Sur les deux machines, retirez le réglage du noyau fait lors du déploiement. Il reste actif jusqu&apos;au prochain démarrage.</translation>
+    </message>
+    <message>
+        <source>Try your other targets, or the first 40 of them. The new Prometheus would report each one that this prints as down.</source>
+        <translation>Essayez vos autres cibles, ou les 40 premières. Le nouveau Prometheus signalerait comme en panne chacune de celles qui s&apos;affichent.</translation>
+    </message>
+    <message>
+        <source>Let the first servers use their old files. Do that at once, or they report the second servers as down.</source>
+        <translation>Faites reprendre aux premiers serveurs leurs anciens fichiers. Faites-le tout de suite, sinon ils signalent les seconds comme en panne.</translation>
+    </message>
+    <message>
+        <source>A copy of %1 would include %2, which belongs to %3.</source>
+        <translation>Une copie de %1 contiendrait %2, qui appartient à %3.</translation>
+    </message>
+    <message>
+        <source>The second machine needs %1, but %2 must not be copied. Move %1 to another folder.</source>
+        <translation>La seconde machine a besoin de %1, mais %2 ne doit pas être copié. Déplacez %1 dans un autre dossier.</translation>
+    </message>
+    <message>
+        <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so first check that those match your files from before the patch.</source>
+        <translation>Installez les fichiers modifiés, et faites-les utiliser par Alertmanager. Les commandes remplacent les fichiers installés : vérifiez d&apos;abord qu&apos;ils correspondent à vos fichiers d&apos;avant le patch.</translation>
     </message>
 </context>
 <context>

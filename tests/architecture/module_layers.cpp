@@ -41,10 +41,8 @@ const std::vector<ModuleLayers>& layeredModules()
         {"engine/deploy/", "deploy/",
             {{"annotated_line", "image_user", "kubernetes_workload", "paths", "yaml_block"},
                 {"yaml_editor", "gaps", "pair_files"}, {"placeholders", "platform_settings", "fields"}, {"deployment"},
-                {"upstream_releases"}, {"sources"},
-                {"setups", "referenced_files", "pair_discovery", "collect", "document", "list_gaps", "secrets",
-                    "unread_files"},
-                {"editing"}}},
+                {"upstream_releases"}, {"sources"}, {"setups"}, {"pair_discovery"},
+                {"referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}, {"editing"}}},
         {"engine/alertmanager/", "alertmanager/",
             {
                 {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},

@@ -50,21 +50,38 @@ void checkTemplateUndefined(const DeploymentView& view, RuleReporter& report)
                     {&server}, name.location, formatText(I18n::tr("The template “%1” is not defined."), {name.value}));
 }
 
+/// Returns the URL to which an integration connects. That of mail is made from its smarthost.
+deploy::SourceValue findDestination(const deploy::DeployedServer& server, const deploy::DeployedReceiver& receiver,
+    const deploy::DeployedIntegration& integration)
+{
+    const deploy::ServerFile* file = deploy::configurationFile(server);
+    if (integration.type != "email" || file == nullptr || !file->document.root)
+        return integration.url;
+    std::string host = yaml::memberText(file->document.root->find("global"), "smtp_smarthost");
+    for (const yaml::Node& entry : yaml::itemsOf(yaml::nodeAt(*file->document.root, receiver.path), "email_configs"))
+        if (entry.line == integration.location.line && entry.column == integration.location.column &&
+            yaml::memberOf(&entry, "smarthost") != nullptr)
+            host = yaml::memberText(&entry, "smarthost");
+    return {.value = "http://" + host, .location = integration.location};
+}
+
 void checkReceiverOnLocalhost(const DeploymentView& view, RuleReporter& report)
 {
     for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager || view.deployment().isRunning || !hasOwnNetwork(server))
             continue;
         for (const deploy::DeployedReceiver& receiver : server.alertmanager->receivers)
-            for (const deploy::DeployedIntegration& integration : receiver.integrations)
-                if (const auto url = parseUrl(integration.url.value); url && isLoopback(url->host) &&
+            for (const deploy::DeployedIntegration& integration : receiver.integrations) {
+                const deploy::SourceValue destination = findDestination(server, receiver, integration);
+                if (const auto url = parseUrl(destination.value); url && isLoopback(url->host) &&
                     view.resolveAddress(server,
                             {.value = "localhost:" + std::to_string(url->portOrDefault()), .location = {}},
                             deploy::ServerKind::Other)
                         .resolvesToNothing())
-                    report.add({&server}, integration.url.location,
+                    report.add({&server}, destination.location,
                         formatText(I18n::tr("The receiver %1 is at localhost, which is Alertmanager's own container."),
                             {receiver.name.value}));
+            }
     }
 }
 
@@ -235,7 +252,8 @@ const LintRule mailNeedsTlsTwice{
 const LintRule receiverOnLocalhost{
     .id = "receiver-on-localhost",
     .severity = Severity::Warning,
-    .description = "Alertmanager runs in a container with its own network, and a webhook points to localhost.",
+    .description =
+        "Alertmanager runs in a container with its own network, and a webhook or the mail server is at localhost.",
     .consequence = "Nothing else listens in that container, so each notification fails.",
     .fix = I18n::trNoop("Use the name of the receiver's container, or the address of its machine."),
     .evidence = "",

@@ -126,7 +126,9 @@ RolloutStep ComposePlatform::makeNeighbourAndAlertmanagerStep(const std::set<std
     }
     if (!neighbours.empty()) {
         out.actions.emplace_back(control(ServiceVerb::Start, {neighbours.begin(), neighbours.end()}));
-        draft().note(I18n::tr("These get new containers, which keep only their volumes: %1."), {joined(neighbours)});
+        draft().warn(I18n::tr("A step replaces the containers of other services. They lose all data outside their "
+                              "volumes, and their start commands run again: %1."),
+            {joined(neighbours)});
     }
     return out;
 }
@@ -146,10 +148,12 @@ std::vector<RolloutStep> ComposePlatform::listFirstSteps() const
 
 std::vector<RolloutStep> ComposePlatform::listStartSteps()
 {
-    if (draft().addsMachine())
-        return {makeReachabilityStep(*this), makeScriptStartStep(describeSync())};
-    if (draft().hasSecondMachine() && !m_published.empty())
-        return {makeReachabilityStep(*this)};
+    if (draft().addsMachine() || (draft().hasSecondMachine() && !m_published.empty())) {
+        auto out = listReachabilitySteps(*this);
+        if (draft().addsMachine())
+            out.push_back(makeScriptStartStep(describeSync()));
+        return out;
+    }
     RolloutStep start{.text = I18n::tr("Start the new servers."), .startsServers = true};
     RolloutStep folders = makeDataFolderStep();
     const auto uses = listPathUses();

@@ -83,10 +83,13 @@ Words formatAction(const action::AllowLateAddress& action)
     return {exports::formatNonlocalBindCommand(action.isIpv6, action::AllowLateAddress::settingsFile)};
 }
 
-Words formatAction(const action::ProbePorts& action)
+Words formatAction(const action::ProbeAddresses& action)
 {
-    const std::string ports = joined(action.ports, " ", [](std::uint16_t port) { return std::to_string(port); });
-    return {"for p in " + ports + "; do timeout 9 bash -c \": </dev/tcp/" + action.host + "/$p\" || echo $p; done"};
+    const auto format = [](const auto& address) {
+        return quotedForShell(address.first + "/" + std::to_string(address.second));
+    };
+    return {"for p in " + joined(action.hostsAndPorts, " ", format) +
+        "; do timeout 9 bash -c ': <\"/dev/tcp/$0\"' \"$p\" || echo \"$p\"; done"};
 }
 
 Words formatAction(const action::ControlUnits& action)

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -58,10 +59,9 @@ struct AllowLateAddress {
     bool isIpv6 = false;
 };
 
-/// Prints the TCP ports of `host` that do not answer.
-struct ProbePorts {
-    std::string host;
-    std::vector<std::uint16_t> ports;
+/// Prints the addresses that accept no TCP connection.
+struct ProbeAddresses {
+    std::vector<std::pair<std::string, std::uint16_t>> hostsAndPorts;
 };
 
 struct ControlUnits {
@@ -119,7 +119,7 @@ struct CommitFiles {
 
 using RolloutAction = std::variant<action::EnterFolder, action::MakeDataFolder, action::MakeAccount,
     action::InstallPackages, action::InstallFile, action::CopyPackagedUnit, action::RemoveFiles,
-    action::AllowLateAddress, action::ProbePorts, action::ControlUnits, action::ControlServices,
+    action::AllowLateAddress, action::ProbeAddresses, action::ControlUnits, action::ControlServices,
     action::RemoveContainers, action::RunPairScript, action::RunAmtool, action::ApplyManifests, action::UpgradeRelease,
     action::RunKubectl, action::CommitFiles>;
 

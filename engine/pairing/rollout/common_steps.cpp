@@ -1,6 +1,7 @@
 #include "pairing/rollout/common_steps.h"
 
 #include "base/durations.h"
+#include "base/regex.h"
 #include "deploy/pair_files.h"
 #include "deploy/setups.h"
 #include "export/configuration/pair_needs.h"
@@ -26,23 +27,33 @@ std::vector<RolloutStep> listLateAddressSteps(const PairDraft& draft)
 
 RolloutStep makeLateAddressUndoStep()
 {
-    return {.text = I18n::tr("On both machines, remove the setting for late addresses. It ends with the next boot."),
+    return {.text = I18n::tr(
+                "On both machines, remove the kernel setting of the rollout. It stays active until the next boot."),
         .actions = {action::RemoveFiles{{action::AllowLateAddress::settingsFile}}}};
 }
 
-RolloutStep makeReachabilityStep(const PairPlatform& platform)
+std::vector<RolloutStep> listReachabilitySteps(const PairPlatform& platform)
 {
-    const auto& machines = platform.draft().options().machines;
-    action::ProbePorts probe{.host = machines.front(), .ports = {}};
-    for (const std::string& address : platform.sharedAddresses())
-        probe.ports.push_back(lint::parseHostAndPort(address).port);
-    RolloutStep out{
-        .text = I18n::tr(
-            "Go on only if this prints nothing. A program may listen only on localhost, or a firewall may block it."),
-        .machine = machines.back()};
-    if (!probe.ports.empty())
-        out.actions.emplace_back(std::move(probe));
-    return out;
+    constexpr std::size_t addressesMax = 40;
+    static const Regex hostName = *Regex::compileAnchored(R"([\w.:-]+)");
+    const auto makeStep = [&](const std::set<std::string>& addresses, const std::string& text) {
+        action::ProbeAddresses probe;
+        for (const std::string& address : addresses)
+            if (const auto [host, port] = lint::parseHostAndPort(address);
+                port != 0 && hostName.matches(host) && probe.hostsAndPorts.size() < addressesMax)
+                probe.hostsAndPorts.emplace_back(host, port);
+        std::ranges::sort(probe.hostsAndPorts);
+        RolloutStep out{.text = text, .machine = platform.draft().options().machines.back()};
+        if (!probe.hostsAndPorts.empty())
+            out.actions.emplace_back(std::move(probe));
+        return out;
+    };
+    return {makeStep(platform.sharedAddresses(),
+                I18n::tr("Go on only if this prints nothing. A program may listen only on localhost, or a firewall may "
+                         "block it.")),
+        makeStep(platform.draft().addsMachine() ? platform.remoteTargets() : std::set<std::string>(),
+            I18n::tr("Try your other targets, or the first 40 of them. The new Prometheus would report each one that "
+                     "this prints as down."))};
 }
 
 RolloutStep makeScriptStartStep(const Result<MachineSync>& sync)
@@ -87,7 +98,8 @@ std::string describeRemoval() { return I18n::tr("Remove the second servers. Thei
 
 std::string describeReturn()
 {
-    return I18n::tr("Go on at once, or the first servers report the second as down. Let them use their old files.");
+    return I18n::tr(
+        "Let the first servers use their old files. Do that at once, or they report the second servers as down.");
 }
 
 std::vector<std::string> listConfigurationPaths(const PairMember& member)

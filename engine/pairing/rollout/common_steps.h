@@ -14,8 +14,8 @@ RolloutStep makeDataFolderStep();
 /// Returns a step for each machine.
 std::vector<RolloutStep> listLateAddressSteps(const PairDraft& draft);
 RolloutStep makeLateAddressUndoStep();
-/// Returns a step for the second machine that tries PairPlatform::sharedAddresses().
-RolloutStep makeReachabilityStep(const PairPlatform& platform);
+/// Returns the steps in which the second machine tries PairPlatform::sharedAddresses() and remoteTargets().
+std::vector<RolloutStep> listReachabilitySteps(const PairPlatform& platform);
 /// Returns the step that copies the files to the second machine, and starts its servers.
 RolloutStep makeScriptStartStep(const Result<MachineSync>& sync);
 RolloutStep makeScriptRemoveStep(const PairDraft& draft);

@@ -52,12 +52,13 @@ Status checkCopies(const MachineSync& sync, const std::vector<PathUse>& uses)
         for (const PathUse& use : uses) {
             const bool isPrivate = use.role == PathUse::Role::Data || use.role == PathUse::Role::Foreign;
             if (isPrivate && isInFolder(source, use.path) && !sync.excludedPaths.contains(use.path))
-                return refuse(I18n::tr("A copy of %1 would take %2 to the second machine, which belongs to %3."),
-                    {source, use.path, use.user});
+                return refuse(
+                    I18n::tr("A copy of %1 would include %2, which belongs to %3."), {source, use.path, use.user});
         }
         for (const std::string& excluded : sync.excludedPaths)
             if (isInFolder(excluded, source))
-                return refuse(I18n::tr("The second machine needs %1, but %2 must not be copied. Move it out of there."),
+                return refuse(
+                    I18n::tr("The second machine needs %1, but %2 must not be copied. Move %1 to another folder."),
                     {source, excluded});
     }
     return {};

@@ -1,6 +1,7 @@
 // The parts of SystemdPlatform that list the steps of the rollout, and those of the undo.
 
 #include "base/append_unique.h"
+#include "deploy/pair_files.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "lint/sockets.h"
@@ -40,7 +41,10 @@ std::map<std::string, std::string> SystemdPlatform::listInstalledPaths() const
         if (const deploy::ServerFile* main = deploy::configurationFile(*member.server))
             out[main->document.location.file] = unit.resolve(main->path);
     }
-    std::erase_if(out, [&](const auto& entry) { return !draft().result().files.contains(entry.first); });
+    std::erase_if(out, [&](const auto& entry) {
+        return !draft().result().files.contains(entry.first) || isInFolder(m_secondFolder, entry.first) ||
+            deploy::hasPairFileName(entry.first);
+    });
     return out;
 }
 
@@ -84,8 +88,14 @@ RolloutStep SystemdPlatform::makePreparingStep() const
 
 std::vector<RolloutStep> SystemdPlatform::listStartSteps()
 {
-    if (draft().addsMachine())
-        return {makePreparingStep(), makeReachabilityStep(*this), makeScriptStartStep(describeSync())};
+    if (draft().hasSecondMachine()) {
+        auto out = listReachabilitySteps(*this);
+        if (draft().addsMachine()) {
+            out.insert(out.begin(), makePreparingStep());
+            out.push_back(makeScriptStartStep(describeSync()));
+        }
+        return out;
+    }
     RolloutStep start{.text = I18n::tr("Start the new servers."), .startsServers = true};
     for (const PairMember& member : draft().members())
         if (member.isNew)
@@ -96,8 +106,9 @@ std::vector<RolloutStep> SystemdPlatform::listStartSteps()
 std::vector<RolloutStep> SystemdPlatform::describeRollout()
 {
     RolloutStep folders = makeDataFolderStep();
-    RolloutStep install{.text = I18n::tr("Install the changed files, and let Alertmanager use them. The commands "
-                                         "replace the installed files, so these must be like your old ones.")};
+    RolloutStep install{
+        .text = I18n::tr("Install the changed files, and let Alertmanager use them. The commands replace the installed "
+                         "files, so first check that those match your files from before the patch.")};
     for (const PairMember& member : draft().members()) {
         if (!member.isNew || member.isOnSecondMachine)
             continue;
