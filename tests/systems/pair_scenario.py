@@ -162,7 +162,7 @@ class PairScenario(Scenario):
     def change_receiver_and_delete_rule(self) -> None:
         self.folder.edit("alertmanager.yml", r"(name|receiver): pager", r"\1: duty")
         self.folder.edit("alertmanager.yml", "secrets/pager", "secrets/duty")
-        (self.configuration / "secrets/pager").rename(self.configuration / "secrets/duty")
+        self.write("secrets/duty", f"http://{HOST}:8080/")
         (self.configuration / "more/spare.yml").unlink()
         self.install_configuration()
         self.run(1, "sh pair.sh sync")

@@ -164,10 +164,17 @@ install_entry() {
   chmod "$mode" "$file"
 }
 
-# Removes the written paths that are not in the list, and brings back what they had replaced. Data stays.
+# Prints the files that a pattern matches only on this machine.
+find_unlisted_matches() {
+  cut -d' ' -f5- "$work/list" >"$work/paths"
+  list_configurations | grep '^file' | cut -d' ' -f5- | grep -vxFf "$work/paths" | sort -u
+}
+
+# remove_unlisted [FILE]: removes the written paths that are not in the list, or only those of them that FILE names.
+# It brings back what they had replaced. Data stays.
 remove_unlisted() {
   cut -d' ' -f5- "$work/list" >"$work/paths"
-  grep -vxFf "$work/paths" "$state/written" | sort -r | while IFS= read -r path; do
+  grep -vxFf "$work/paths" "$state/written" | grep -xFf "${1:-$state/written}" | sort -r | while IFS= read -r path; do
     file=$(locate "$path")
     if [ -d "$file" ]; then
       rmdir "$file" 2>/dev/null || continue
@@ -189,7 +196,9 @@ $foreign
 Nothing was copied. Move these away. Or add --replace, which keeps a backup of each file, and uses the data as it is."
   mkdir -p "$state/replaced" && chmod 700 "$state/replaced" && touch "$state/written"
   while read -r type owner mode sum path; do install_entry; done <"$work/list"
-  remove_unlisted
+  # A deleted rule file must go before the reload. An old secret is in use until then.
+  find_unlisted_matches >"$work/matches"
+  remove_unlisted "$work/matches"
 }
 
 remove_files() {
@@ -205,8 +214,7 @@ find_differences() {
     [ "$sum" = - ] || { [ -f "$file" ] && [ "$(checksum "$file")" = "$sum" ] &&
       [ "$(stat -Lc '%u:%g %a' "$file")" = "$(local_owner "$owner") $mode" ]; } || printf '  %s\n' "$path"
   done <"$work/list"
-  cut -d' ' -f5- "$work/list" >"$work/paths"
-  list_configurations | grep '^file' | cut -d' ' -f5- | grep -vxFf "$work/paths" | sed 's/^/  /' | sort -u
+  find_unlisted_matches | sed 's/^/  /'
 }
 
 compare_files() {

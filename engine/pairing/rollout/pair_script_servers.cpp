@@ -258,6 +258,7 @@ receive() {
   cp "$script" pair.sh
   with_servers check_servers
   with_servers activate_servers
+  as_root remove_unlisted
   with_servers check_secrets
 }
 

@@ -155,6 +155,8 @@ private Q_SLOTS:
                 first[path] = text;
         if (hasTwoMachines) {
             QVERIFY(runScript("compare").find("rules/new.yml") != std::string::npos);
+            m_machines->write(
+                "second", "/.state/secret", m_machines->root() + m_stack.configurationOnSecond + "/secrets/pager");
             QCOMPARE(runScript("sync"), "");
             QCOMPARE(findDifferentConfiguration(), "");
         }

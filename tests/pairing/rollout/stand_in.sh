@@ -8,7 +8,10 @@ root=$MACHINES/root state=$MACHINES/root/.state name=${0##*/}
 echo "$name $*" >>"$state/calls"
 fail() { echo "$name: $*" >&2 && exit 1; }
 
-load() { echo "$(($(cat "$state/loads" 2>/dev/null || echo 0) + 1))" >"$state/loads"; }
+# A server reads its secret whenever it notifies, so the file must be there until the server has loaded another name.
+check_loaded_secret() { [ ! -s "$state/secret" ] || [ -e "$(cat "$state/secret")" ] || fail "a secret in use is gone"; }
+
+load() { check_loaded_secret && : >"$state/secret" && echo "$(($(cat "$state/loads" 2>/dev/null || echo 0) + 1))" >"$state/loads"; }
 require_running() { [ -e "$state/running/$1" ] || fail "$1 does not run"; }
 print_metrics() {
     echo "x_config_last_reload_success_timestamp_seconds $(cat "$state/loads" 2>/dev/null || echo 1)"
