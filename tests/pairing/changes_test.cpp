@@ -316,6 +316,24 @@ private Q_SLOTS:
         }
     }
 
+    void stepsStartAtFolder_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::newRow("units") << "sudo cp systemd/alertmanager.service /etc/";
+        QTest::newRow("deployments") << "kubectl -n dock apply -f monitoring.yaml";
+    }
+    void stepsStartAtFolder()
+    {
+        QFETCH(QString, command);
+        edit::FileTexts files{{"ops/up.sh", "#!/bin/sh\nkubectl apply -n dock -f monitoring.yaml\n"}};
+        for (const auto& [path, text] : readPairInput(QTest::currentDataTag()))
+            files["ops/" + path] = text;
+        const auto result = pairing::planPair(deploy::readDeployment(files), {.folder = "ops"});
+        QVERIFY2(
+            result.problem.empty() && result.files.at("ops/PAIR.md").find(command.toStdString()) != std::string::npos,
+            printPair(result).c_str());
+    }
+
     void doublesOnlyAlertmanager_data()
     {
         QTest::addColumn<QString>("input");

@@ -217,19 +217,11 @@ private:
     }
 
     /// Uses the namespace with which a script applies `path`, because the files may have none.
-    void addApplyAction(RolloutStep& step, const std::string& path, const action::ApplyManifests& apply) const
+    void addApplyAction(RolloutStep& step, const std::string& path, action::ApplyManifests apply) const
     {
-        const auto* script = findScriptFor(path);
-        if (script == nullptr || script->nameSpace.empty()) {
-            step.actions.emplace_back(apply);
-            return;
-        }
-        action::Words words{"apply"};
-        for (const std::string& file : apply.files)
-            words.insert(words.end(), {"-f", file});
-        if (apply.files.empty())
-            words.insert(words.end(), {"-k", apply.kustomization});
-        step.actions.emplace_back(action::RunKubectl{script->nameSpace, words});
+        if (const auto* script = findScriptFor(path))
+            apply.nameSpace = script->nameSpace;
+        step.actions.emplace_back(std::move(apply));
     }
 
     /// Deletes the pod or the ReplicaSets of `member`. Its controller makes them again from the current template.

@@ -160,9 +160,14 @@ Words formatAction(const action::RunAmtool& action)
     return {formatWords(words)};
 }
 
+std::string formatKubectl(const std::string& nameSpace)
+{
+    return nameSpace.empty() ? "kubectl " : "kubectl -n " + quotedForShell(nameSpace) + " ";
+}
+
 Words formatAction(const action::ApplyManifests& action)
 {
-    return {"kubectl apply" +
+    return {formatKubectl(action.nameSpace) + "apply" +
         (action.kustomization.empty() ? formatOptions("-f", action.files) : " -k " + formatPath(action.kustomization))};
 }
 
@@ -173,8 +178,7 @@ Words formatAction(const action::UpgradeRelease& action)
 
 Words formatAction(const action::RunKubectl& action)
 {
-    const std::string nameSpace = action.nameSpace.empty() ? "" : "-n " + quotedForShell(action.nameSpace) + " ";
-    return {"kubectl " + nameSpace + formatWords(action.arguments)};
+    return {formatKubectl(action.nameSpace) + formatWords(action.arguments)};
 }
 
 Words formatAction(const action::CommitFiles& action)

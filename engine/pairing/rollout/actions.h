@@ -98,6 +98,7 @@ struct RunAmtool {
 struct ApplyManifests {
     Words files = {};
     std::string kustomization = {}; ///< A folder, in place of `files`.
+    std::string nameSpace = {}; ///< Empty for that of the files, or the current one.
 };
 
 struct UpgradeRelease {
