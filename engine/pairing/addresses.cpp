@@ -199,7 +199,7 @@ bool isElsewhere(const PairDraft& draft, const PairMember& scraper, const std::s
 Status shareJob(PairPlatform& platform, const PairMember& scraper, const deploy::ScrapeJob& job, const yaml::Node& node,
     TargetRedirects& redirects)
 {
-    PairDraft& draft = platform.draft();
+    const PairDraft& draft = platform.draft();
     if (isOnBothMachines(draft, ServerKind::Prometheus) && discoversOnOwnMachine(draft, scraper, node))
         return refuse(
             I18n::tr("The job %1 finds its targets on its own machine. A second machine would scrape other things."),

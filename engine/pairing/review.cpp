@@ -54,7 +54,8 @@ std::string formatDiffOf(const PairDraft& draft, const std::string& file)
 redact::SecretSet findSecretValues(edit::FileTexts files)
 {
     static const Regex bareVariable = *Regex::compile(R"(=\$\{\w+(:?-|:?\?[^}]*)?\})");
-    for (auto& [name, text] : files) {
+    for (auto& file : files) {
+        std::string& text = file.second;
         text = bareVariable.replaceAll(text, "=");
         yaml::Node root = text.find("secrets:") == std::string::npos ? yaml::Node() : yaml::parseResolvedYaml(text);
         if (yaml::memberOf(&root, "services") == nullptr)

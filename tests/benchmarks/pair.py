@@ -68,9 +68,10 @@ def compare(halab: str, title: str, write: Callable[[Path, int], None], size: in
 
 
 def main(halab: str) -> int:
+    variants: dict[str, list[str]] = {"one machine": [], "two machines": TWO_MACHINES}
     results = [compare(halab, f"{name}, {machines}", write, size, flags)
                for name, write, size in (("stack", write_stack, 20), ("long file", write_long_file, 2000))
-               for machines, flags in (("one machine", []), ("two machines", TWO_MACHINES))]
+               for machines, flags in variants.items()]
     return 0 if all(results) else 1
 
 

@@ -108,7 +108,7 @@ run_ssh() {
         case $1 in -o) shift 2 ;; -n) input=/dev/null && shift ;; *) break ;; esac
     done
     # The other end of a pipe still reads the first machine.
-    [ $input = /dev/null ] || cat >"$input"
+    [ "$input" = /dev/null ] || cat >"$input"
     ln -sfn second "$root"
     code=0
     (cd "$HOME" && sh -c "$2" <"$input") || code=$?

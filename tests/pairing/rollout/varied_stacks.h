@@ -42,7 +42,7 @@ public:
         const std::vector<DataLayout> layouts{{"samples", "", ""}, {"./data", "/home/mine/data", "/home/pair/data-3"},
             {"~/samples", "/home/samples", "/home/samples-2"}, {"${SAMPLES}", "/srv/samples", "/srv/samples-2"},
             {"samples", out.configuration + "/tsdb", out.configurationOnSecond + "/tsdb", "/etc/prometheus/tsdb"}};
-        const DataLayout data = layouts[m_random() % layouts.size()];
+        const DataLayout& data = layouts[m_random() % layouts.size()];
         if (!data.first.empty()) {
             writePrivate(data.first + "/wal/00000001");
             out.secondDataFolders.push_back(data.second);
