@@ -7,6 +7,7 @@
 #include "export/plan.h"
 #include "export/targets/writers.h"
 #include "prometheus/config/config.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

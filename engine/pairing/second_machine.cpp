@@ -2,6 +2,7 @@
 
 #include "deploy/sources/compose/project.h"
 #include "deploy/sources/systemd/unit_files.h"
+#include "lint/server_facts.h"
 #include "lint/sockets.h"
 #include "pairing/pair.h"
 

@@ -9,6 +9,7 @@
 #include "export/plan.h"
 #include "export/targets/embedded_yaml.h"
 #include "export/targets/operator_fields.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <utility>

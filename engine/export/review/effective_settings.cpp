@@ -10,6 +10,7 @@
 #include "lint/server_facts.h"
 #include "prometheus/config/skip_unsupported.h"
 #include "redact/field.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <array>

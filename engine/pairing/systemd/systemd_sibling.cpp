@@ -3,6 +3,7 @@
 #include "base/edit/annotated_line.h"
 #include "base/ranges.h"
 #include "base/regex.h"
+#include "base/text.h"
 #include "pairing/machine_paths.h"
 
 #include <algorithm>
