@@ -89,7 +89,7 @@ Words formatAction(const action::ProbeAddresses& action)
         return quotedForShell(address.first + "/" + std::to_string(address.second));
     };
     return {"for p in " + joined(action.hostsAndPorts, " ", format) +
-        "; do timeout 9 bash -c ': <\"/dev/tcp/$0\"' \"$p\" || echo \"$p\"; done"};
+        R"(; do timeout 9 bash -c ': <"/dev/tcp/$0"' "$p" || echo "$p"; done)"};
 }
 
 Words formatAction(const action::ControlUnits& action)
