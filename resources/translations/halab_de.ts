@@ -13571,10 +13571,6 @@ hochverfügbar</translation>
         <translation>Dabei entstehen diese Ordner: %1.</translation>
     </message>
     <message>
-        <source>Remove the second servers. Their data stays.</source>
-        <translation>Entferne die zweiten Server. Ihre Daten bleiben.</translation>
-    </message>
-    <message>
         <source>The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, with only its variables.</source>
         <translation>Die zweite Maschine bekäme %1, worin Geheimnisse von %2 stehen können. Gib %3 eine eigene Datei, nur mit seinen Variablen.</translation>
     </message>
@@ -13843,10 +13839,6 @@ hochverfügbar</translation>
         <translation>Probiere deine übrigen Targets, oder die ersten 40 davon. Der neue Prometheus würde jedes, das hier erscheint, als ausgefallen melden.</translation>
     </message>
     <message>
-        <source>Let the first servers use their old files. Do that at once, or they report the second servers as down.</source>
-        <translation>Lass die ersten Server ihre alten Dateien nutzen. Tu das sofort, sonst melden sie die zweiten Server als ausgefallen.</translation>
-    </message>
-    <message>
         <source>A copy of %1 would include %2, which belongs to %3.</source>
         <translation>Eine Kopie von %1 enthielte %2, das zu %3 gehört.</translation>
     </message>
@@ -13857,6 +13849,14 @@ hochverfügbar</translation>
     <message>
         <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so first check that those match your files from before the patch.</source>
         <translation>Installiere die geänderten Dateien, und lass Alertmanager sie nutzen. Die Befehle ersetzen die installierten Dateien. Prüfe deshalb zuerst, ob diese deinen Dateien vor dem Patch entsprechen.</translation>
+    </message>
+    <message>
+        <source>Right after that, remove the second servers. Their data stays.</source>
+        <translation>Entferne gleich danach die zweiten Server. Ihre Daten bleiben.</translation>
+    </message>
+    <message>
+        <source>Let the first Prometheus use its old files, so that it no longer watches the second servers.</source>
+        <translation>Lass den ersten Prometheus seine alten Dateien nutzen, damit er die zweiten Server nicht mehr überwacht.</translation>
     </message>
 </context>
 <context>

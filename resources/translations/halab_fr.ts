@@ -13571,10 +13571,6 @@ en haute disponibilité</translation>
         <translation>Ces dossiers sont alors créés : %1.</translation>
     </message>
     <message>
-        <source>Remove the second servers. Their data stays.</source>
-        <translation>Retirez les seconds serveurs. Leurs données restent.</translation>
-    </message>
-    <message>
         <source>The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, with only its variables.</source>
         <translation>La seconde machine recevrait %1, qui peut contenir des secrets de %2. Donnez à %3 son propre fichier, avec seulement ses variables.</translation>
     </message>
@@ -13843,10 +13839,6 @@ en haute disponibilité</translation>
         <translation>Essayez vos autres cibles, ou les 40 premières. Le nouveau Prometheus signalerait comme en panne chacune de celles qui s&apos;affichent.</translation>
     </message>
     <message>
-        <source>Let the first servers use their old files. Do that at once, or they report the second servers as down.</source>
-        <translation>Faites reprendre aux premiers serveurs leurs anciens fichiers. Faites-le tout de suite, sinon ils signalent les seconds comme en panne.</translation>
-    </message>
-    <message>
         <source>A copy of %1 would include %2, which belongs to %3.</source>
         <translation>Une copie de %1 contiendrait %2, qui appartient à %3.</translation>
     </message>
@@ -13857,6 +13849,14 @@ en haute disponibilité</translation>
     <message>
         <source>Install the changed files, and let Alertmanager use them. The commands replace the installed files, so first check that those match your files from before the patch.</source>
         <translation>Installez les fichiers modifiés, et faites-les utiliser par Alertmanager. Les commandes remplacent les fichiers installés : vérifiez d&apos;abord qu&apos;ils correspondent à vos fichiers d&apos;avant le patch.</translation>
+    </message>
+    <message>
+        <source>Right after that, remove the second servers. Their data stays.</source>
+        <translation>Juste après, retirez les seconds serveurs. Leurs données restent.</translation>
+    </message>
+    <message>
+        <source>Let the first Prometheus use its old files, so that it no longer watches the second servers.</source>
+        <translation>Faites reprendre au premier Prometheus ses anciens fichiers, pour qu&apos;il ne surveille plus les seconds serveurs.</translation>
     </message>
 </context>
 <context>

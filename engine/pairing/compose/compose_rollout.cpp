@@ -232,6 +232,8 @@ std::vector<RolloutStep> ComposePlatform::describeUndo()
 {
     const auto changed = findChangedServices();
     auto out = listFirstSteps();
+    out.push_back({.text = describeReturn()});
+    addRestart(draft().first(ServerKind::Prometheus), changed, out.back());
     action::Words removed;
     for (const PairMember& member : draft().members())
         if (member.isNew && !member.isOnSecondMachine)
@@ -240,9 +242,7 @@ std::vector<RolloutStep> ComposePlatform::describeUndo()
         out.push_back(makeScriptRemoveStep(draft()));
     if (!removed.empty())
         out.push_back({.text = describeRemoval(), .actions = {action::RemoveContainers{removed}}});
-    RolloutStep restart{.text = describeReturn()};
-    addRestart(draft().first(ServerKind::Prometheus), changed, restart);
-    out.insert(out.end(), {restart, makeNeighbourAndAlertmanagerStep(changed)});
+    out.push_back(makeNeighbourAndAlertmanagerStep(changed));
     if (draft().hasSecondMachine())
         out.push_back(makeLateAddressUndoStep());
     std::erase_if(out, [](const RolloutStep& step) { return step.actions.empty(); });

@@ -94,12 +94,11 @@ std::string describeWait(const PairDraft& draft)
         {formatDuration(std::chrono::ceil<minutes>(wait))});
 }
 
-std::string describeRemoval() { return I18n::tr("Remove the second servers. Their data stays."); }
+std::string describeRemoval() { return I18n::tr("Right after that, remove the second servers. Their data stays."); }
 
 std::string describeReturn()
 {
-    return I18n::tr(
-        "Let the first servers use their old files. Do that at once, or they report the second servers as down.");
+    return I18n::tr("Let the first Prometheus use its old files, so that it no longer watches the second servers.");
 }
 
 std::vector<std::string> listConfigurationPaths(const PairMember& member)

@@ -22,8 +22,10 @@ RolloutStep makeScriptRemoveStep(const PairDraft& draft);
 
 /// Returns the text of the step that restarts the first Prometheus, once the new one fires the same alerts.
 std::string describeWait(const PairDraft& draft);
-std::string describeRemoval();
+/// Returns the text of an undo's first change. It must come before the removal: the last samples of a removed job stay
+/// visible for five minutes, so a target that was down at the reload would still fire.
 std::string describeReturn();
+std::string describeRemoval();
 
 /// Returns the server's main configuration, followed by those for TLS, as it sees their paths.
 std::vector<std::string> listConfigurationPaths(const PairMember& member);

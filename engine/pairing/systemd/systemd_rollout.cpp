@@ -144,33 +144,37 @@ std::vector<RolloutStep> SystemdPlatform::describeRollout()
 
 std::vector<RolloutStep> SystemdPlatform::describeUndo()
 {
-    RolloutStep stop{.text = describeRemoval()};
     RolloutStep restore{.text = describeReturn()};
-    action::RemoveFiles removed;
+    RolloutStep stop{.text = describeRemoval()};
+    auto installed = listInstalledPaths();
     for (const PairMember& member : draft().members()) {
         if (!member.isNew || member.isOnSecondMachine)
             continue;
         const ServerUnit unit = unitOf(member);
-        stop.actions.emplace_back(action::ControlUnits{UnitVerb::Stop, {unit.key.name}});
+        action::RemoveFiles unitFiles;
+        for (const auto& entry : unit.installedPaths(unit.key.name))
+            if (const auto path = installed.extract(entry.first))
+                unitFiles.paths.push_back(path.mapped());
         if (unit.isPackaged())
-            removed.paths.push_back(installedUnitPath(unit));
+            unitFiles.paths.push_back(installedUnitPath(unit));
+        stop.actions.emplace_back(action::ControlUnits{UnitVerb::Stop, {unit.key.name}});
+        stop.actions.emplace_back(std::move(unitFiles));
     }
-    for (const auto& [file, path] : listInstalledPaths())
+    if (!stop.actions.empty())
+        stop.actions.emplace_back(action::ControlUnits{UnitVerb::ReadUnitFiles});
+    for (const auto& [file, path] : installed)
         if (!draft().original().files.contains(file))
-            removed.paths.push_back(path);
+            restore.actions.emplace_back(action::RemoveFiles{{path}});
         else if (file != path)
             restore.actions.emplace_back(action::InstallFile{file, path});
-    if (!removed.paths.empty())
-        restore.actions.emplace_back(removed);
     restore.actions.emplace_back(action::ControlUnits{UnitVerb::ReadUnitFiles});
-    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
-        if (const auto restart = chooseRestart(draft().first(kind)))
-            restore.actions.emplace_back(*restart);
-    std::vector<RolloutStep> out{stop, restore};
-    if (draft().hasSecondMachine()) {
-        out.insert(out.begin(), makeScriptRemoveStep(draft()));
+    if (const auto restart = chooseRestart(draft().first(ServerKind::Prometheus)))
+        restore.actions.emplace_back(*restart);
+    std::vector<RolloutStep> out{restore, draft().hasSecondMachine() ? makeScriptRemoveStep(draft()) : stop};
+    if (const auto restart = chooseRestart(draft().first(ServerKind::Alertmanager)))
+        out.push_back({.text = I18n::tr("Restart what has changed."), .actions = {*restart}});
+    if (draft().hasSecondMachine())
         out.push_back(makeLateAddressUndoStep());
-    }
     std::erase_if(out, [](const RolloutStep& step) { return step.actions.empty(); });
     return out;
 }

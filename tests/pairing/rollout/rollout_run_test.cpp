@@ -5,6 +5,8 @@
 #include "pairing/undo/undo.h"
 #include "support/registry.h"
 
+#include <QRegularExpression>
+
 #include <array>
 
 using namespace halab;
@@ -164,6 +166,13 @@ private Q_SLOTS:
         QCOMPARE(findChangedPaths(selectPrivateFiles(m_machines->snapshot("first")), selectPrivateFiles(first)), "");
 
         const auto undo = changeFiles(true);
+        const std::string commands =
+            joined(undo, "\n", [](const auto& step) { return joined(formatCommands(step), "\n"); });
+        const auto findFirst = [&](const char* pattern) {
+            return QString::fromStdString(commands).indexOf(QRegularExpression(pattern));
+        };
+        const auto reload = findFirst("(HUP|restart|recreate|exec) prometheus( |\n)");
+        QVERIFY2(reload >= 0 && reload < findFirst("pair.sh remove|disable --now|docker stop"), commands.c_str());
         QCOMPARE(runSteps(undo), "");
         QCOMPARE(findChangedPaths(m_machines->snapshot("first"), first), "");
         if (hasTwoMachines) { // the last step is for both machines, and the packages stay
