@@ -41,7 +41,7 @@ void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std
         out.insert(authorityOf(node.scalar));
 }
 
-/// Returns the `http_config` line for a receiver that must not inherit the user's credentials from `inherited`, or an
+/// Returns the `http_config` lines for a receiver that must not inherit the user's credentials from `inherited`, or an
 /// empty string if that has none. The settings for the way out of the network stay.
 std::string formatAnonymousHttpConfig(const yaml::Node* inherited)
 {
@@ -60,8 +60,9 @@ std::string formatAnonymousHttpConfig(const yaml::Node* inherited)
                 value.members, [](const yaml::Member& member) { return !containsValue(trustKeys, member.key.scalar); });
     if (removedCount == 0)
         return {};
-    return "    # Keeps the credentials of global.http_config from this service.\n    http_config: " +
-        (own.members.empty() ? "{}" : yaml::formatFlowYaml(own)) + "\n";
+    // In block style, an export finds the credentials of the proxy as it does those in the user's own lines.
+    return "    # Keeps the credentials of global.http_config from this service.\n    http_config:" +
+        (own.members.empty() ? " {}\n" : "\n" + yaml::indentedText(yaml::formatYaml(own), 6));
 }
 
 } // namespace

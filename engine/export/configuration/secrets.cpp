@@ -11,11 +11,13 @@
 #include "export/plan.h"
 #include "export/review/missing_values.h"
 #include "redact/field.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <map>
+#include <optional>
 #include <utility>
 
 namespace halab::exports {
@@ -226,14 +228,25 @@ void redactRemainingSecrets(deploy::AnnotatedLines& lines, ExportPlan& plan, con
 {
     auto redacted = deploy::splitLines(plan.redactor.redactFile(path, deploy::textOf(lines)));
     redacted.resize(lines.size());
+    // HA Lab's own text stays, unless it repeats a secret of the user, such as the password of a proxy.
+    const auto isAdded = [](const auto& line) { return line.origin == deploy::AnnotatedLine::Origin::Added; };
+    auto usersLines = lines;
+    std::erase_if(usersLines, isAdded);
+    std::optional<redact::SecretSet> usersSecrets;
+    const auto repeatsSecret = [&](const std::string& text) {
+        if (!usersSecrets)
+            usersSecrets = redact::findSecretsInFiles({{path, deploy::textOf(usersLines)}});
+        return usersSecrets->replaceIn(text) != text;
+    };
     for (std::size_t i = 0; i < lines.size(); ++i) {
         deploy::AnnotatedLine& line = lines[i];
-        if (line.origin == deploy::AnnotatedLine::Origin::Added || redacted[i] == line.text) // HA Lab's own text stays
+        if (redacted[i] == line.text || (isAdded(line) && !repeatsSecret(line.text)))
             continue;
         if (line.origin == deploy::AnnotatedLine::Origin::Unchanged)
             line.originalText = line.text;
         line.text = std::move(redacted[i]);
-        line.origin = deploy::AnnotatedLine::Origin::Changed;
+        if (!isAdded(line))
+            line.origin = deploy::AnnotatedLine::Origin::Changed;
         line.reason = reasons::secret;
     }
 }
