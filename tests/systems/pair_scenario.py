@@ -49,6 +49,9 @@ WantedBy=multi-user.target
 END
 sudo systemctl enable late-address"""
 
+# True for 15 minutes after an Alertmanager has tried to notify while its machine had no address.
+GAVE_UP = "AlertmanagerCannotNotify"
+
 LATER_SERVICE = """  later:
     restart: unless-stopped
     image: busybox:1
@@ -197,7 +200,7 @@ class PairScenario(Scenario):
         for _ in range(5):  # longer than the `for` of ServerDown
             self.wait_for_page("Flood", len(self.received))
         problems = [f"false page for {alert}" for alert in
-                    {item.alert for item in self.received[since:] if item.status == "firing"} - {"Flood", "Watchdog"}]
+                    {item.alert for item in self.received[since:] if item.status == "firing"} - {"Flood", "Watchdog", GAVE_UP}]
         if "resolved" in self.statuses("Flood", since):
             problems.append("Flood was falsely resolved")
         if "high-availability" in self.attempt(1, "curl -s 127.0.0.1:9090/api/v1/rules").stdout:
@@ -212,8 +215,10 @@ def main(kind: str, halab: str, programs: str) -> int:
     with tempfile.TemporaryDirectory() as parent:
         scenario = PairScenario(kind, shutil.copytree(HERE.parent / "pairing/inputs" / kind, Path(parent, "mine")), halab, programs)
         scenario.start_single_server()
-        results = [scenario.play(scenario.roll_out, "PairTest"), scenario.play(scenario.change_receiver_and_delete_rule, "PairTest"),
-                   scenario.play(scenario.add_target), scenario.play(scenario.cut_power_and_boot_late, "ServerDown"),
+        results = [scenario.play(scenario.roll_out, "PairTest"),
+                   scenario.play(scenario.change_receiver_and_delete_rule, "PairTest"),
+                   scenario.play(scenario.add_target),
+                   scenario.play(scenario.cut_power_and_boot_late, "ServerDown", GAVE_UP),
                    scenario.undo()]
     print(f"{results.count([])} passed, {len(results) - results.count([])} failed")
     return 1 if any(results) else 0
