@@ -22,7 +22,8 @@ using TextsByPath = std::map<std::string, std::string>;
 /// The first line of a list of checksums. The other lines have the format of sha256sum.
 constexpr std::string_view checksumsHeader = "# halab-checksums 1\n";
 
-/// Turns the name of a backup into that of its list of new files. The list is outside, so that a backup can be copied.
+/// Appended to the name of a backup folder to name the list of files that the change added. The list is kept outside
+/// the folder, so that restoring the backup does not copy it into the project.
 constexpr std::string_view newFilesSuffix = ".new-files";
 
 /// Returns no checksums if the list is missing or has another version, so that every changed file is backed up.

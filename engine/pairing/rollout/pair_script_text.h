@@ -11,7 +11,7 @@ std::string copyShellFunctions();
 /// Each returns the functions that check, start, reload and stop the servers of one machine.
 std::string composeShellFunctions();
 std::string systemdShellFunctions();
-/// Returns the commands of the script, and the code that selects one.
+/// Returns the shell functions for the subcommands of pair.sh, and the code that dispatches on its first argument.
 std::string commandShellFunctions();
 
 } // namespace halab::pairing

@@ -10,7 +10,7 @@ namespace halab::pairing {
 
 namespace {
 
-/// Keeps the names in a text from becoming HTML, a link or an image.
+/// Escapes a line of Markdown, so that a name from the user's files cannot become HTML, a link or an image.
 std::string escapeMarkdownLine(const std::string& text)
 {
     std::string out;

@@ -32,7 +32,7 @@ private:
     UnitCopy describeCopy(const PairMember& first, const ServerUnit& unit) const;
     Status copyToSecondMachine(const PairMember& first, const ServerUnit& unit);
     Status copyOnSameMachine(const PairMember& first, const ServerUnit& unit);
-    /// Returns the paths that the units outside the pair name.
+    /// Returns the absolute paths that appear in the unit files of services other than the pair's.
     std::vector<PathUse> listForeignPaths() const;
     Status addSyncedPaths(const PairMember& second, MachineSync& sync) const;
 

@@ -89,7 +89,7 @@ public:
     }
 
 private:
-    /// A line that is neither blank nor a comment. `begin` moves on as its dashes and its key are parsed.
+    /// A line that is neither blank nor a comment. `begin` is the offset of its first unparsed character.
     struct Row {
         std::size_t lineBegin, begin, end;
 
