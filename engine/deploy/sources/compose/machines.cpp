@@ -1,9 +1,13 @@
 #include "deploy/sources/compose/machines.h"
 
 #include "base/i18n.h"
+#include "base/regex.h"
+#include "base/text.h"
 #include "deploy/paths.h"
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <utility>
 
 namespace halab::deploy::compose {
@@ -11,14 +15,39 @@ namespace halab::deploy::compose {
 namespace {
 
 /// Returns true if `name` has the form "NAME.env" or ".env.NAME", such as "machine-1.env". Returns false for plain
-/// ".env", and for sample files such as ".env.example". NAME can be a host, as in "mon1.example.org.env".
+/// ".env". NAME can be a host, as in "mon1.example.org.env".
 bool isNamedEnvFile(std::string_view name)
 {
-    const auto stem = name.substr(0, name.size() - (name.ends_with(".env") ? 4 : 0));
-    for (const std::string_view sample : {"example", "sample", "template", "dist", "default"})
-        if (stem.find(sample, stem.rfind('.') + 1) != std::string_view::npos)
-            return false;
     return name != ".env" && (name.ends_with(".env") || name.starts_with(".env."));
+}
+
+/// Returns true for names such as ".env.example" and "sample.env", but also for the file of a host "mon1.example".
+bool isNamedLikeSample(std::string_view name)
+{
+    const auto stem = name.substr(0, name.size() - (name.ends_with(".env") ? 4 : 0));
+    return std::ranges::any_of(std::array{"example", "sample", "template", "dist", "default"},
+        [&](const char* sample) { return stem.find(sample, stem.rfind('.') + 1) != std::string_view::npos; });
+}
+
+/// Returns the words with which the scripts in `folder` may name a file for `--env-file`: those of a line with that
+/// flag, or of an assignment. A sample is named elsewhere, as in `cp example.env .env`.
+std::set<std::string> listEnvFileWords(const DeploymentInput& input, const std::string& folder)
+{
+    static const Regex passesFile = *Regex::compile(R"(^\s*\w+=|^[^#]*--env-file)");
+    std::set<std::string> out;
+    for (auto it = input.files.lower_bound(folder); it != input.files.end() && it->first.starts_with(folder); ++it) {
+        if (!it->first.ends_with(".sh") || folderOf(it->first) != folder ||
+            it->second.find("--env-file") == std::string::npos)
+            continue;
+        for (std::string line : splitAt(it->second, '\n')) {
+            if (!passesFile.matches(line))
+                continue;
+            std::ranges::replace_if(
+                line, [](char c) { return std::string_view("'\"=/()\t\r").find(c) != std::string_view::npos; }, ' ');
+            std::ranges::move(splitAt(line, ' '), std::inserter(out, out.end()));
+        }
+    }
+    return out;
 }
 
 std::string machineName(std::string_view file)
@@ -95,11 +124,14 @@ std::vector<ComposeMachine> findMachines(
         if (isRelevant && !isCopy)
             candidates.push_back(std::move(candidate));
     };
+    const auto scriptWords = listEnvFileWords(input, project.folder);
     for (auto it = input.files.lower_bound(project.folder); it != input.files.end(); ++it) {
         if (!project.folder.empty() && !it->first.starts_with(project.folder))
             break;
         const bool isServiceEnvFile = input.usedFiles.contains(it->first); // env_file of a service
-        if (folderOf(it->first) == project.folder && isNamedEnvFile(fileNameOf(it->first)) && !isServiceEnvFile)
+        const std::string name(fileNameOf(it->first));
+        if (folderOf(it->first) == project.folder && isNamedEnvFile(name) && !isServiceEnvFile &&
+            (!isNamedLikeSample(name) || scriptWords.contains(name)))
             addCandidate(it->first, machineName(it->first));
     }
     addCandidate(resolvePath(project.folder, ".env"), "this machine");

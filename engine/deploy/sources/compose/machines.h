@@ -19,7 +19,8 @@ struct ComposeMachine {
 };
 
 /// Infers the machines that run `project` from the env files in its folder. The result is never empty. Only files that
-/// set any of `referencedVariables` count.
+/// set any of `referencedVariables` count. A file that is named like a sample counts only if a script passes it to
+/// Compose.
 /// The files stand for separate machines if they refer to each other, as when PEER in one file equals ADDRESS in
 /// another.
 /// Otherwise there is a single machine, which uses `.env`. If `.env` is missing, the machine uses the values on which
